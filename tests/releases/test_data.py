@@ -10,7 +10,7 @@ from deploy.demo.waiting import wait_for
 from deploy.verify.rest import verify_at_rest
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
-from tests.releases.earlier import EARLIER
+from tests.releases.earlier import EARLIER, promises
 from tests.releases.installation import ROLES, Installation, opened
 from tests.releases.walk import Walk
 
@@ -68,3 +68,12 @@ def test_its_certificates_check(old: Installation) -> None:
 def test_every_route_and_page_shows_it(old: Installation, service: str) -> None:
     walk = Walk(old, service)
     assert [*walk.routes(), *walk.pages()] == []
+
+
+def test_registers_records_survive_the_upgrade(old, request):
+    """The first release had no registers service; every later one has a record of each kind."""
+    has_registers = "registers" in promises(request.node.callspec.params["old"])["http"]
+    for kind in ("tasks", "projects", "places", "calls", "applications", "expenses", "reported"):
+        records = old.get(f"/api/v1/{kind}", "coordinator").json()["items"]
+        assert len(records) == old.databases.registers[kind].count_documents({}), kind
+        assert bool(records) == has_registers, kind
