@@ -1,9 +1,7 @@
 """Our own Python files, read as text and as syntax."""
 
 import ast
-import io
 import sys
-import tokenize
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -12,15 +10,6 @@ ROOT = Path(__file__).resolve().parents[2]
 SERVICES = tuple(
     sorted(path.name for path in (ROOT / "services").iterdir() if (path / "__init__.py").exists())
 )
-_NOT_CODE = {
-    tokenize.COMMENT,
-    tokenize.NL,
-    tokenize.NEWLINE,
-    tokenize.INDENT,
-    tokenize.DEDENT,
-    tokenize.ENDMARKER,
-}
-_WITH_DOCSTRING = (ast.Module, ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
 Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 
@@ -72,26 +61,3 @@ def functions_of(path: Path) -> Iterator[Function]:
     for node in ast.walk(tree_of(path)):
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
             yield node
-
-
-def lines_of(function: Function) -> int:
-    """From ``def`` to the last line, with those of what is defined in it."""
-    return (function.end_lineno or 0) - function.lineno + 1
-
-
-def code_lines(path: Path) -> int:
-    """Lines that hold code: no blank ones, no comments, no docstrings."""
-    docstrings = {
-        line
-        for node in ast.walk(tree_of(path))
-        if isinstance(node, _WITH_DOCSTRING) and ast.get_docstring(node) is not None
-        for line in range(node.body[0].lineno, (node.body[0].end_lineno or 0) + 1)
-    }
-    reader = io.StringIO(path.read_text(encoding="utf-8")).readline
-    lines = {
-        line
-        for token in tokenize.generate_tokens(reader)
-        if token.type not in _NOT_CODE
-        for line in range(token.start[0], token.end[0] + 1)
-    }
-    return len(lines - docstrings)

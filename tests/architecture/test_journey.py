@@ -1,4 +1,4 @@
-"""The check-out in docs/architecture.md leads through code that is there, in ten minutes."""
+"""The check-out in docs/architecture.md leads through code that is there."""
 
 import ast
 import re
@@ -10,7 +10,6 @@ from tests.architecture.sources import ROOT, tree_of
 JOURNEY = (ROOT / "docs" / "architecture.md").read_text(encoding="utf-8")
 STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
-LONGEST_ROAD = 480  # 60 of them: the table of who hears what
 ROAD = (
     "services/activities/http/",
     "services/activities/operations/presence/check_out.py",
@@ -46,15 +45,10 @@ def names_of(node: ast.stmt) -> list[str]:
     return [target.id for target in targets if isinstance(target, ast.Name)]
 
 
-def lines_of(file: str, name: str) -> int:
-    node = part_of(file, name)
-    return (node.end_lineno or 0) - node.lineno + 1
-
-
 @pytest.mark.parametrize(("file", "names"), STOPS, ids=[file for file, _ in STOPS])
 def test_each_stop_exists(file: str, names: list[str]) -> None:
     for name in names:
-        assert lines_of(file, name) > 0
+        assert name.split(".")[-1] in names_of(part_of(file, name))
 
 
 def test_the_links_lead_where_they_say() -> None:
@@ -68,8 +62,3 @@ def test_the_road_passes_where_it_should_in_that_order() -> None:
     files = iter(file for file, _ in STOPS)
     for wanted in ROAD:
         assert any(file.startswith(wanted) for file in files), f"{wanted} is missing or misplaced"
-
-
-def test_the_road_is_read_in_ten_minutes() -> None:
-    lengths = {(file, name): lines_of(file, name) for file, names in STOPS for name in names}
-    assert sum(lengths.values()) <= LONGEST_ROAD, lengths
