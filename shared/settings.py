@@ -26,6 +26,7 @@ class Settings:
     clock_file: str | None = None
     relay_idle_seconds: float = 0.02
     batch_events: int = 400
+    tour_file: str | None = None
 
 
 def environment() -> Env:
@@ -67,6 +68,7 @@ def read(service: str) -> Settings:
         clock_file=env.str("KINDHOURS_CLOCK_FILE", None),
         relay_idle_seconds=env.float("RELAY_IDLE_SECONDS", 0.02),
         batch_events=env.int("BATCH_EVENTS", 400),
+        tour_file=env.str("KINDHOURS_TOUR_FILE", None),
     )
     env.seal()
     return found

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from deploy.example import county, kept, note
+from deploy.example import county, kept, note, tour
 from deploy.example.note import Note
 from deploy.local.show import SignIn
 from deploy.local.stack import Stack
@@ -35,16 +35,17 @@ class Beginning:
             for folder in (self._folder / name for name in _SERVERS):
                 if folder.exists():
                     shutil.rmtree(folder)
+            tour.disable(self._folder)
             if not removed:
                 note.remove(self._folder)
         if removed or not self._wanted or (self._folder / _SERVERS[0]).exists():
-            return {}
+            return tour.settings(self._folder) if known and known.made and not removed else {}
         from deploy.example.making import Making  # a later start does without its 10 MB
 
         note.write(self._folder, Note())
         clock_file = self._folder / "clock.json"
         self._making = Making(clock_file)
-        return {"KINDHOURS_CLOCK_FILE": str(clock_file)}
+        return {"KINDHOURS_CLOCK_FILE": str(clock_file), **tour.settings(self._folder)}
 
     def bring_back(self, stack: Stack) -> None:
         """Where the example was removed: what stays, before anybody else is there."""
@@ -65,6 +66,7 @@ class Beginning:
             return
         stack.tell("making an example: a small county and its last three months")
         note.write(self._folder, self._making.play(stack, first, tell))
+        tour.enable(stack, first)
 
     def try_first(self) -> Mapping[str, str] | None:
         """What to try first, by role, as long as it can be; None where there is no example."""

@@ -14,6 +14,7 @@ from shared.ids import new_id
 from shared.pages import cookies, navigation, words
 from shared.pages.addresses import own
 from shared.pages.assets import asset
+from shared.pages.tour import current_tour
 from shared.pages.words import Both
 from shared.site import Site, site_of
 from shared.web.problems import language
@@ -105,6 +106,7 @@ def vocabulary() -> dict[str, Any]:
         "site": whose,
         "office_ways": navigation.ways(request.path, g.get("identity")),
         "part": part,
+        "tour": current_tour(),
         "csrf": csrf,
         "mark": new_id,
     }

@@ -36,6 +36,7 @@ from services.activities.pages import (
     screen,
     series,
     team_part,
+    tour,
     unassigned,
     walk_in,
 )
@@ -72,6 +73,7 @@ def blueprints(context: Context) -> list[Pages]:
         import_lists.pages(context),
         office_part.pages(context),
         health.pages(context.store),
+        tour.pages(context),
         *_on_site(context),
     ]
 

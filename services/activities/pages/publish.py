@@ -18,6 +18,7 @@ from services.activities.operations.publishing.draft_activity import (
 from services.activities.operations.publishing.publish_draft import PublishDraft, publish_draft
 from services.activities.pages import sheet_words
 from services.activities.pages.sheet import Sheet, beside, first_shift
+from services.activities.pages.tour import proposed_activity
 from services.activities.settings import ActivitySettings
 from services.activities.views import my_activities as views
 from services.activities.views.organised import run_by
@@ -125,7 +126,7 @@ def _first(copied: Plain | None, context: Context) -> Plain:
         unit = {"organisation_id": units[0][0]} if len(units) == 1 else {}
         year = context.today.year
         last = {"belongs_to": sheet_words.last_chosen(current(), year, context.store)}
-        return {**usual, **unit, **last, **first_shift()}
+        return {**usual, **unit, **last, **first_shift(), **proposed_activity(context)}
     number = (
         weeks.weeks_until_ahead(copied["starts_at"], context.clock(), own.zone)
         if copied["starts_at"]

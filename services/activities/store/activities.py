@@ -135,6 +135,11 @@ class Activities:
         """The activity one of whose shifts this is."""
         return self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session)
 
+    def last_published_by(self, volunteer_id: str, *, since: datetime) -> Document | None:
+        """Return the newest activity that this person created and that was published since then."""
+        query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
+        return self.rows.find_one(query, sort=[("published_at", -1)])
+
     def insert(self, activity: Document, events: Sequence[Fact] = ()) -> None:
         """A new one. Raises DuplicateKeyError when this command has made it before."""
         self.rows.insert_one({**activity, "outbox": list(events)})

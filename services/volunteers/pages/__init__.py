@@ -22,6 +22,7 @@ from services.volunteers.pages import (
     sign_in,
     team,
     teams,
+    tour,
 )
 from shared.pages import Pages
 
@@ -32,6 +33,7 @@ def blueprints(context: Context) -> list[Pages]:
         sign_in.pages(context),
         forgotten.pages(context),
         renewal.pages(context),
+        tour.pages(context),
         register.pages(context),
         me.pages(context),
         consent.pages(context),

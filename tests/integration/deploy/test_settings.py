@@ -17,7 +17,13 @@ READS = re.compile(
     r'(?:env\.\w+\(|keys_in\(env,)\s*"([A-Z_]+)"|os\.environ(?:\.get\(|\[)"([A-Z_]+)"'
 )
 COMPOSE = ROOT / "docker-compose.yml"
-LOCAL_ONLY = {"KINDHOURS_CLOCK_FILE", "MONGO_DATABASE", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}
+LOCAL_ONLY = {
+    "KINDHOURS_TOUR_FILE",
+    "KINDHOURS_CLOCK_FILE",
+    "MONGO_DATABASE",
+    "WORKER_NAME",
+    "PROMETHEUS_MULTIPROC_DIR",
+}
 
 
 def read_in(*files: str) -> set[str]:
@@ -33,7 +39,7 @@ def defaults() -> dict[str, str]:
 def test_the_example_names_every_setting_that_is_read() -> None:
     named = set(re.findall(r"^#? ?([A-Z_]+)=", EXAMPLE.read_text(), re.MULTILINE))
     read = read_in("shared/**/*.py", "services/**/*.py", "deploy/gunicorn.conf.py")
-    internal = {"BIND", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}
+    internal = {"BIND", "KINDHOURS_TOUR_FILE", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}
     assert read - internal <= named
     composed = set(re.findall(r"\$\{([A-Z_]+)", COMPOSE.read_text()))
     assert defaults().keys() - composed <= read | nginx.DEFAULTS.keys()

@@ -1,0 +1,35 @@
+"""Turn the guided tour on when the example is created, and off when it is removed."""
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from deploy.local.show import SignIn
+from deploy.local.stack import Stack
+from deploy.verify.reading import open_databases
+from shared.tour import TourAccount, write_accounts
+
+_FILE = "tour.json"
+_SETTINGS_OF_REAL_USE = ("PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI")
+
+
+def settings(folder: Path) -> dict[str, str]:
+    """Return the setting that lets the services offer the tour, unless the run is for real use."""
+    if any(map(os.environ.get, _SETTINGS_OF_REAL_USE)):
+        return {}
+    return {"KINDHOURS_TOUR_FILE": str((folder / _FILE).resolve())}
+
+
+def enable(stack: Stack, sign_ins: Sequence[SignIn]) -> None:
+    database = open_databases(stack.run.mongo_uri).volunteers
+    with database.client:
+        ids = {person["name"]: person["_id"] for person in database["people"].find({}, ["name"])}
+    accounts = [
+        TourAccount(sign_in.role, sign_in.name, ids[sign_in.name], sign_in.phone, sign_in.password)
+        for sign_in in sign_ins
+    ]
+    write_accounts(stack.folder / _FILE, accounts)
+
+
+def disable(folder: Path) -> None:
+    (folder / _FILE).unlink(missing_ok=True)

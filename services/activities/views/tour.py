@@ -1,0 +1,79 @@
+"""Progress of the guided tour, derived from the records so that it survives any detour."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from math import ceil
+from typing import Literal
+
+from services.activities.context import Context
+from services.activities.domain.placing import LIVE
+from services.activities.store.mine import LONGEST_SHIFT
+from shared.storage.mongo import Document
+
+# The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
+# to count. It is short so that several tours fit in a row without overlapping.
+SHIFT_LENGTH = timedelta(minutes=5)
+_LEAD_TIME = timedelta(minutes=8)
+_EARLY_ARRIVAL = timedelta(minutes=15)  # the hours service's default rule "grace_before"
+_MAX_SIGN_UPS = 200
+
+Stage = Literal[
+    "publish", "sign_up", "check_in", "check_out", "crediting", "credited", "too_early", "missed"
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """The next thing to do. ``wait_seconds`` is the time until a check-out earns a minute."""
+
+    stage: Stage
+    activity: Document | None = None
+    sign_up: Document | None = None
+    wait_seconds: int = 0
+    credited_minutes: int = 0
+
+
+def next_free_start(volunteer_id: str, *, context: Context) -> datetime:
+    """Return the first start for the tour's shift at which the volunteer has no other shift."""
+    now = context.clock()
+    start = _whole_minute(now) + _LEAD_TIME
+    for sign_up in context.store.mine.since(volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS):
+        overlaps = sign_up["start"] < start + SHIFT_LENGTH and start < sign_up["end"]
+        if overlaps and sign_up["status"] in LIVE:
+            start = sign_up["end"]
+    return start
+
+
+def tour_progress(
+    organiser_id: str, volunteer_id: str, started: datetime, *, context: Context
+) -> Progress:
+    now = context.clock()
+    activity = context.store.activities.last_published_by(organiser_id, since=started)
+    if activity is None:
+        return Progress("publish")
+    shift = activity["shifts"][0]
+    sign_up = context.store.sign_ups.of_shift(shift["shift_id"], volunteer_id)
+    if sign_up is None or sign_up["status"] == "withdrawn":
+        is_open = activity["status"] == "published" and now < shift["start"]
+        return Progress("sign_up" if is_open else "missed", activity)
+    return _attendance_progress(activity, sign_up, now)
+
+
+def _attendance_progress(activity: Document, sign_up: Document, now: datetime) -> Progress:
+    counts_from = sign_up["start"] - _EARLY_ARRIVAL
+    if sign_up["open"]:
+        first_minute = _whole_minute(max(sign_up["open"]["at"], counts_from))
+        wait = ceil((first_minute + timedelta(minutes=1) - now).total_seconds())
+        return Progress("check_out", activity, sign_up, wait_seconds=max(wait, 0))
+    credits_ = [interval.get("credited") for interval in sign_up["intervals"]]
+    if minutes := sum(filter(None, credits_)):
+        return Progress("credited", activity, sign_up, credited_minutes=minutes)
+    if None in credits_:
+        return Progress("crediting", activity, sign_up)
+    if sign_up["status"] != "accepted" or now >= sign_up["end"]:
+        return Progress("missed", activity, sign_up)
+    return Progress("too_early" if now < counts_from else "check_in", activity, sign_up)
+
+
+def _whole_minute(moment: datetime) -> datetime:
+    return moment.replace(second=0, microsecond=0)

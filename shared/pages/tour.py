@@ -1,0 +1,57 @@
+"""Access control for the guided tour, which signs visitors in without asking for a password."""
+
+from dataclasses import dataclass
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from flask import abort, current_app, g, request
+
+from shared.pages import cookies
+from shared.tour import TourAccount, read_accounts
+
+STARTED_COOKIE = "tour"
+"""Holds the Unix time at which this browser started the tour."""
+_LOOPBACK = ("127.0.0.1", "::1", "localhost")
+
+
+@dataclass(frozen=True, slots=True)
+class Tour:
+    """The tour as one request sees it. ``account`` is None for a signed-out visitor."""
+
+    accounts: dict[str, TourAccount]
+    account: TourAccount | None
+    started: int | None
+
+
+def current_tour() -> Tour | None:
+    """Return the tour if there is an example, the request is local and no real user sends it."""
+    path = current_app.extensions["kindhours"].settings.tour_file
+    if not path or not _is_direct_loopback():
+        return None
+    by_id = {account.volunteer_id: account for account in read_accounts(Path(path))}
+    identity = g.get("identity")
+    if not by_id or (identity and identity.volunteer_id not in by_id):
+        return None
+    started = cookies.get(STARTED_COOKIE) or ""
+    return Tour(
+        accounts={account.role: account for account in by_id.values()},
+        account=by_id[identity.volunteer_id] if identity else None,
+        started=int(started) if started.isdecimal() and len(started) <= 10 else None,
+    )
+
+
+def require_tour() -> Tour:
+    """Return the tour, or respond 404 as an installation without one does."""
+    return current_tour() or abort(404)
+
+
+def _is_direct_loopback() -> bool:
+    """Only nginx sees the client's own forwarding headers, so it reports on them in a header.
+
+    The host check stops DNS rebinding and proxies that add no header.
+    """
+    return (
+        request.headers.get("X-Direct-Loopback") == "1"
+        and request.remote_addr in _LOOPBACK
+        and urlsplit(f"//{request.host}").hostname in _LOOPBACK
+    )

@@ -1,0 +1,97 @@
+"""The tour signs in without a password, so only a local visitor of the example may reach it."""
+
+from dataclasses import replace
+
+import pytest
+
+from shared.tour import TourAccount, write_accounts
+from tests.pages import open_browser
+from tests.unit.volunteers.samples import PASSWORD
+
+LOCAL = {"HTTP_HOST": "127.0.0.1:8080", "REMOTE_ADDR": "127.0.0.1", "HTTP_X_DIRECT_LOOPBACK": "1"}
+ROLES = ("administrator", "coordinator", "organiser", "volunteer")
+
+
+@pytest.fixture
+def tour_file(house, tmp_path, monkeypatch):
+    path, people = tmp_path / "tour.json", {role: house.who(role) for role in ROLES}
+    accounts = [
+        TourAccount(role, person["name"], person["_id"], person["phone"], PASSWORD)
+        for role, person in people.items()
+    ]
+    write_accounts(path, accounts)
+    kernel = house.app.extensions["kindhours"]
+    settings = replace(kernel.settings, tour_file=str(path))
+    monkeypatch.setitem(house.app.extensions, "kindhours", replace(kernel, settings=settings))
+    return path
+
+
+def browser_at(house, **environ):
+    browser = open_browser(house.app)
+    browser.extra_environ |= LOCAL | environ
+    return browser
+
+
+def switch(browser, role, **fields):
+    csrf = browser.get("/about").html.select_one("meta[name=csrf]")["content"]
+    return browser.post("/session/tour", {"csrf": csrf, "role": role, **fields}, status="*")
+
+
+def assert_no_tour(house, browser):
+    sessions = house.store.sessions.collection.count_documents({})
+    assert not browser.get("/about").html.select(".tour")
+    assert switch(browser, "administrator").status_code == 404
+    assert house.store.sessions.collection.count_documents({}) == sessions
+
+
+def test_one_tap_switches_account_and_ends_the_previous_session(house, tour_file):
+    browser = browser_at(house)
+    for role in ROLES:
+        assert switch(browser, role).status_code == 303
+        assert house.who(role)["name"] in browser.get("/me").html.select_one(".tour").text
+        assert house.store.sessions.collection.distinct("volunteer_id") == [house.who(role)["_id"]]
+
+
+def test_a_production_start_has_no_tour(house):
+    assert_no_tour(house, browser_at(house))
+
+
+def test_the_tour_ends_with_the_example(house, tour_file):
+    tour_file.unlink()
+    assert_no_tour(house, browser_at(house))
+
+
+@pytest.mark.parametrize(
+    "environ",
+    [
+        {"HTTP_X_DIRECT_LOOPBACK": "0"},
+        {"HTTP_X_DIRECT_LOOPBACK": ""},
+        {"HTTP_HOST": "hours.example.org"},
+        {"HTTP_HOST": "127.0.0.1.example.org"},
+        {"REMOTE_ADDR": "203.0.113.5"},
+    ],
+)
+def test_a_proxied_or_remote_request_has_no_tour(house, tour_file, environ):
+    assert_no_tour(house, browser_at(house, **environ))
+
+
+def test_a_real_account_has_no_tour_and_cannot_be_switched_to(house, tour_file):
+    browser, person = browser_at(house), house.who("stranger")
+    assert switch(browser, person["_id"]).status_code == 404
+    csrf = browser.cookies["csrf"]
+    browser.post("/sign-in", {"csrf": csrf, "phone": person["phone"], "password": PASSWORD})
+    assert_no_tour(house, browser)
+
+
+def test_an_example_account_with_a_new_password_cannot_be_switched_to(house, tour_file):
+    changes = {"password_hash": house.store.passwords.hash("a password of my own")}
+    house.store.people.change_silently(house.who("administrator"), changes)
+    browser = browser_at(house)
+    assert switch(browser, "administrator").status_code == 409
+    assert "session" not in browser.cookies
+
+
+def test_another_site_can_neither_switch_nor_be_redirected_to(house, tour_file):
+    browser = browser_at(house)
+    assert switch(browser, "volunteer", csrf="forged").status_code == 403
+    assert "example.org" not in switch(browser, "volunteer", next="//example.org").location
