@@ -8,14 +8,22 @@ time currency; the service record has it at once.
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import datetime, time, timedelta, tzinfo
-from typing import Any
+from typing import Any, TypedDict
 
 from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.domain.rules import Source
 
 Batch = dict[str, Any]
-"""{_id, organisation_id, organisation_path, at, due, lines: [{journal_id, volunteer_id, held}]};
-``held``: how many open objections hold the line."""
+"""{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and
+the fields of ``Deadline``; ``held``: how many open objections hold the line."""
+
+
+class Deadline(TypedDict):
+    """The end of a notice, with the length and the calendar fingerprint it was computed from."""
+
+    due: datetime
+    notice_days: int
+    calendar: str
 
 
 def batches_of(
@@ -32,28 +40,30 @@ def batches_of(
         if one["kind"] == "credit" and one["lines"][0]["minutes"] > 0:
             line = {"journal_id": one["_id"], "volunteer_id": one["volunteer_id"], "held": 0}
             found[one["organisation_id"], one["organisation_path"]].append(line)
-    return [
+    batches = [
         {
             "_id": f"{block['_id']}:{organisation_id}",
             "organisation_id": organisation_id,
             "organisation_path": path,
             "at": block["at"],
-            "due": due(block["at"], path, rules, days, zone),
             "lines": lines,
         }
         for (organisation_id, path), lines in found.items()
     ]
+    return [{**batch, **deadline_of(batch, rules, days, zone)} for batch in batches]
 
 
-def due(at: datetime, path: str, rules: Source, days: WorkingDays, zone: tzinfo) -> datetime:
-    """When what is credited at ``at`` becomes final: the end of the last working day of its
-    notice, in local time; at once where there is none."""
-    today = at.astimezone(zone).date()
-    working_days = rules.rules_for(path, today).notice_days
-    if not working_days:
-        return at
-    last = days.after(today, working_days)
-    return datetime.combine(last + timedelta(days=1), time(), zone)
+def deadline_of(batch: Batch, rules: Source, days: WorkingDays, zone: tzinfo) -> Deadline:
+    """Compute when a batch becomes final: at the end of its last working day in local time, or
+    at once where there is no notice. A batch keeps the notice length it was opened with."""
+    due = batch["at"]
+    opened = due.astimezone(zone).date()
+    length = batch.get("notice_days")
+    if length is None:
+        length = rules.rules_for(batch["organisation_path"], opened).notice_days
+    if length:
+        due = datetime.combine(days.after(opened, length) + timedelta(days=1), time(), zone)
+    return {"due": due, "notice_days": length, "calendar": days.fingerprint()}
 
 
 def earns(credit: Mapping[str, Any], rules: Source, zone: tzinfo) -> int:

@@ -7,6 +7,7 @@ the year before: of a year it has not spoken of yet, plain weekdays are all that
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from hashlib import sha256
 
 _ONE_DAY = timedelta(days=1)
 _SATURDAY = 5
@@ -49,5 +50,10 @@ class WorkingDays:
         return sum(self.works(day + timedelta(days=step)) for step in range(1, span + 1))
 
     def unknown(self, first: date, last: date) -> list[int]:
-        """The years from ``first`` to ``last`` whose holidays are not announced yet: a warning."""
+        """The years from ``first`` to ``last`` for which no schedule is installed."""
         return [year for year in range(first.year, last.year + 1) if year not in self.years]
+
+    def fingerprint(self) -> str:
+        """Return a digest that changes whenever the schedule or an override does."""
+        parts = (self.free, self.worked, self.years, self.overrides.items())
+        return sha256(repr([sorted(map(str, part)) for part in parts]).encode()).hexdigest()[:16]

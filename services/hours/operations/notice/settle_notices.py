@@ -13,20 +13,32 @@ from services.hours.context import Context
 from services.hours.domain.journals import Journal, entry_of, journal_id
 from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
 from services.hours.domain.ledger.earning import capped, earned, excess
-from services.hours.domain.notice.batches import Batch, earns
+from services.hours.domain.notice.batches import Batch, deadline_of, earns
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.store import Store
 
 LOTS_A_ROUND = 50
+_DEADLINES_PER_WRITE = 500
 
 
 def settle_notices(*, context: Context) -> int:
     """One round; returns how many batches were looked at."""
+    _recompute_deadlines(context)
     now = context.clock()
     due = context.store.notices.due(now, LOTS_A_ROUND)
     for batch_id in due:
         context.store.transaction(partial(_settle, batch_id, context, now))
     return len(due)
+
+
+def _recompute_deadlines(context: Context) -> None:
+    """Update open notices after an upgrade or an administrator changed the calendar."""
+    store = context.store
+    days, rules = store.calendar.days(), store.rules.book()
+    while batches := store.notices.outdated(days.fingerprint(), _DEADLINES_PER_WRITE):
+        store.notices.set_deadlines(
+            {batch["_id"]: deadline_of(batch, rules, days, context.zone) for batch in batches}
+        )
 
 
 def _settle(batch_id: str, context: Context, now: datetime, session: ClientSession) -> None:

@@ -5,7 +5,7 @@ notices   _id = "<block>:<organisation>": credits in public notice, domain/notic
 followed  _id = a chain of the record; ``block``: the last block whose credits are in notice
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
@@ -13,12 +13,13 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.journals import Journal
 from services.hours.domain.ledger.blocks import BLOCK, Block, block_id, names_of
-from services.hours.domain.notice.batches import Batch
+from services.hours.domain.notice.batches import Batch, Deadline
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "notices"
 INDEXES = [
     IndexModel([("waiting", ASCENDING), ("due", ASCENDING)], name="due"),
+    IndexModel([("calendar", ASCENDING)], name="calendar"),
     IndexModel([("lines.journal_id", ASCENDING)], name="lines"),
     IndexModel([("_id", DESCENDING), ("organisation_path", ASCENDING)], name="organisation"),
 ]
@@ -84,6 +85,15 @@ class Notices:
         """Take a line out of its batch, if it is in one: its credit was reversed."""
         line = {"journal_id": journal_id}
         self._rows.update_many({"lines.journal_id": journal_id}, {"$pull": {"lines": line}})
+
+    def outdated(self, calendar: str, limit: int) -> list[Batch]:
+        """Return batches, without lines, whose deadline was computed from another calendar."""
+        return list(self._rows.find({"calendar": {"$ne": calendar}}, {"lines": 0}, limit=limit))
+
+    def set_deadlines(self, deadlines: Mapping[str, Deadline]) -> None:
+        """Replace deadlines, by batch id."""
+        writes = [UpdateOne({"_id": key}, {"$set": value}) for key, value in deadlines.items()]
+        self._rows.bulk_write(writes, ordered=False)
 
     def due(self, now: datetime, most: int) -> list[str]:
         """The ids of batches whose notice is over, the longest first."""

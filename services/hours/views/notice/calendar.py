@@ -1,14 +1,30 @@
 """The calendar of a year, as far as it differs from plain weekdays."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
 from services.hours.store import Store
 
-_NOT_ANNOUNCED = {
-    "zh": "{year}年的节假日安排尚未公布：暂按周一至周五为工作日计算，公布后请补录。",
-    "en": "The holidays of {year} are not announced yet: plain weekdays count until they are.",
+_NO_SCHEDULE = {
+    "zh": (
+        "本系统没有{years}年的节假日安排，期限暂按周一至周五及已录入的调整计算。"
+        "国务院公布后，请升级系统，或由管理员在“工作日历”中录入放假和调休日期；"
+        "未办结事项的期限会自动重算。"
+    ),
+    "en": (
+        "This installation has no schedule for {years}, so deadlines count Monday to Friday, apart "
+        "from exceptions entered. Once the State Council publishes it, upgrade Kindhours or have "
+        "an administrator enter the holidays and make-up days under Working days. "
+        "Open deadlines are then recomputed."
+    ),
 }
+
+
+def missing_schedule_warning(years: Sequence[int], language: str) -> str:
+    """Explain that no holiday schedule is installed for these years, and what to do."""
+    separator = "、" if language == "zh" else ", "
+    return _NO_SCHEDULE[language].format(years=separator.join(map(str, years)))
 
 
 def year_of(year: int, *, store: Store, language: str) -> dict[str, Any]:
@@ -21,7 +37,7 @@ def year_of(year: int, *, store: Store, language: str) -> dict[str, Any]:
     return {
         "year": year,
         "announced": announced,
-        "warning": None if announced else _NOT_ANNOUNCED[language].format(year=year),
+        "warning": None if announced else missing_schedule_warning([year], language),
         "days": [
             {"day": day, "working": days.works(day), "reason": said.get(day, {}).get("reason")}
             for day in sorted((known - weekends_off) | set(said))

@@ -9,13 +9,10 @@ from services.hours.domain.notice import duties
 from services.hours.domain.notice.duties import Count, Duty, duty
 from services.hours.store import Store
 from services.hours.store.late.filed import BACK_ENTRIES, CORRECTIONS
+from services.hours.views.notice.calendar import missing_schedule_warning
 from shared.auth import Identity
 
 MOST_OF_A_KIND = 200
-_NOT_ANNOUNCED = {
-    "zh": "{years}年的节假日安排尚未公布，期限暂按周一至周五计算。",
-    "en": "The holidays of {years} are not announced yet: plain weekdays count until they are.",
-}
 
 
 def duties_of(
@@ -37,12 +34,11 @@ def duties_of(
     kinds = [one.kind for one in found]
     last = max((one.due for one in found), default=count.today)
     unknown = count.days.unknown(count.today, last)
-    years = ("、" if language == "zh" else ", ").join(map(str, unknown))
     return {
         "items": [_shown(one, people) for one in found],
         "late": sum(one.late for one in found),
         "more": any(kinds.count(kind) >= MOST_OF_A_KIND for kind in set(kinds)),
-        "warning": _NOT_ANNOUNCED[language].format(years=years) if unknown else None,
+        "warning": missing_schedule_warning(unknown, language) if unknown else None,
     }
 
 

@@ -1,7 +1,7 @@
 """Credits stand in public notice and then earn time currency, each once, whatever dies."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 import pytest
@@ -71,6 +71,36 @@ def test_a_credit_becomes_final_after_three_working_days(office: Office) -> None
     assert office.wallet() == 148
     assert office.batches() == []
     assert office.wallet(f"minted:{ORGANISATION}:2026-05") == -148
+
+
+def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(office: Office) -> None:
+    office.bank.hear(attendance())
+    office.show()
+    ruled(office, notice_days=1)
+    monday = date(2026, 5, 11)
+    office.store.calendar.say(monday, working=False, by="a", at=office.bank.clock(), reason="台风")
+    office.until(2026, 5, 13)
+    office.settle()
+    assert office.wallet() == 0
+    assert office.batches()[0]["due"] == datetime(2026, 5, 14, tzinfo=ZONE)
+    office.store.calendar.forget(monday)
+    office.settle()
+    assert office.wallet() == 148
+
+
+def test_a_notice_opened_without_the_2027_schedule_is_extended(office: Office) -> None:
+    office.until(2027, 2, 4, 15)  # the last working day before the Spring Festival
+    office.bank.hear(attendance())
+    office.show()
+    as_released = {
+        "$set": {"due": datetime(2027, 2, 10, tzinfo=ZONE)},
+        "$unset": {"calendar": "", "notice_days": ""},
+    }
+    office.bank.database["notices"].update_many({}, as_released)
+    office.until(2027, 2, 10)
+    office.settle()
+    assert office.wallet() == 0
+    assert office.batches()[0]["due"] == datetime(2027, 2, 17, tzinfo=ZONE)
 
 
 def test_without_notice_it_is_final_at_once(office: Office) -> None:

@@ -97,7 +97,7 @@ def test_a_year_without_a_calendar_gives_a_warning(town: Bank, due: Any) -> None
     found = due("zh")
     assert found["items"][0]["due"] == "2035-02-19", "plain weekdays"
     assert "2035" in found["warning"]
-    assert "尚未公布" in found["warning"]
+    assert "请升级系统" in found["warning"]
 
 
 def test_what_is_closed_or_to_come_is_not_due(town: Bank, due: Any) -> None:

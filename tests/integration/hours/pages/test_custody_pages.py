@@ -108,7 +108,7 @@ def test_an_administrator_of_all_says_whether_a_day_is_worked(counter: Counter) 
     page = sent(next(f for f in page.forms.values() if f.action.endswith("/forget")))
     assert told(page) == "As announced again."
     assert "县政府停工通知" not in page.text
-    assert "not announced yet" in counter.open().get(f"{path}?year=2035").text
+    assert "has no schedule for 2035" in counter.open().get(f"{path}?year=2035").text
 
 
 def test_who_signs_elsewhere_is_not_told(counter: Counter) -> None:

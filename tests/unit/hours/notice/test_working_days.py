@@ -19,6 +19,8 @@ CHINA = WorkingDays(*_announced())
         (date(2026, 2, 13), date(2026, 3, 5)),
         # New Year 2026: off until Saturday the 3rd, Sunday the 4th worked.
         (date(2025, 12, 31), date(2026, 1, 15)),
+        # New Year 2027: Friday the 1st off.
+        (date(2026, 12, 25), date(2027, 1, 11)),
         # An ordinary fortnight.
         (date(2026, 11, 6), date(2026, 11, 20)),
     ],
