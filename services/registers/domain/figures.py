@@ -29,6 +29,10 @@ class Period(NamedTuple):
         return Period(self.first, min(today, self.last))
 
     @property
+    def is_whole_half_years(self) -> bool:
+        return self.first[5:] in ("01-01", "07-01") and self.last[5:] in _LAST_OF_HALVES
+
+    @property
     def year_before(self) -> "Period":
         return Period(*(f"{int(day[:4]) - 1}{day[4:]}" for day in self))
 
@@ -92,13 +96,8 @@ def summed(figure: Figure, period: Period) -> str | None:
     if figure.when != "in" or not figure.of.keys() <= _IN_SUMS or figure.of["what"] in AHEAD:
         return None
     if figure.take == "different:who":
-        whole = _whole(period, ("01-01", "07-01"), _LAST_OF_HALVES)
-        return "halves" if whole and "kind" not in figure.of else None
+        return "halves" if period.is_whole_half_years and "kind" not in figure.of else None
     if figure.take == "rows" or figure.take.removeprefix("sum:") in SUMS:
         after = (date.fromisoformat(period.last) + timedelta(days=1)).isoformat()
         return "months" if period.first.endswith("-01") and after.endswith("-01") else None
     return None
-
-
-def _whole(period: Period, firsts: tuple[str, ...], lasts: tuple[str, ...]) -> bool:
-    return period.first[5:] in firsts and period.last[5:] in lasts

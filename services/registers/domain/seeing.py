@@ -1,6 +1,6 @@
 """Few are somebody: "one case of violence in this village in May" names a woman."""
 
-from services.registers.domain.figures import Figure
+from services.registers.domain.figures import WHOLES, Figure
 from services.registers.domain.reported import CLOSED as REPORTED_CLOSED
 
 CLOSED = ("request", "incident")
@@ -9,7 +9,9 @@ _FROM_TOWN_UPWARD = ("city", "county", "town")
 
 
 def is_closed(figure: Figure) -> bool:
-    """Whether lines about people in trouble are among its own: without a kind it has all."""
+    """Return whether the figure, or the whole it is a share of, counts confidential rows."""
+    if figure.share and is_closed(WHOLES[figure.share]):
+        return True
     what, kind = figure.of["what"], figure.of.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
     return what in CLOSED or (what == "reported" and bool(kinds & {None, *REPORTED_CLOSED}))

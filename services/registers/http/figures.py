@@ -77,6 +77,14 @@ class FigureAnswer(Schema):
     value = fields.Float(required=True)
     items = fields.List(fields.Nested(LineAnswer()), required=True)
     next_cursor = fields.String(required=True, allow_none=True)
+    withheld = fields.String(
+        required=True,
+        validate=validate.OneOf(("nothing", "rows", "rows_and_value")),
+        metadata={
+            "description": "rows: other organisations' help requests are counted but not listed. "
+            "rows_and_value: they are not counted either, as the period is not whole half-years."
+        },
+    )
 
 
 def blueprint(context: Context) -> Blueprint:

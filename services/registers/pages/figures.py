@@ -53,6 +53,7 @@ def pages(context: Context) -> Pages:
             "registers/figure.html", title=str(WHATS[args["what"]]), value=plain(found["value"]),
             first=args["first"], last=args["last"], organisation=about.organisation["name"],
             items=[{**one, "href": _href(one)} for one in found["items"]],
+            withheld=found["withheld"],
             next_cursor=found["next_cursor"], back=("/desk/report", t("工作总结", "Work report")),
         )  # fmt: skip
 

@@ -18,6 +18,7 @@ from pymongo.errors import OperationFailure
 
 from services.registers.domain.figures import AHEAD, SUMS, Figure
 from services.registers.domain.lines import Line
+from services.registers.domain.reported import CLOSED
 from services.registers.store.moves import Moves
 from services.registers.store.sums import HALVES, MONTHS, sums_of, value_of
 from shared.storage.mongo import Db, Document
@@ -49,6 +50,12 @@ INDEXES = {
     ],
     HALVES: [IndexModel([*_ASKED, ("who", ASCENDING)], name="people")],
 }
+
+
+def only_readable(match: Document, own_paths: list[str]) -> Document:
+    """Restrict a query to public rows and the confidential rows of exactly these organisations."""
+    confidential = {"what": "reported", "kind": {"$in": sorted(CLOSED)}}
+    return {**match, "$nor": [{**confidential, "path": {"$nin": own_paths}}]}
 
 
 class Lines:

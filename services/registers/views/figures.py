@@ -13,6 +13,7 @@ from services.registers.domain.figures import AHEAD, WHOLES, Figure, Period, fil
 from services.registers.domain.lines import home_of
 from services.registers.domain.refusals import OnlyTheDesk
 from services.registers.domain.seeing import is_closed, points_at_somebody
+from services.registers.store.lines import only_readable
 from shared import paging
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -65,6 +66,8 @@ class Asked:
             return None
         if figure.share:
             whole = self._count(WHOLES[figure.share])
+            if self.hides(WHOLES[figure.share], whole):
+                return None
             found = 100 * found / whole if whole else 0
         return figure.natural(found)
 
@@ -103,26 +106,40 @@ class Asked:
         return self.context.store.lines.belonging(wanted, today, also=also)
 
     def page(self, figure: Figure, cursor: str | None, limit: int) -> Plain:
-        """{value, items, next_cursor}: the latest first. Raises OnlyTheDesk, CursorInvalid."""
+        """Return the value and a page of the rows that the caller may read, newest first.
+
+        Raises OnlyTheDesk, CursorInvalid.
+        """
         if is_closed(figure) and not self._at_home():
             raise OnlyTheDesk
         after = _last_of(cursor) if cursor else None
-        found = self.context.store.lines.page(self._match(figure), after, limit + 1)
+        found = self.context.store.lines.page(self._readable(figure), after, limit + 1)
         items, more = found[:limit], len(found) > limit
         further = paging.encode([items[-1]["day"], items[-1]["_id"]]) if more else None
         return {
             "value": self.natural(figure),
             "items": self._said(items),
             "next_cursor": further,
+            "withheld": self._withheld(figure),
         }
+
+    def _withheld(self, figure: Figure) -> str:
+        """Name the restriction that applies. It never depends on whether hidden rows exist."""
+        if not is_closed(figure):
+            return "nothing"
+        return "rows" if self.period.is_whole_half_years else "rows_and_value"
 
     def _at_home(self) -> bool:
         return self.organisation["path"] in self.by.paths("coordinator")
 
     def _count(self, figure: Figure) -> int:
-        return self.context.store.lines.figure(
-            figure, self._match(figure), summed(figure, self.period)
-        )
+        # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
+        match = self._match(figure) if self.period.is_whole_half_years else self._readable(figure)
+        return self.context.store.lines.figure(figure, match, summed(figure, self.period))
+
+    def _readable(self, figure: Figure) -> Document:
+        match = self._match(figure)
+        return only_readable(match, self.by.paths("coordinator")) if is_closed(figure) else match
 
     def _match(self, figure: Figure) -> Document:
         belongings = belongings_of(figure, self.context)

@@ -98,11 +98,15 @@ class Report:
         }
         if not hidden:
             return sentence
-        few = wording.said_of(
-            {"figure": next(iter(hidden))}, hidden, language, self.context.settings.fewest
-        )
+        # A rate would give the hidden numbers away: 66.67 % is two of three.
+        rates = (name for name in values if name in self.figures and self.figures[name][0].share)
+        hidden |= {name: Number(None, "%") for name in rates}
+        fewest = self.context.settings.fewest
         pieces = [
-            {**one, "text": few} if one["figure"] in hidden else one for one in sentence["pieces"]
+            {**piece, "text": wording.said_of(piece, hidden, language, fewest)}
+            if piece["figure"] in hidden
+            else piece
+            for piece in sentence["pieces"]
         ]
         figures = [
             {**one, "value": None} if one["name"] in hidden else one for one in sentence["figures"]

@@ -163,3 +163,58 @@ def test_where_memory_is_short_the_disk_helps(
         for one, value in before.items():
             admin.command({"setParameter": 1, one: value})
     assert found["value"] == 2
+
+
+@pytest.fixture
+def help_requests(store: Store) -> None:
+    """Confidential figures of the village and the town, and a public one of the village."""
+    common = {"what": "reported", "day": "2026-05-04", "ids": []}
+    rows = {
+        key: {**common, "_id": key, "kind": kind, "path": path, "people": people}
+        for key, kind, path, people in (
+            ("village-calls", "calls", PATH, 1),
+            ("town-calls", "calls", ABOVE, 10),
+            ("parcels", "parcels", PATH, 100),
+        )
+    }
+    store.transaction(lambda session: store.lines.put({}, rows, session))
+
+
+@pytest.mark.usefixtures("help_requests")
+def test_each_confidential_row_is_authorised(client: FlaskClient, bearer: Bearer) -> None:
+    town = bearer("0" * 24, [("coordinator", ABOVE)])
+    both = bearer("0" * 24, [("coordinator", ABOVE), ("coordinator", PATH)])
+    query = {"what": "reported", "take": "sum:people", "organisation_id": TOWN}
+    figure = ask(client, town, **query)
+    assert [row["id"] for row in figure["items"]] == ["town-calls", "parcels"]
+    assert (figure["value"], figure["withheld"]) == (111, "rows")
+    assert ask(client, town, **query, kind="calls", limit=1)["next_cursor"] is None
+    assert len(ask(client, both, **query)["items"]) == 3
+
+
+@pytest.mark.usefixtures("help_requests")
+@pytest.mark.parametrize(
+    "period",
+    [
+        {"first": "2026-05-04", "last": "2026-05-04"},
+        {"first": "2026-05-01", "last": "2026-05-31"},
+        {"last": "2026-05-04", "when": "standing"},
+    ],
+)
+def test_narrowing_the_period_does_not_reveal_the_day(
+    client: FlaskClient, bearer: Bearer, period: dict[str, str]
+) -> None:
+    town = bearer("0" * 24, [("coordinator", ABOVE)])
+    query = {"what": "reported", "take": "sum:people", **period}
+    figure = ask(client, town, **query, kind="calls")
+    assert (figure["value"], figure["withheld"]) == (10, "rows_and_value")
+    assert ask(client, town, **query, kind="parcels", share="help")["value"] == 1000
+
+
+@pytest.mark.usefixtures("help_requests")
+def test_a_share_does_not_reveal_its_confidential_denominator(
+    client: FlaskClient, bearer: Bearer
+) -> None:
+    query = {"what": "reported", "kind": "parcels", "share": "help", "organisation_id": VILLAGE}
+    town = bearer("0" * 24, [("coordinator", ABOVE)])
+    assert client.get("/api/v1/figures", query_string=YEAR | query, headers=town).status_code == 403

@@ -49,6 +49,8 @@ def said_of(piece: Piece, numbers: Mapping[str, Number], language: str, fewest: 
         return piece
     value, unit = numbers.get(piece["figure"], Number(0, ""))
     if value is None:
+        if unit == "%":
+            return "—"
         return f"fewer than {fewest}" if language == "en" else f"少于{fewest}"
     return (about if piece["about"] else exactly)(value, unit, language)
 
