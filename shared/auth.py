@@ -67,6 +67,8 @@ class Identity:
     session_id: str = field(default="", compare=False)
     since: int = field(default=0, compare=False)
     """When her powers were looked up, in seconds since 1970."""
+    name: str = field(default="", compare=False, repr=False)
+    """Display name for the page header. Empty in tokens of earlier releases."""
 
     def has(self, role: str) -> bool:
         """Whether the person has ``role`` anywhere; everybody signed in is a volunteer."""

@@ -22,6 +22,7 @@ ISSUER = "kindhours"
 _PEM = re.compile("-----BEGIN PUBLIC KEY-----.+?-----END PUBLIC KEY-----", re.DOTALL)
 _RAW = -15  # deflated, without zlib's own header
 _LONGEST = 64 * 1024
+_MAX_NAME_LENGTH = 20  # the token must fit a cookie
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
 
@@ -48,6 +49,8 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["provisional"] = True
     if identity.session_id:
         claims["sid"] = identity.session_id
+    if name := identity.name:
+        claims["name"] = name if len(name) <= _MAX_NAME_LENGTH else f"{name[:_MAX_NAME_LENGTH]}…"
     return jwt.encode(claims, private_key, algorithm="EdDSA")
 
 
@@ -83,6 +86,7 @@ def _checked(token: str, public_keys: str) -> tuple[Identity, int]:
         provisional="provisional" in claims,
         session_id=str(claims.get("sid", "")),
         since=int(claims.get("iat", 0)),
+        name=str(claims.get("name", "")),
     )
     return identity, int(claims["exp"])
 

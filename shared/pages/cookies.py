@@ -70,6 +70,11 @@ def choice(name: str) -> str | None:
     return None
 
 
+def remember_language(response: Response, language: str) -> None:
+    """Show this browser's pages in ``language`` from now on."""
+    put(response, LANGUAGE, language, seconds=_YEAR)
+
+
 def keep_choices(response: Response) -> None:
     """Remember for a year what this address chose."""
     for name in _CHOICES:

@@ -24,3 +24,11 @@ def test_it_takes_two_lines_on_a_phone_too(visits: Visits, way: Way) -> None:
         seen = page.evaluate(_LINES)
         assert seen["apart"] < 5, "the choices stand below the name"
         assert seen["lines"] == [1, 1]
+
+
+def test_staff_see_their_name_and_what_is_on_now(visits: Visits, way: Way) -> None:
+    with visits.by(way, "organiser") as page:
+        page.goto("/sign-in")
+        assert page.locator("main h2").first.get_attribute("id") == "running"
+        assert page.locator(".top .user-name").inner_text() == visits.scene.people["organiser"].name
+        assert page.evaluate(_LINES)["apart"] < 5

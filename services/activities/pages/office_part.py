@@ -7,11 +7,13 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.http.inputs import ActivitiesArgs
 from services.activities.views import activities as views
+from services.activities.views.my_activities import list_running
 from services.activities.views.waiting import waiting
 from shared.pages import Pages, fragment
 from shared.web import allow, current
 
 _A_FEW = 8
+_MAX_RUNNING = 3
 
 
 def pages(context: Context) -> Pages:
@@ -23,6 +25,20 @@ def pages(context: Context) -> Pages:
     def office() -> Response:
         found = waiting(current(), store=context.store, now=context.clock())
         return fragment("activities/parts/office.html", waiting=found)
+
+    @routes.get("/on-now")
+    @allow("organiser")
+    def on_now() -> Response:
+        """Render the activities that are open for check-in."""
+        now = context.clock()
+        rows = list_running(current(), _MAX_RUNNING + 1, context=context, now=now)
+        return fragment(
+            "activities/parts/on_now.html",
+            rows=rows[:_MAX_RUNNING],
+            has_more=len(rows) > _MAX_RUNNING,
+            now=now,
+            early=context.settings.check_in_opens_minutes,
+        )
 
     @routes.get("/search")
     @allow("organiser")

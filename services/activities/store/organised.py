@@ -66,6 +66,14 @@ class Organised:
         found = self._activities.find({"$and": [whose, wanted]}, {"outbox": 0})
         return list(found.sort([("starts_at", order), ("_id", order)]).skip(skip).limit(most))
 
+    def running(
+        self, whose: Document, now: datetime, starts_by: datetime, limit: int
+    ) -> list[Document]:
+        """Find published activities with a shift that starts by ``starts_by`` and is not over."""
+        shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
+        query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
+        return self.activities(whose, query, limit, newest=True)
+
     def last_results(self, activity: Document) -> Document | None:
         """What the last one of its kind and unit came to, where that was counted."""
         alike = {name: activity[name] for name in ("organisation_id", "kind")}

@@ -48,6 +48,20 @@ def my_activities(
     }
 
 
+def list_running(identity: Identity, limit: int, *, context: Context, now: datetime) -> list[Plain]:
+    """List activities open for check-in: the caller's own first, then those of her units."""
+    store = context.store
+    starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
+    rows = {
+        row["_id"]: row
+        for all_units in (False, True)
+        for row in store.organised.running(
+            _whose(identity, all_units, store), now, starts_by, limit
+        )
+    }
+    return list(_with_numbers(list(rows.values())[:limit], store, now).values())
+
+
 def done(
     identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
 ) -> tuple[list[Plain], bool]:

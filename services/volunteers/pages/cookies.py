@@ -6,13 +6,20 @@ from services.volunteers.operations.accounts.sign_in import Signed
 from services.volunteers.settings import VolunteerSettings
 from shared.pages import cookies
 from shared.tokens import short
+from shared.web.problems import language
 
 RENEWAL_PATH = "/session"
 """The one place that needs the refresh token, so the only one it is sent to."""
 
 
 def keep(response: Response, signed: Signed, own: VolunteerSettings) -> Response:
-    """Give the browser a session. The access token is over long before its cookie: so a page can
+    """Start a session in the language being read, which the account's would otherwise replace."""
+    cookies.remember_language(response, language())
+    return set_tokens(response, signed, own)
+
+
+def set_tokens(response: Response, signed: Signed, own: VolunteerSettings) -> Response:
+    """Store a session's tokens. The access token is over long before its cookie: so a page can
     tell "over, renew it" from "never signed in"."""
     seconds = own.session_days * 24 * 3600
     cookies.put(response, cookies.SESSION, short(signed.access_token), seconds=seconds)

@@ -35,7 +35,7 @@ def pages(context: Context) -> Pages:
             return cookies.forget(make_response(redirect(address, 303)))
         if request.method == "GET" and request.accept_mimetypes.best == "text/html":
             there = consent.way(there, signed.volunteer_id, context)
-        return cookies.keep(make_response(redirect(there, 307)), signed, context.settings)
+        return cookies.set_tokens(make_response(redirect(there, 307)), signed, context.settings)
 
     @routes.route("/sign-out", methods=["GET", "POST"])
     @allow("public", secret=True)

@@ -10,8 +10,15 @@ from services.volunteers.http.session_inputs import CodeInput, SignInInput
 from services.volunteers.operations.accounts.recover_password import codes_by
 from services.volunteers.operations.accounts.set_password import use_sign_in_code
 from services.volunteers.operations.accounts.set_second_factor import OneTimeCodeNeeded
-from services.volunteers.operations.accounts.sign_in import Signed, SignIn, SignInFailed, sign_in
+from services.volunteers.operations.accounts.sign_in import (
+    Signed,
+    SignIn,
+    SignInFailed,
+    identity_of,
+    sign_in,
+)
 from services.volunteers.pages import consent, cookies
+from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.addresses import inside, own
 from shared.refusal import Invalid
@@ -48,8 +55,8 @@ def pages(context: Context) -> Pages:
     def enter() -> Response:
         """Phone (or number) and password; on to ``next``, which is a path of ours."""
         there = own(request.args.get("next"))
-        if request.method == "GET" and current_or_none():
-            return make_response(redirect(there, 303))
+        if request.method == "GET" and (identity := current_or_none()):
+            return make_response(redirect(_landing_page(there, identity), 303))
         form = Form()
         if form.sent and form.attempt(lambda: _begin(form.load(SignInInput()), context)):
             return go_on(there, form.result, context)
@@ -108,8 +115,14 @@ def _use_code(form: Form, context: Context) -> Signed | None:
 
 def go_on(there: str, signed: Signed, context: Context) -> Response:
     """To where she wanted to go; past the statement on personal data where it has changed."""
-    there = consent.way(there, signed.volunteer_id, context)
+    identity = identity_of(context.store.people.get(signed.volunteer_id))
+    there = consent.way(_landing_page(there, identity), signed.volunteer_id, context)
     return cookies.keep(make_response(redirect(there, 303)), signed, context.settings)
+
+
+def _landing_page(requested: str, identity: Identity) -> str:
+    """Send staff to their work unless they asked for a particular page."""
+    return "/office" if requested == "/" and identity.has("organiser") else requested
 
 
 def _shown(name: str, title: str, form: Form, there: str, *, codes: bool = False) -> Response:

@@ -32,7 +32,8 @@ def test_all_roles_fit_a_header_and_a_cookie(
     assert len(with_role(held, held[0])) == len(held), "given again it is no more"
     grants = tuple(Grant(one["role"], one["organisation_path"]) for one in held)
     ids = (id_from("her"), id_from("session"))
-    her = Identity(ids[0], "KH12345678", grants, provisional=True, session_id=ids[1])
+    name = "".join(chr(0x20000 + 797 * index) for index in range(50))
+    her = Identity(ids[0], "KH12345678", grants, provisional=True, session_id=ids[1], name=name)
     token = sign(her, token_keys[0], at=datetime(2026, 11, 21, tzinfo=UTC), minutes=15)
     assert len(f"Authorization: Bearer {token}") <= HEADER
     assert len(f"session={short(token)}") <= COOKIE

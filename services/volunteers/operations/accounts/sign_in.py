@@ -174,6 +174,7 @@ def identity_of(person: Document) -> Identity:
         person["language"],
         provisional,
         since=int(person["not_before"].timestamp()) if "not_before" in person else 0,
+        name=person["name"],
     )
 
 

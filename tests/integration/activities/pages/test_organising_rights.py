@@ -56,6 +56,17 @@ def test_a_step_of_somebody_else_is_refused(office: Office, step: str) -> None:
     assert office.store.activities.require(key)["status"] == "published"
 
 
+def test_on_now_lists_running_shifts_within_scope(office: Office) -> None:
+    path = "/activities/parts/on-now"
+    [shift] = office.store.activities.require(office.published()["activity_id"])["shifts"]
+    assert not organiser(office).get(path).text.strip()
+    office.clock.now = shift["start"]
+    for role, links in (("organiser", 1), ("coordinator", 1), ("elsewhere", 0)):
+        assert READERS[role](office).get(path).text.count('href="/onsite/') == links
+    office.clock.now = shift["end"]
+    assert not organiser(office).get(path).text.strip()
+
+
 def test_a_form_of_another_site_is_refused(office: Office) -> None:
     key = office.published()["activity_id"]
     hers = organiser(office)

@@ -46,7 +46,7 @@ def test_the_public_address_decides(by_https: House) -> None:
 def test_a_proxy_that_is_believed_does_too(house: House) -> None:
     https = {"HTTP_X_FORWARDED_PROTO": "https", "wsgi.url_scheme": "https"}
     _, answer = sign_in(house, **https)
-    assert names(answer) == SECURE
+    assert names(answer) == {*SECURE, "language"}
 
 
 def test_a_session_from_before_goes_on_and_gets_the_new_names(by_https: House) -> None:

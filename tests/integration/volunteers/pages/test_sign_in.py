@@ -53,6 +53,24 @@ def test_on_the_way_to_a_check_in_the_page_says_what_to_do_when_the_code_is_over
     assert "如已更换，请再扫一次" not in browser.get("/sign-in?next=/my/shifts").text
 
 
+def test_sign_in_keeps_the_language_and_the_header_names_the_user(house: House) -> None:
+    browser = open_browser(house.app)
+    browser.extra_environ["HTTP_ACCEPT_LANGUAGE"] = "en-GB"
+    form = browser.get("/sign-in?next=/me").forms[0]
+    form["phone"], form["password"] = phone_of(house, "volunteer"), PASSWORD
+    page = form.submit().follow()
+    assert house.who("volunteer")["language"] == "zh"
+    assert page.headers["Content-Language"] == "en"
+    assert "王小芳" in page.html.header.text
+
+
+@pytest.mark.parametrize(("query", "target"), [("?next=/", "/office"), ("?next=/c", "/c")])
+def test_staff_land_on_their_work_by_default(house: House, query: str, target: str) -> None:
+    browser, response = signing_in(house, phone_of(house, "organiser"), to=f"/sign-in{query}")
+    assert response.headers["Location"] == target
+    assert browser.get(f"/sign-in{query}").headers["Location"] == target
+
+
 def test_a_wrong_password_is_told_and_the_phone_stays(house: House) -> None:
     _, answer = signing_in(house, "13900000004", "wrong password")
     assert answer.status_int == 422
