@@ -32,6 +32,8 @@ class Field(fields.Field):
     missing: type[Invalid] = FieldMissing
     choose: Callable[[Identity, Any], Sequence[tuple[str, str]]] | None = None
     key: str = ""
+    qualifies: str = ""
+    """Name of the field that this one explains. Forms require it whenever that one is filled in."""
 
     @property
     def kept(self) -> str:

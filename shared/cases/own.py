@@ -24,7 +24,7 @@ class OfficeForm(NamedTuple):
     def asked(self, fields: Iterable[Field]) -> list[Field]:
         """Those of the fields that are asked for, and its own as a form names them."""
         own = (replace(one, name=f"own.{_input(one)}") for one in self.own)
-        return [*(one for one in fields if one.name not in self.without), *own]
+        return [*(one for one in fields if (one.qualifies or one.name) not in self.without), *own]
 
     def said(self, record: Record) -> list[tuple[Field, Any]]:
         """What a record says of its own fields, also of those that are no longer asked for."""

@@ -21,7 +21,17 @@ Moment = tuple[date | None, str]
 ARCHIVE = "archive"
 MOST_SHIFTS = 200
 _ROLE = "志愿者"
-_SHARED = ["title", "kind", "description", "risks", "address", "latitude", "longitude", "contact"]
+_SHARED = [
+    "title",
+    "kind",
+    "description",
+    "risks",
+    "address",
+    "latitude",
+    "longitude",
+    "map",
+    "contact",
+]
 
 
 class DayMissing(Invalid):

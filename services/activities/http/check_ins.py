@@ -38,7 +38,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.response(200, answers.PresenceAnswer())
     def come(body: Plain) -> Plain:
         """Check in with a scanned token, typed digits or a location."""
-        return check_in(_claim(body), context=context)
+        return check_in(claim_of(body), context=context)
 
     @routes.post("/check-outs")
     @allow("volunteer", provisional=True)
@@ -46,7 +46,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.response(200, answers.AttendanceAnswer())
     def go(body: Plain) -> Plain:
         """Check out the same way; the hours follow by themselves."""
-        return check_out(_claim(body), context=context)
+        return check_out(claim_of(body), context=context)
 
 
 def _for_organisers(routes: Blueprint, context: Context) -> None:
@@ -79,7 +79,8 @@ def _for_organisers(routes: Blueprint, context: Context) -> None:
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
 
-def _claim(body: Plain) -> Claim:
+def claim_of(body: Plain) -> Claim:
+    """Build the caller's claim from a loaded ``ClaimInput``."""
     where = {name: body.pop(name, None) for name in ("latitude", "longitude")}
     phone = None if where["latitude"] is None else Point(where["latitude"], where["longitude"])
     who = current()

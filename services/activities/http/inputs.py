@@ -2,10 +2,11 @@
 
 from typing import Any, ClassVar
 
-from marshmallow import fields, validate
+from marshmallow import fields, post_load, validate
 
 from services.activities.domain import courses
 from shared.contracts.activity_fields import FIELDS, GIVES
+from shared.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
 from shared.web.described import changed, taken
 from shared.web.schemas import (
     CursorArgs,
@@ -24,7 +25,7 @@ _PLACES = 100_000
 
 
 class Degrees(fields.Float):
-    """Degrees, WGS 84, as a JSON number."""
+    """Degrees, as a JSON number."""
 
     def __init__(self, most: int) -> None:
         super().__init__(required=True, allow_nan=False, validate=validate.Range(-most, most))
@@ -39,6 +40,12 @@ class Degrees(fields.Float):
 class PointInput(Input):
     latitude = Degrees(90)
     longitude = Degrees(180)
+    map = fields.String(validate=validate.OneOf([*MAPS]), metadata={"description": MAP_DESCRIPTION})
+
+    @post_load
+    def _convert(self, data: dict[str, Any], **_: Any) -> dict[str, float]:
+        latitude, longitude = to_wgs84(data["latitude"], data["longitude"], data.get("map"))
+        return {"latitude": latitude, "longitude": longitude}
 
 
 def _minimum() -> WholeNumber:

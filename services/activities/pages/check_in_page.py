@@ -1,15 +1,16 @@
-"""/c : check in and out by six digits; /c/<token> : by scanning the organiser's screen.
+"""/c : check in and out by six digits or by location; /c/<token> : by scanning a code.
 
 Looking changes nothing: every step is a form with one big button.
 """
 
 from typing import Any
 
-from flask import Response, redirect
+from flask import Response, redirect, request
 from marshmallow import fields, validate
 
 from services.activities.context import Context
 from services.activities.domain.codes import CodeExpired, CodeNotOurs
+from services.activities.http.check_ins import claim_of
 from services.activities.http.presence_schemas import ClaimInput, Digits
 from services.activities.operations.presence.check_in import check_in
 from services.activities.operations.presence.check_out import check_out
@@ -60,6 +61,7 @@ def _by_digits(routes: Pages, context: Context) -> None:
             status=form.status,
             form=form,
             row=rows[0] if rows else None,
+            by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
             state=state,
             next=None if rows else store.mine.next(current().volunteer_id, now),
         )
@@ -75,6 +77,8 @@ def _by_digits(routes: Pages, context: Context) -> None:
         form = Form()
 
         def move() -> Any:
+            if "latitude" in request.form:
+                return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
             body = form.load(DigitsInput())
             who = current()
             choice = ChooseShift(who.volunteer_id, body["digits"])
@@ -91,6 +95,11 @@ def _by_digits(routes: Pages, context: Context) -> None:
         return redirect("/c", 303)
 
 
+def _allows_location(shift_id: str, store: Store) -> bool:
+    activity = store.activities.of_shift(shift_id)
+    return bool(activity and activity["check_in"]["location"])
+
+
 def _by_token(routes: Pages, context: Context) -> None:
     @routes.get("/<string(minlength=7):token>")
     @allow("volunteer")
@@ -103,9 +112,7 @@ def _by_token(routes: Pages, context: Context) -> None:
         form = Form()
 
         def moved() -> Any:
-            body = form.load(ClaimInput())
-            who = current()
-            return _ROADS[way](Claim(who.volunteer_id, by=who, **body), context=context)
+            return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
 
         return _on(way, form) if form.attempt(moved) else _scanned(token, form, context)
 

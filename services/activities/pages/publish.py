@@ -23,6 +23,7 @@ from services.activities.settings import ActivitySettings
 from services.activities.views import my_activities as views
 from services.activities.views.organised import run_by
 from shared.contracts.activity_fields import BY_NAME, GIVES
+from shared.coordinates import MAPS, MapMissing
 from shared.copies import spellings
 from shared.pages import Pages, done, show, t
 from shared.pages.filling import filled
@@ -100,6 +101,10 @@ def whole(sheet: Sheet, loaded: Plain, before: Plain | None, context: Context) -
     fields = dict(loaded)
     if "point.latitude" in sheet.first:
         fields.setdefault("point", None)
+    if (point := fields.get("point")) and sheet.first.get("point.map") == "":
+        stored = (before or {}).get("point") or {}
+        if stored.get("coordinates") != [point["longitude"], point["latitude"]]:
+            raise MapMissing(field="point.map")
     if "course.share" in sheet.first:
         fields.setdefault("course", None)
     if "check_in.location" in sheet.boxes:
@@ -165,6 +170,7 @@ def shown(sheet: Sheet, activity: Plain | None, copied: Plain | None, context: C
         kinds=store.organised.kinds(me.paths("organiser")),
         deadlines=sheet_words.deadlines(sheet.value("withdrawal_minutes")),
         gives=GIVES,
+        maps=[(system, t(*labels)) for system, labels in MAPS.items()],
         most_weeks=weeks.MOST_WEEKS,
         later=following(activity, store) if activity else [],
     )

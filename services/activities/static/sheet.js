@@ -27,17 +27,6 @@
     ask.onerror = function () { plain(button); };
     ask.send(typed);
   });
-  /* Where the phone is, for the place of the activity. */
-  var locate = document.getElementById("locate");
-  if (locate && navigator.geolocation) {
-    locate.hidden = false;
-    locate.addEventListener("click", function () {
-      navigator.geolocation.getCurrentPosition(function (found) {
-        document.getElementById("f-point.latitude").value = found.coords.latitude.toFixed(6);
-        document.getElementById("f-point.longitude").value = found.coords.longitude.toFixed(6);
-      });
-    });
-  }
   /* A place brings its address, point and radius. */
   var place = document.getElementById("f-place_id");
   if (place) {
@@ -47,6 +36,7 @@
         var said = chosen.getAttribute("data-" + pair[0]);
         if (said) { document.getElementById("f-" + pair[1]).value = said; }
       });
+      if (chosen.hasAttribute("data-latitude")) { document.getElementById("f-point.map").value = "wgs84"; }
     });
   }
   /* An end that is empty or before its start follows the start. */

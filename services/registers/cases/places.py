@@ -10,6 +10,7 @@ from services.registers.views.places import USE, use_of
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact
+from shared.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 from shared.pages import t
 from shared.pages.words import on_day
 
@@ -26,11 +27,19 @@ STANDARD = {
 office that say yes or no."""
 
 
+def position_of(place: Record) -> tuple[float, float]:
+    """Return a place's latitude and longitude in WGS 84. Raises OutsideCountry."""
+    return to_wgs84(*point_of(place["point"]), place.get("map"))
+
+
 def _settle(case: Case) -> None:
     """Raises OutsideCountry."""
     record, place = case.record, None
     if record["point"]:
-        latitude, longitude = point_of(record["point"])
+        before = case.rows.find(record["_id"], case.session) or {}
+        if not record.get("map") and before.get("point") == record["point"]:
+            record["map"] = before.get("map")  # clients that omit the field must not move the place
+        latitude, longitude = position_of(record)
         place = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
     tell(case, PLACES, address=record["address"], place=place)
     _date(case)
@@ -100,6 +109,11 @@ PLACES = Kind(
         Field(
             name="point", zh="纬度和经度", en="latitude and longitude", needed=False, most=40,
             hint=("例如 29.4501, 119.8902", "Such as 29.4501, 119.8902"),
+        ),
+        Field(
+            name="map", zh="坐标来源", en="source of the coordinates", kind="choice", choices=MAPS,
+            needed=False, blank=None, qualifies="point", missing=MapMissing, about=MAP_DESCRIPTION,
+            hint=("填写了坐标时必选。", "Required if you enter coordinates."),
         ),
         Field(
             name="radius", zh="签到范围（米）", en="metres around for checking in", kind="number",

@@ -6,9 +6,8 @@ from typing import Any
 import segno
 from flask import Response
 
-from services.registers.cases.places import PLACES
+from services.registers.cases.places import PLACES, position_of
 from services.registers.context import Context
-from services.registers.domain.places import point_of
 from services.registers.store.activities import next_shift
 from shared.cases import reading
 from shared.cases.kind import Record
@@ -39,7 +38,7 @@ def public(context: Context) -> Pages:
         one = found(PLACES, key, context)
         return show(
             "registers/place.html", title=one["title"], place=one, types=_types(),
-            point=point_of(one["point"]) if one["point"] else None, on=_on(one, context),
+            point=position_of(one) if one["point"] else None, on=_on(one, context),
             back=("/places", t("阵地", "Places")),
         )  # fmt: skip
 

@@ -189,3 +189,13 @@ def test_the_documentation_names_every_field_of_the_form(activities: Office) -> 
     known = ["accept_valid", "dry_run", "file", "mapping", "organisation_id", "preview"]
     assert sorted(fields) == known
     assert "parameters" not in post
+
+
+def test_coordinates_from_amap_are_converted(activities: Office) -> None:
+    text = (
+        "活动名称,活动类别,日期,起止时间,人数,纬度,经度,坐标来源\n"
+        "义诊,健康,2027-03-01,09:00-12:00,5,39.916404,116.410244,高德\n"
+    )
+    assert counts(activities.bring(text)) == ("done", 1, 0, 0)
+    point = activities.store.activities.rows.find_one({})["point"]
+    assert [round(degrees, 5) for degrees in point["coordinates"]] == [116.404, 39.915]

@@ -17,6 +17,7 @@ from services.activities.operations.publishing.import_columns import COLUMNS
 from services.activities.store.titles import searchable
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.activity_fields import whole
+from shared.coordinates import to_wgs84
 from shared.ids import id_from, new_id
 from shared.imports.importer import Entry, Given
 from shared.imports.working import run_next
@@ -51,6 +52,9 @@ class ImportActivities:
         """One activity. Raises the refusals of drafting and of ``domain/imported.py``."""
         values, own, now = [row.values for row in rows], self._settings, self._clock()
         fields = activity_of(values, own.zone, now)
+        system = fields.pop("map", None)
+        if point := fields.get("point"):
+            point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
         unit = self._unit(values[0]["organisation"] or "", job)
         activity = self._composed(whole(fields))
         listed_as = values[0]["external_id"]

@@ -19,7 +19,7 @@ from shared.cases.own import OfficeForm
 from shared.cases.shown import Names, state_of, text_of
 from shared.cases.standing import rows_of
 
-_LEFT_OUT = ("organisation", "yes", "point", "radius", "budget")
+_LEFT_OUT = ("organisation", "yes", "point", "map", "radius", "budget")
 """Kinds and names of fields that have no column of their own."""
 
 

@@ -169,3 +169,27 @@ def test_only_a_form_of_ours_checks_anybody_in(office: Office) -> None:
     form = form_to(scan(site, browser), "/in")
     form.submit(headers={"Origin": "http://elsewhere.test"}, status=403)
     assert site.row()["open"] is None
+
+
+def test_check_in_and_out_by_location_where_the_activity_allows_it(office: Office) -> None:
+    site = Site(office)
+    browser = reader(office, site.people[0])
+    assert "定位签到" not in browser.get("/c").text
+    venue = {
+        "check_in": {"location": True, "radius": 200},
+        "point": {"type": "Point", "coordinates": [114.5149, 38.0428]},
+    }
+    office.store.activities.rows.update_one({"_id": site.activity_id}, {"$set": venue})
+
+    def send(latitude: str, status: int) -> Any:
+        form = browser.get("/c").forms["f-latitude"]
+        form["latitude"], form["longitude"], form["accuracy"] = latitude, "114.5149", "20"
+        return form.submit(status=status)
+
+    assert "约1112米" in words(send("38.0528", 409))
+    send("nan", 422)
+    assert site.row()["open"] is None
+    send("38.0429", 303)
+    assert site.row()["open"]["by"] == "location"
+    site.later(minutes=95)
+    assert "1小时35分" in words(send("38.0429", 303).follow())

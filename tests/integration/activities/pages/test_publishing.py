@@ -122,7 +122,9 @@ def test_what_lies_ahead_is_copied_a_week_later(office: Office) -> None:
 
 
 def test_a_point_and_a_radius_are_read_and_half_a_point_is_not(office: Office) -> None:
-    form = fill(organiser(office).get("/organise/new"), **USUAL, point__latitude="29.45")
+    form = fill(
+        organiser(office).get("/organise/new"), **USUAL, point__latitude="29.45", point__map="wgs84"
+    )
     wrong = form.submit("do", value="draft", status=422)
     assert wrong.html.find(id="e-point.longitude")
     assert wrong.html.find("details", open=True), "what is wrong is not folded away"
@@ -130,6 +132,19 @@ def test_a_point_and_a_radius_are_read_and_half_a_point_is_not(office: Office) -
     form.submit("do", value="draft").follow()
     [activity] = office.store.activities.rows.find()
     assert activity["point"]["coordinates"] == [119.89, 29.45]
+
+
+def test_new_coordinates_need_their_map_and_are_converted_once(office: Office) -> None:
+    browser = organiser(office)
+    point = {"point__latitude": "39.916404", "point__longitude": "116.410244"}
+    refused = fill(browser.get("/organise/new"), **USUAL, **point).submit(
+        "do", value="draft", status=422
+    )
+    assert refused.html.find(id="e-point.map")
+    saved = fill(refused, point__map="gcj02").submit("do", value="draft")
+    fill(browser.get(f"{saved.location}/edit")).submit("do", value="draft").follow()
+    [activity] = office.store.activities.rows.find()
+    assert [round(degrees, 5) for degrees in activity["point"]["coordinates"]] == [116.404, 39.915]
 
 
 def test_another_person_in_charge_is_named_by_her_number(office: Office) -> None:
