@@ -3,19 +3,23 @@
 import codecs
 import csv
 import io
+import re
 from collections import Counter
 from collections.abc import Iterator
 
-from shared.tables.sheets import Line, No, Sheet, check_length, check_width, plain
+from shared.cells import UnmatchedQuotes, split_rows
+from shared.tables.sheets import Line, No, Sheet, check_length, check_width
 
 _SEPARATORS = ",;\t|"
 _BEGINNING = 50_000
+# Not \a, \b, \v, \x1a, \x1e or \x1f: Word, input methods and DOS leave those in ordinary text.
+_BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
 
 def read_csv(data: bytes, no: No) -> list[Sheet]:
     """The one sheet a text file is. Raises what ``no`` makes of a reason, and TableTooLarge."""
     text = _decoded(data, no)
-    if any(letter < " " and letter not in "\t\r\n\f" for letter in text):
+    if _BINARY.search(text):
         raise no("含有非文本内容", "it holds bytes that are no text")
     first, _, rest = text.partition("\n")
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
@@ -76,16 +80,10 @@ def _separator(text: str) -> str:
 
 
 def _split(text: str, separator: str, no: No) -> Iterator[list[str]]:
-    lines = csv.reader(
-        io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True, strict=True
-    )
-    begun = 1
     try:
-        for line in lines:
-            yield [plain(cell) for cell in line]
-            begun = lines.line_num + 1
-    except csv.Error as trouble:
+        yield from (cells for _, cells in split_rows(text, separator))
+    except UnmatchedQuotes as error:
         raise no(
-            f"第 {begun} 行起引号不成对",
-            f"from line {begun} on its quotes do not match ({trouble})",
+            f"第 {error.line} 行起引号不成对",
+            f"from line {error.line} on its quotes do not match ({error})",
         ) from None

@@ -1,5 +1,7 @@
 """A4 sheets with one embedded Chinese font, whose text can be copied out by any reader."""
 
+import re
+import unicodedata
 from collections.abc import Sequence
 from io import BytesIO
 
@@ -9,10 +11,12 @@ from fpdf.enums import XPos, YPos
 
 from shared.site import Letterhead
 from shared.tables.typeface import FONT, Output, forget, typeface
+from shared.text import clean_text
 
 MARGIN, WIDTH = 16.0, 178.0  # millimetres
 INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)
 _NEVER_FIRST = frozenset("，。、；：！？）》」』”’％")
+_EMOJI_PART = re.compile("[\u25fb-\u25fe\ufe00-\ufe0f\U0001f000-\U0001faff\U000e0100-\U000e01ef]")
 _MISSING = "〓"  # what printers set for a character they do not have
 
 
@@ -28,10 +32,18 @@ class Sheet(FPDF):
         self.set_auto_page_break(False)
 
     def clean(self, text: str) -> str:
-        """On one line, and with a mark where the font has no such character: none may vanish."""
-        return "".join(
-            sign if ord(sign) in self._known else _MISSING for sign in " ".join(text.split())
-        )
+        """Return the text on one line, in characters that the font can draw."""
+        return " ".join("".join(map(self._drawable, clean_text(text))).split())
+
+    def _drawable(self, character: str) -> str:
+        """Omit decoration that the font lacks, but mark a missing letter: it may be in a name."""
+        if character.isspace() or ord(character) in self._known:
+            return character
+        plain = unicodedata.normalize("NFKC", character)
+        if all(ord(part) in self._known for part in plain):
+            return plain
+        is_symbol = unicodedata.category(character) in ("So", "Sk", "Cf", "Me")
+        return "" if is_symbol or _EMOJI_PART.match(character) else _MISSING
 
     def write_at(
         self,

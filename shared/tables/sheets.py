@@ -1,18 +1,13 @@
 """What a table file holds before anybody knows what it means: sheets of lines of texts."""
 
-import re
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from shared import refusal
 from shared.refusal import Invalid
-from shared.tables.writing import RISKY
 
 MAX_BYTES, MAX_UNFOLDED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
 _AROUND = 200  # lines above and below a list: titles, notes, totals, signatures
-_BLANK = " \t\r\n\u00a0\u3000\u200b\ufeff"
-_TEXT_MARK = re.compile(r"'(?=\d+[\dXx]$)")
-_TEXT_FORMULA = re.compile(r'="((?:[^"]|"")*)"')
 
 
 class NotATable(Invalid):
@@ -68,13 +63,3 @@ def check_width(columns: int) -> None:
     """Raises TableTooLarge."""
     if columns > MAX_COLUMNS:
         raise too_large(zh=f"{columns} 列", en=f"it has {columns:,} columns")
-
-
-def plain(text: str) -> str:
-    """A cell's text without blanks around it and without the marks by which spreadsheets are told
-    that a text is a text: '=1 is =1, '3306… and ="3306…" are 3306…."""
-    text = text.strip(_BLANK)
-    if found := _TEXT_FORMULA.fullmatch(text):
-        return found[1].replace('""', '"').strip(_BLANK)
-    guarded = text.startswith("'") and text[1:].startswith(RISKY)
-    return text[1:] if guarded or _TEXT_MARK.match(text) else text

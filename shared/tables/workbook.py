@@ -7,6 +7,7 @@ from datetime import datetime, time, timedelta
 
 from python_calamine import CalamineSheet, SheetVisibleEnum, load_workbook
 
+from shared.cells import clean_cell
 from shared.tables.sheets import (
     MAX_UNFOLDED,
     Line,
@@ -15,7 +16,6 @@ from shared.tables.sheets import (
     TableTooLarge,
     check_length,
     check_width,
-    plain,
     too_large,
 )
 from shared.tables.unfolding import Marks, Parts
@@ -101,7 +101,7 @@ def _cell(value: object) -> str:
             return _clock(value)
         case timedelta():
             return "{}:{:02}".format(*divmod(round(value.total_seconds() / 60), 60))
-    return plain(str(value))
+    return clean_cell(str(value))
 
 
 def _clock(value: time) -> str:

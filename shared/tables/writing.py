@@ -9,7 +9,9 @@ from datetime import datetime
 from xlsxwriter import Workbook
 from xlsxwriter.worksheet import Worksheet
 
-RISKY = ("=", "+", "-", "@", "\t", "\r", "\n")  # where a spreadsheet sees a formula begin
+from shared.cells import FORMULA_STARTS
+from shared.text import clean_text
+
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _LONGEST_CELL = 32_767  # what Excel can hold
 
@@ -19,14 +21,14 @@ def _plain(value: object) -> object:
         return value.isoformat(sep=" ", timespec="minutes")
     if value is None or isinstance(value, bool | int | float):
         return value
-    return str(value)[:_LONGEST_CELL]
+    return clean_text(str(value))[:_LONGEST_CELL]
 
 
 def _guarded(value: object) -> object:
     text = _plain(value)
     if not isinstance(text, str):
         return text
-    if text.startswith(RISKY):
+    if text.startswith(FORMULA_STARTS):
         return f"'{text}"
     return f"\t{text}" if _AS_NUMBER.fullmatch(text) else text
 
@@ -56,6 +58,7 @@ def fill_sheet(
     book: Workbook, title: str, columns: Sequence[str], rows: Iterable[Sequence[object]]
 ) -> Worksheet:
     """Add a sheet called ``title`` (what Excel forbids in it is left out) and fill it."""
+    title = " ".join(clean_text(title).split())
     sheet = book.add_worksheet(
         "".join(letter for letter in title if letter not in "[]:*?/\\'")[:31]
     )

@@ -7,9 +7,9 @@ from typing import Any, Literal
 
 from marshmallow import RAISE, Schema, ValidationError, fields, pre_load, validate
 
+from shared.text import clean_text, has_control_characters
+
 _LARGEST = 2**53 - 1
-_BREAKS = str.maketrans("\v\f", "\n\n")
-"""What Word and PowerPoint put where a line breaks within a paragraph."""
 
 
 class Input(Schema):
@@ -36,6 +36,7 @@ class Text(fields.String):
     """
 
     form: Literal["NFC", "NFKC"] = "NFKC"
+    keeps_indent = False
 
     def __init__(self, *, max: int = 200, min: int = 1, **kwargs: Any) -> None:  # noqa: A002
         checks = kwargs.pop("validate", None)
@@ -46,23 +47,22 @@ class Text(fields.String):
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         found = super()._deserialize(value, attr, data, **kwargs)
-        text = unicodedata.normalize(self.form, str(found)).translate(_BREAKS).strip()
-        if any(_is_no_letter(sign) for sign in text):
+        if has_control_characters(found):
             raise ValidationError("Not plain text.")
-        return text
-
-
-def _is_no_letter(sign: str) -> bool:
-    """The last two no office document can hold."""
-    if sign in "\n\t\r":
-        return False
-    return unicodedata.category(sign) in ("Cs", "Cc") or sign in "\ufffe\uffff"
+        text = unicodedata.normalize(self.form, clean_text(found))
+        return text.rstrip() if self.keeps_indent else text.strip()
 
 
 class Prose(Text):
     """What people read as it was written: “，” stays “，”."""
 
     form = "NFC"
+
+
+class PastedText(Prose):
+    """A pasted table or outline, whose leading blanks and empty cells have a meaning."""
+
+    keeps_indent = True
 
 
 class YesNo(fields.Boolean):

@@ -24,6 +24,7 @@ DESCRIBED = (
     "shared.contracts.activity_fields",
     "shared.contracts.volunteer_fields",
 )
+PARSERS = ("shared.cells", "shared.numbers", "shared.text")
 BUS = ("nameko", "kombu", "eventlet", "amqp")
 
 
@@ -40,7 +41,7 @@ def test_the_domain_imports_the_standard_library_refusals_and_fields(path: Path)
         module
         for module in imports_of(path)
         if not is_standard(module)
-        and module not in ("shared.refusal", *DESCRIBED)
+        and module not in ("shared.refusal", *DESCRIBED, *PARSERS)
         and not module.startswith(own)
     }
     assert foreign == set()

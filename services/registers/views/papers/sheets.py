@@ -4,6 +4,7 @@ import io
 
 from services.registers.views.papers.tables import Table
 from services.registers.views.papers.word import add_table, new_paper
+from shared.text import clean_text
 
 
 def sheet_as_xlsx(table: Table) -> bytes:
@@ -23,10 +24,10 @@ def sheet_as_docx(table: Table) -> bytes:
     page = paper.sections[0]
     page.orientation = WD_ORIENT.LANDSCAPE
     page.page_width, page.page_height = page.page_height, page.page_width
-    paper.add_heading(table.title, 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
+    paper.add_heading(clean_text(table.title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
     add_table(paper, table, Pt(10))
     if table.note:
-        paper.add_paragraph(table.note).runs[0].font.size = Pt(10)
+        paper.add_paragraph(clean_text(table.note)).runs[0].font.size = Pt(10)
     out = io.BytesIO()
     paper.save(out)
     return out.getvalue()

@@ -7,6 +7,7 @@ from typing import Any
 from services.registers.views.papers.tables import Cell, Table, tables_of
 from services.registers.views.papers.words import plain, title_of
 from services.registers.views.report import Report
+from shared.text import clean_text
 
 _SHORTEST, _LONGEST = 6, 36
 _TITLE, _TEXT = "SimHei", "FangSong"
@@ -25,14 +26,14 @@ def written(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> by
     from docx.shared import Pt
 
     paper = new_paper(title)
-    paper.add_heading(title, 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
+    paper.add_heading(clean_text(title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
     for one in sentences:
-        line = paper.add_paragraph(one)
+        line = paper.add_paragraph(clean_text(one))
         line.paragraph_format.first_line_indent = Pt(28)
         line.paragraph_format.line_spacing = Pt(26)
         line.paragraph_format.space_after = Pt(0)
     for table in tables:
-        paper.add_heading(table.title, 2)
+        paper.add_heading(clean_text(table.title), 2)
         add_table(paper, table, Pt(9))
     out = io.BytesIO()
     paper.save(out)
@@ -49,7 +50,7 @@ def new_paper(title: str) -> Any:
     properties = paper.core_properties
     for one in [*properties._element]:
         properties._element.remove(one)
-    properties.title = title[:255]
+    properties.title = clean_text(title)[:255]
     page = paper.sections[0]
     page.page_width, page.page_height = Cm(21), Cm(29.7)
     page.left_margin = page.right_margin = Cm(2.7)
@@ -86,7 +87,7 @@ def add_table(paper: Any, table: Table, size: Any) -> None:
             cell.width = width
             [paragraph] = cell.paragraphs
             paragraph._p.style = style  # an empty cell too is as high as its letters
-            paragraph.add_run(text)
+            paragraph.add_run(clean_text(text))
     for cell in grid.rows[0].cells:
         cell.paragraphs[0].runs[0].bold = True
 

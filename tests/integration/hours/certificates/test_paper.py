@@ -67,8 +67,8 @@ def test_many_services_go_on_over_pages_with_their_head(desk: Desk) -> None:
     assert "112 小时" in "".join(pages)
 
 
-def test_a_sign_the_font_lacks_is_marked_and_none_vanishes(desk: Desk) -> None:
-    desk.serve(activity_title="春游😀活动", role="领\n队\x07")
+def test_a_missing_letter_is_marked_and_emoji_are_omitted(desk: Desk) -> None:
+    desk.serve(activity_title="春游😀\U00030000活动", role="领\n队\x07")
     text = text_of(paper(desk))
     assert "春游〓活动" in text
     assert "领 队" in text
