@@ -181,6 +181,13 @@ def test_a_stolen_renewal_does_not_live_on_beside_its_owner_s(house: House) -> N
     assert told == [{"volunteer_id": signed["volunteer_id"]}]
 
 
+def test_an_expired_session_is_not_reported_as_stolen(house: House) -> None:
+    signed = sign_in(house).get_json()
+    house.clock.advance(days=31)
+    assert refresh(house, signed["refresh_token"]).status_code == 401
+    assert "volunteers.renewal_reused" not in [event["type"] for event in house.events()]
+
+
 def test_any_token_of_a_session_ends_it(house: House) -> None:
     """Who signs out may hold an old one: a thief has renewed since, perhaps for days."""
     token = first = sign_in(house).get_json()["refresh_token"]

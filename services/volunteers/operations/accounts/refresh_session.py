@@ -34,7 +34,7 @@ def refresh_session(token: str, *, context: Context) -> Signed:
     rotated = context.store.sessions.rotate(token, at)
     if rotated is None:
         session = context.store.sessions.of(token)
-        if session and at - session["rotated_at"] > _GRACE:
+        if session and at < session["expires_at"] and at - session["rotated_at"] > _GRACE:
             _end_stolen(session, context.store, at)
         raise SessionOver()
     session, following = rotated
