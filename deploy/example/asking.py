@@ -8,6 +8,7 @@ import segno
 from deploy.example import county
 from deploy.example.cast import Cast, Plain
 from deploy.example.holding import times_of
+from deploy.example.language import translate
 
 
 def ask(cast: Cast, shift: Plain, absent: Plain) -> None:
@@ -39,13 +40,13 @@ def _enter_afterwards(cast: Cast, shift: Plain, absent: Plain) -> None:
     }
     filed = cast.do("back-entries", body, "organiser")
     path = f"/api/v1/back-entries/{filed['back_entry_id']}/proof"
-    proof = ("现场照片.png", _picture(), "image/png")
+    proof = (translate("现场照片.png", cast.language), _picture(), "image/png")
     cast.client.upload(path, proof, token=cast.token("organiser"), key="proof")
 
 
 def _picture() -> bytes:
     made = io.BytesIO()
-    segno.make("现场照片").save(made, kind="png", scale=8)
+    segno.make("on site").save(made, kind="png", scale=8)
     return made.getvalue()
 
 

@@ -1,5 +1,6 @@
 """Whether a start of the local run begins with the example, and that it is whole or not there."""
 
+import os
 import shutil
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
@@ -7,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from deploy.example import county, kept, note, tour
+from deploy.example.language import Language, choose_language, translate
 from deploy.example.note import Note
 from deploy.local.show import SignIn
 from deploy.local.stack import Stack
@@ -24,7 +26,8 @@ class Beginning:
     example that was removed; what is kept of it comes back.
     """
 
-    def __init__(self, folder: Path, *, wanted: bool) -> None:
+    def __init__(self, folder: Path, *, wanted: bool, language: Language | None = None) -> None:
+        self._language = language or choose_language(os.environ)
         self._folder, self._wanted = folder, wanted
         self._making: Making | None = None
 
@@ -44,7 +47,7 @@ class Beginning:
 
         note.write(self._folder, Note())
         clock_file = self._folder / "clock.json"
-        self._making = Making(clock_file)
+        self._making = Making(clock_file, self._language)
         return {"KINDHOURS_CLOCK_FILE": str(clock_file), **tour.settings(self._folder)}
 
     def bring_back(self, stack: Stack) -> None:
@@ -74,4 +77,4 @@ class Beginning:
         if known is None:
             return None
         on = datetime.now(UTC) < datetime.fromisoformat(known.on_until)
-        return county.TRY_FIRST if on else {}
+        return translate(county.TRY_FIRST, self._language) if on else {}

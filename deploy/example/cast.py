@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 
 from deploy.demo.client import Client
 from deploy.demo.rehearsal_clock import RehearsalClock
+from deploy.example.language import Language, translate
 from deploy.local.show import SignIn
 from deploy.verify.reading import Databases
 from shared.ids import id_from
@@ -41,8 +42,8 @@ class Person:
 
 class Cast:
     """``people`` by name, the four printed ones by role; ``units``: ids of organisations by name;
-    ``cases``: what activities of a kind belong to; ``places``: ids by the address;
-    ``today``: its midnight, local time."""
+    ``plan_items``: ids by year and kind of activity; ``projects``: ids by kind of activity;
+    ``places``: ids by the address; ``today``: its midnight, local time."""
 
     def __init__(
         self,
@@ -51,11 +52,14 @@ class Cast:
         databases: Databases,
         first: Iterable[SignIn],
         today: datetime,
+        language: Language,
     ) -> None:
+        self.language = language
         self.client, self.clock, self.databases, self.today = client, clock, databases, today
         self.people = {one.role: Person(one.phone, one.password) for one in first}
         self.units: dict[str, str] = {}
-        self.cases: dict[str, list[str]] = {}
+        self.plan_items: dict[tuple[int, str], str] = {}
+        self.projects: dict[str, str] = {}
         self.places: dict[str, str] = {}
         self._phones = ThreadPoolExecutor(PHONES, thread_name_prefix="phone")
 
@@ -73,7 +77,8 @@ class Cast:
         return self.client.get(f"/api/v1/{path}", self.token(by))
 
     def do(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> Plain:
-        """What is answered to a command, which must succeed; sent again, it happens once."""
+        """Send an idempotent command, with its texts in the example's language."""
+        body = translate(body, self.language)
         token = self.token(by) if by else None
         key = id_from(path, str(body), by or "")
         return self.client.must(method, f"/api/v1/{path}", body, token=token, key=key)

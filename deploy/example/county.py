@@ -125,8 +125,8 @@ REPORTED = {"visits": 38, "calls": 61, "legal_aid": 7, "handled": 99, "screened"
 """What no record tells; the coordinator has typed it from the offices' tables."""
 
 TRY_FIRST = {
-    "administrator": "Office 办公: a new rule waits for a second person to confirm it.",
-    "coordinator": "Office 办公: what waits for a decision, and a work report 工作总结 in Word.",
-    "organiser": "Organise 组织, On site 现场签到: who is there, and the code to check in with.",
-    "volunteer": "Check in 签到 with that code, out again two minutes later: her first star.",
+    "administrator": "在“办公”中确认一条新的计时规则。",
+    "coordinator": "在“办公”中处理待办事项；在“报告 > 工作总结”中下载 Word 文档。",
+    "organiser": "在“办公”的“正在进行”中查看签到码和到场人员。",
+    "volunteer": "在首页点“开始导览”，再到“我的时间”查看时长和星级。",
 }

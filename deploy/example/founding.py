@@ -16,6 +16,8 @@ from deploy.verify.rest import copies_arrived
 def found(cast: Cast) -> None:
     """All of them, known to every service."""
     cast.all(cast.token, cast.people)
+    for role in FIRST_ROLES:
+        cast.do("volunteers/me", {"language": cast.language}, role, method="PATCH")
     for one in cast.ask("organisations?limit=100", "administrator")["items"]:
         cast.units[one["name"]] = one["organisation_id"]
     for unit in county.UNITS:

@@ -1,8 +1,10 @@
 """The news on the front page: ``python -m deploy.example.front_page``, in the surroundings of the
 activities service."""
 
+import os
 from datetime import timedelta
 
+from deploy.example.language import Language, choose_language, translate
 from services.activities import settings as own_settings
 from services.activities.context import Context
 from services.activities.operations.news.write_news import WriteNews, write_news
@@ -32,22 +34,25 @@ NEWS = (
     (
         9,
         "环溪清洁行动清出三十袋垃圾",
-        "志愿者沿青禾溪走了两公里，清理垃圾和杂草，也向沿途居民讲了怎样分类。下一次就在这周。",
+        "志愿者沿青禾溪走了两公里，清理垃圾和杂草，也向沿途居民讲了怎样分类。下一次活动正在报名。",
     ),
 )
 
 
-def write(context: Context) -> str:
+def write(context: Context, language: Language) -> str:
     """The id of the last of them."""
     root, written = context.store.copies.root() or {"path": "/"}, ""
     office = Identity("example", "", (Grant("coordinator", root["path"]),))
     for days, title, text in NEWS:
         at = context.clock() - timedelta(days=days)
-        news = WriteNews(title=title, text=text, shown_from=at)
+        news = WriteNews(
+            title=translate(title, language), text=translate(text, language), shown_from=at
+        )
         written = write_news(news, by=office, context=context)
     return written
 
 
 if __name__ == "__main__":
     general = read("activities")
-    print(write(Context.of(general, Store(connect(general)), own_settings.read())), end="")
+    context = Context.of(general, Store(connect(general)), own_settings.read())
+    print(write(context, choose_language(os.environ)), end="")

@@ -24,7 +24,7 @@ class Turns:
         return list(islice((name for name in self._rest if name != boss), event.wanted))
 
 
-def publish(cast: Cast, event: Event, starts: Iterable[datetime]) -> Plain:
+def publish(cast: Cast, event: Event, starts: Sequence[datetime]) -> Plain:
     """The activity, with a shift from each of ``starts``."""
     made = draft(cast, event, starts)
     return step(cast, made["activity_id"], "publish", event)
@@ -37,28 +37,31 @@ def step(cast: Cast, activity_id: str, step: str, event: Event) -> Plain:
 
 def came_to(cast: Cast, activity_id: str, event: Event) -> None:
     """What its organiser counted: the year's report tells it."""
-    guests = event.places * 9 + event.wanted
-    body = {"guests": guests, "goods": {"宣传册": guests * 2}}
+    body = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
     boss = county.IN_CHARGE[event.unit]
     cast.do(f"activities/{activity_id}/results", body, boss, method="PUT")
 
 
-def draft(cast: Cast, event: Event, starts: Iterable[datetime]) -> Plain:
+def draft(cast: Cast, event: Event, starts: Sequence[datetime]) -> Plain:
     """It as a draft."""
     learns = event.gives == "training"
     places = [
         {"name": "学员" if learns else "志愿者", "places": event.places, "gives": event.gives}
     ]
+    about = programme.ABOUT_COURSE if learns else programme.ABOUT[event.kind]
+    years = sorted({start.year for start in starts})
+    belongs_to = [cast.plan_items.get((year, event.kind)) for year in years]
+    belongs_to.append(cast.projects.get(event.kind))
     lasts = timedelta(hours=event.hours)
     body = {
         "title": event.title,
         "kind": event.kind,
-        "description": f"{programme.ABOUT[event.kind]}请提前十分钟到场，结束后记得签退。",
+        "description": f"{about}\n请提前十分钟到场，结束后记得签退。",
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
         "bring": event.bring,
         "address": event.address,
         "organisation_id": cast.units[event.unit],
-        "belongs_to": cast.cases.get(event.kind, []),
+        "belongs_to": list(filter(None, belongs_to)),
         "place_id": cast.places.get(event.address),
         "qualifications": [event.needs] if event.needs else [],
         "course": {"qualification": programme.FIRST_AID, "share": 60, "months": 24}

@@ -13,8 +13,9 @@ from deploy.example.asking import ask
 from deploy.example.cast import PHONES, Cast
 from deploy.example.founding import found
 from deploy.example.holding import Turns
+from deploy.example.language import Language
 from deploy.example.note import Note
-from deploy.example.planning import plan
+from deploy.example.planning import finish_last_year, plan
 from deploy.example.season import play_season
 from deploy.example.staying import written
 from deploy.example.today import announce, open_station
@@ -35,7 +36,8 @@ def midnight(now: datetime) -> datetime:
 class Making:
     """Its ``clock`` is set to the past before the services start."""
 
-    def __init__(self, clock_file: Path) -> None:
+    def __init__(self, clock_file: Path, language: Language) -> None:
+        self.language = language
         self.now = datetime.now(ZoneInfo(os.environ.get("TIMEZONE") or "Asia/Shanghai"))
         self.today = midnight(self.now)
         begins = self.today - timedelta(days=_DAYS) + timedelta(hours=_MORNING)
@@ -48,7 +50,8 @@ class Making:
         """
         databases = open_databases(stack.run.mongo_uri)
         client = Client(stack.url, connections=PHONES)
-        cast, turns = Cast(client, self.clock, databases, first, self.today), Turns()
+        cast = Cast(client, self.clock, databases, first, self.today, self.language)
+        turns = Turns()
         try:
             before = written(databases)
             tell("an example: a small county")
@@ -57,10 +60,13 @@ class Making:
             shift, absent = play_season(cast, turns, lambda day: tell(f"an example: {day:%d %B}"))
             self.clock.move_to(cast.at(-1, _EVENING))
             ask(cast, shift, absent)
-            on = announce(cast, turns, self.now)
-            open_station(cast, turns, on)
+            announce(cast, turns)
+            on = open_station(cast, turns, self.now)
+            finish_last_year(cast)
             self.clock.catch_up()
-            stack.run_beside("activities", "deploy.example.front_page")
+            stack.run_beside(
+                "activities", "deploy.example.front_page", EXAMPLE_LANGUAGE=self.language
+            )
             wait_for(lambda: at_rest(databases, stack.run.amqp_uri), "the example's hours")
             ids = {
                 name: sorted({*found} - {*before[name]})

@@ -3,15 +3,8 @@
 from deploy.demo.waiting import wait_for
 from deploy.example import county
 from deploy.example.cast import Cast
+from deploy.example.plan_items import plan_items
 
-_PLAN = {
-    "关爱儿童": {"title": "困境儿童关爱行动", "sessions": 30, "people": 900, "weight": 25},
-    "助老": {"title": "邻里助老服务", "sessions": 20, "people": 1_000, "weight": 20},
-    "法律援助": {"title": "反家暴普法宣传", "sessions": 12, "people": 1_000, "weight": 20},
-    "技能培训": {"title": "妇女技能培训", "courses": 3, "learners": 40, "weight": 20},
-    "环境保护": {"title": "美丽庭院创建", "sessions": 10, "volunteers": 60, "weight": 15},
-}
-"""By the kind of activity that belongs to it."""
 _PROJECT, _OF_THE_PROJECT = "暖心银龄项目", "助老"
 _CALL = {
     "title": "巾帼公益创投",
@@ -39,11 +32,19 @@ _PLACE = "青禾村儿童之家"
 
 def plan(cast: Cast) -> None:
     """What organisers choose from when they publish."""
-    year, where = cast.today.year, {"organisation_id": cast.units[county.COUNTY]}
-    months = {"year": year, "first_month": 1, "last_month": 12, "chapter": "服务妇女儿童"}
-    for kind, item in _PLAN.items():
-        made = cast.do("tasks", {**where, **months, **item}, "coordinator")
-        cast.cases[kind] = [made["task_id"]]
+    where = {"organisation_id": cast.units[county.COUNTY]}
+    for item in plan_items(cast.today.date()):
+        fields = {
+            "title": item.title,
+            "chapter": "服务妇女儿童",
+            "weight": item.weight,
+            "year": item.year,
+            "first_month": item.first_month,
+            "last_month": item.last_month,
+            **{name: target.wanted for name, target in item.targets.items()},
+        }
+        task = cast.do("tasks", where | fields, "coordinator")
+        cast.plan_items[item.year, item.kind] = task["task_id"]
     body = {
         "title": _PROJECT,
         "starts": f"{cast.at(-86, 0):%Y-%m-%d}",
@@ -53,7 +54,7 @@ def plan(cast: Cast) -> None:
         "purpose": "让独居老人每月有人上门、有病有人陪、有难有人帮。",
     }
     project = cast.do("projects", where | body, "coordinator")["project_id"]
-    cast.cases[_OF_THE_PROJECT].append(project)
+    cast.projects[_OF_THE_PROJECT] = project
     spent = {
         "reason": "购买血压计和理发工具",
         "yuan": 1_860,
@@ -73,8 +74,15 @@ def plan(cast: Cast) -> None:
         **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
     }
     cast.places[_PLACE] = cast.do("places", place, "organiser")["place_id"]
-    known, many = cast.databases.activities["cases"], len(_PLAN) + 3
+    known, many = cast.databases.activities["cases"], len(cast.plan_items) + 3
     wait_for(lambda: known.count_documents({}) >= many, "the plan among the activities")
+
+
+def finish_last_year(cast: Cast) -> None:
+    """Mark last year's items as done, so that they are not listed as overdue."""
+    for (year, _), task_id in cast.plan_items.items():
+        if year < cast.today.year:
+            cast.do(f"tasks/{task_id}/finish", {}, "coordinator")
 
 
 def _call(cast: Cast, days: dict[str, str]) -> None:
@@ -88,4 +96,4 @@ def _call(cast: Cast, days: dict[str, str]) -> None:
         for one in _APPLICATIONS
     ]
     cast.do(f"applications/{first}/judge", {"verdict": "judged"}, "coordinator")
-    cast.do(f"applications/{first}/sign", {"number": f"{cast.today.year}-01"}, "coordinator")
+    cast.do(f"applications/{first}/sign", {"number": f"{cast.at(-86, 0).year}-01"}, "coordinator")

@@ -3,6 +3,8 @@
 Days are counted from today, hours are local ones.
 """
 
+from calendar import SATURDAY
+from datetime import date
 from typing import NamedTuple
 
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
@@ -28,9 +30,14 @@ class Event(NamedTuple):
     needs: str = ""
     """A qualification."""
 
+    @property
+    def guests(self) -> int:
+        """The number of people reached, as counted by the organiser."""
+        return self.places * 9 + self.wanted
+
 
 _GREEN, _OLD, _CHILDREN, _SKILLS = "环境保护", "助老", "关爱儿童", "技能培训"
-_LAW, _LARGE, _CULTURE = "法律援助", "大型活动", "文化体育"
+_LAW, _LARGE, _CULTURE, _SUPPORT = "法律援助", "大型活动", "文化体育", "便民服务"
 ABOUT = {
     _GREEN: "分组清理垃圾、杂草和小广告，顺便向沿途居民讲讲垃圾分类。工具由主办单位准备。",
     _OLD: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",
@@ -39,6 +46,7 @@ ABOUT = {
     _LAW: "在现场发放宣传册，引导群众向律师咨询，并做好登记。涉及隐私的内容请保密。",
     _LARGE: "维持秩序、指引路线、解答问询，照顾老人和孩子，遇到情况及时报告。",
     _CULTURE: "布置场地、引导观众入座，活动结束后一起把场地收拾干净。",
+    _SUPPORT: "为环卫工人、快递员和有需要的居民提供热水和歇脚的地方。",
 }
 """What is done at an activity of each kind."""
 PAST = (
@@ -59,6 +67,8 @@ PAST = (
     Event("困境妇女入户慰问", _OLD, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
     Event("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
 )
+CLOSED = tuple(event for event in PAST if event.day < -5)
+"""More recent activities still wait for their organisers to close them."""
 AHEAD = (
     Event("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
     Event("家门口的健康义诊", _OLD, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"),
@@ -75,20 +85,39 @@ DRAFT = Event("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9
 
 # A course of three lessons, what it gives, and where that is asked for.
 FIRST_AID = "急救证"
+ABOUT_COURSE = "三次课学习心肺复苏、止血和包扎，至少出勤两次可获得急救证。"
 COURSE = Event(
     "救护员培训班", _SKILLS, COUNTY, "柯桥区妇女之家", -34, 19, 2, 16, 8, gives="training"
 )
 NEXT_COURSE = Event(
     "救护员培训班（第二期）", _SKILLS, COUNTY, "柯桥区妇女之家", 10, 19, 2, 16, 5, gives="training"
 )
-DUTY = Event("邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 14, 8, 4, 4, 1, needs=FIRST_AID)
+DUTY = Event("邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, needs=FIRST_AID)
 
 # Every Saturday the same five look after the children: they are near their first star.
 SATURDAYS = Event("周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐")
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
-HER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 2}
+HER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
 """Where the printed volunteer was besides, and how many minutes she left before the end: she lacks
 just these of her first hundred hours."""
 
-# Somebody is there at any hour of any day, whenever ``make run`` is typed.
-STATION = Event("暖心驿站24小时值守", _OLD, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯")
+_WEEKS = 12
+
+_DAY_DUTY = Event("暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯")
+_NIGHT_DUTY = _DAY_DUTY._replace(title="暖心驿站夜间值守", hour=22, hours=10)
+_DAY_STARTS = (6, 9, 13, 17)
+
+
+def saturdays(today: date) -> list[Event]:
+    """Return the children's club on each of the last twelve Saturdays."""
+    last = -((today.weekday() - SATURDAY) % 7 or 7)
+    return [SATURDAYS._replace(day=last - 7 * week) for week in reversed(range(_WEEKS))]
+
+
+def duty_at(hour: int) -> Event:
+    """Return a shift that is under way during this hour of today, and for at least one more."""
+    if hour < _DAY_STARTS[0]:
+        return _NIGHT_DUTY._replace(day=-1)
+    if hour >= _NIGHT_DUTY.hour:
+        return _NIGHT_DUTY
+    return _DAY_DUTY._replace(hour=max(start for start in _DAY_STARTS if start <= hour))

@@ -11,9 +11,6 @@ from deploy.example.holding import Turns, call, came_to, credited, publish, sign
 from deploy.example.programme import Event
 from deploy.example.timeline import Timeline
 
-WEEKS = 12
-_SATURDAY = 5
-_OPEN_DAYS = 5  # what was held so lately waits for its organiser to close it
 _EARLY = 10
 
 
@@ -23,7 +20,8 @@ def play_season(cast: Cast, turns: Turns, tell: Callable[[datetime], None]) -> t
     Returns the last shift, and the sign-up of somebody who was there and could not check in.
     """
     line = Timeline()
-    made = publish(cast, programme.SATURDAYS, _saturdays(cast))
+    saturdays = [cast.at(week.day, week.hour) for week in programme.saturdays(cast.today.date())]
+    made = publish(cast, programme.SATURDAYS, saturdays)
     for shift in made["shifts"]:
         rows = sign_up(cast, shift, programme.CARERS)
         _plan(cast, line, programme.SATURDAYS, shift, rows)
@@ -37,18 +35,13 @@ def play_season(cast: Cast, turns: Turns, tell: Callable[[datetime], None]) -> t
         rows = sign_up(cast, shift, [*turns.take(event), *hers])
         absent = rows.pop(0) if event is programme.PAST[-1] else {}
         _plan(cast, line, event, shift, rows)
-        if event.day < -_OPEN_DAYS:
+        if event in programme.CLOSED:
             end = times_of(shift)[1]
             line.at(end, partial(came_to, cast, made["activity_id"], event))
             line.at(end, partial(step, cast, made["activity_id"], "close", event))
     teach(cast, line, turns)
     line.play(cast.clock, tell)
     return shift, absent
-
-
-def _saturdays(cast: Cast) -> list[datetime]:
-    last = -((cast.today.weekday() - _SATURDAY) % 7 or 7)
-    return [cast.at(last - 7 * week, programme.SATURDAYS.hour) for week in reversed(range(WEEKS))]
 
 
 def _plan(cast: Cast, line: Timeline, event: Event, shift: Plain, rows: Sequence[Plain]) -> None:

@@ -1,33 +1,34 @@
 """What is ahead, and what is going on now."""
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from deploy.example import county, programme
 from deploy.example.cast import Cast, Plain
 from deploy.example.course import announce_next
 from deploy.example.holding import Turns, draft, publish, sign_up, times_of
 
-_HERE = 3
-_HOURS, _DAYS = 6, 3
+_HERE = 4
 
 
-def announce(cast: Cast, turns: Turns, now: datetime) -> Plain:
-    """This week's and next week's activities; returns the shift that is going on ``now``."""
+def announce(cast: Cast, turns: Turns) -> None:
+    """Publish the activities of the next two weeks."""
     for event in programme.AHEAD:
         made = publish(cast, event, [cast.at(event.day, event.hour)])
         sign_up(cast, made["shifts"][0], turns.take(event))
     announce_next(cast, turns)
     draft(cast, programme.DRAFT, [cast.at(programme.DRAFT.day, programme.DRAFT.hour)])
-    begun = (now - timedelta(minutes=20)).replace(minute=0, second=0, microsecond=0)
-    starts = [begun + timedelta(hours=_HOURS * number) for number in range(24 // _HOURS * _DAYS)]
-    on: Plain = publish(cast, programme.STATION, starts)["shifts"][0]
-    return on
 
 
-def open_station(cast: Cast, turns: Turns, shift: Plain) -> None:
-    """Some are here by the code on the organiser's screen; the printed volunteer is expected."""
-    names = turns.take(programme.STATION)
-    sign_up(cast, shift, ["volunteer", *names])
+def open_station(cast: Cast, turns: Turns, now: datetime) -> Plain:
+    """Return a shift that is under way, with some people checked in.
+
+    The example's volunteer account is left out, to be free for the guided tour.
+    """
+    duty = programme.duty_at(now.hour)
+    shift: Plain = publish(cast, duty, [cast.at(duty.day, duty.hour)])["shifts"][0]
+    names = turns.take(duty)
+    sign_up(cast, shift, names)
     cast.clock.move_to(times_of(shift)[0])
-    code = cast.ask(f"shifts/{shift['shift_id']}/code", county.IN_CHARGE[programme.STATION.unit])
+    code = cast.ask(f"shifts/{shift['shift_id']}/code", county.IN_CHARGE[duty.unit])
     cast.all(lambda name: cast.do("check-ins", {"token": code["url"]}, name), names[:_HERE])
+    return shift

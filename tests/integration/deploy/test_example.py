@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -124,9 +125,12 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
             for one in psutil.Process(run.pid).children():
                 if {"services.hours.worker", "services.activities.worker"} & {*one.cmdline()}:
                     one.kill()
-            reached(run, "her first star")
+            reached(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
             assert len(activities) == len(programme.PAST) + len(programme.AHEAD) + 6
+            for activity in client.kindhours_activities.activities.find():
+                texts = [activity[name] for name in ("title", "kind", "description", "address")]
+                assert not re.search("[一-鿿]", str(texts))
             people = client.kindhours_volunteers.people.count_documents({})
             assert people == len(county.RESIDENTS) + len(ACCOUNTS)
         found = json.loads((folder / "run.json").read_text())

@@ -1,0 +1,63 @@
+"""The example's work plan, with months and targets that fit its activities on any start date."""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from deploy.example import programme
+from deploy.example.programme import Event
+
+_ITEMS = {  # title and weight, by the kind of activity that counts towards the item
+    "关爱儿童": ("困境儿童关爱行动", 25),
+    "助老": ("邻里助老服务", 20),
+    "法律援助": ("反家暴普法宣传", 20),
+    "技能培训": ("妇女技能培训", 20),
+    "环境保护": ("美丽庭院创建", 15),
+}
+_PLANNED_AHEAD = timedelta(days=60)
+_MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    reached: int
+    wanted: int
+
+
+@dataclass(frozen=True, slots=True)
+class PlanItem:
+    kind: str
+    title: str
+    weight: int
+    year: int
+    first_month: int
+    last_month: int
+    targets: dict[str, Target]
+
+
+def plan_items(today: date) -> list[PlanItem]:
+    """Return an item for each kind of activity in each year in which one takes place."""
+    schedule: dict[tuple[int, str], list[Event]] = {}
+    courses = (programme.COURSE, programme.NEXT_COURSE)
+    for event in (*programme.saturdays(today), *programme.PAST, *programme.AHEAD, *courses):
+        if event.kind in _ITEMS:
+            year = (today + timedelta(days=event.day)).year
+            schedule.setdefault((year, event.kind), []).append(event)
+    return [_plan_item(year, kind, events, today) for (year, kind), events in schedule.items()]
+
+
+def _plan_item(year: int, kind: str, events: list[Event], today: date) -> PlanItem:
+    first = (today + timedelta(days=min(event.day for event in events))).replace(day=1)
+    last = min(today + _PLANNED_AHEAD, date(year, 12, 31))
+    elapsed = min(max((today - first).days, 1) / (last - first).days, 1)
+
+    def target(reached: int, scheduled: int, step: int = 1) -> Target:
+        at_this_pace = int(reached * min(1 / elapsed, _MAX_GROWTH)) // step * step
+        return Target(reached, max(at_this_pace, scheduled))
+
+    targets = {}
+    for name, gives in (("sessions", "service"), ("courses", "training")):
+        if days := [event.day for event in events if event.gives == gives]:
+            targets[name] = target(sum(day < 0 for day in days), len(days))
+    if guests := sum(event.guests for event in events if event in programme.CLOSED):
+        targets["people"] = target(guests, 0, step=10)
+    return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)

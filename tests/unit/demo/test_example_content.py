@@ -1,0 +1,66 @@
+"""The example is readable and plausible whenever and wherever it is started."""
+
+import ast
+import re
+from dataclasses import asdict
+from datetime import date, timedelta
+from pathlib import Path
+
+import click
+import pytest
+
+from deploy.example import county, programme
+from deploy.example.language import choose_language, translate
+from deploy.example.plan_items import plan_items
+from services.registers.domain.plan import due_by
+
+
+@pytest.mark.parametrize(
+    ("environment", "language"),
+    [
+        ({}, "en"),
+        ({"LANG": "de_DE.UTF-8"}, "en"),
+        ({"LANG": "zh_CN.UTF-8", "LC_ALL": ""}, "zh"),
+        ({"LANG": "zh_CN.UTF-8", "LC_ALL": "C"}, "en"),
+        ({"LANG": "zh_CN.UTF-8", "EXAMPLE_LANGUAGE": "en"}, "en"),
+        ({"EXAMPLE_LANGUAGE": "zh"}, "zh"),
+    ],
+)
+def test_language_follows_the_setting_then_the_locale(environment, language):
+    assert choose_language(environment) == language
+
+
+def test_unknown_language_is_refused():
+    with pytest.raises(click.ClickException, match="zh or en"):
+        choose_language({"EXAMPLE_LANGUAGE": "fr"})
+
+
+def test_everything_but_names_has_a_translation():
+    names = {person.name for person in county.RESIDENTS} | {*county.SIGNS.values()}
+    names |= {person.home for person in county.RESIDENTS} | {*county.IN_CHARGE}
+    texts = {
+        translate(node.value, "en")
+        for source in Path(county.__file__).parent.glob("*.py")
+        for node in ast.walk(ast.parse(source.read_text()))
+        if isinstance(node, ast.Constant) and isinstance(node.value, str)
+    }
+    assert [text for text in texts - names if re.search("[一-鿿]", text)] == []
+
+
+def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours():
+    for hour in range(24):
+        duty = programme.duty_at(hour)
+        start = duty.day * 24 + duty.hour
+        assert start <= hour <= start + duty.hours - 2
+        assert 6 <= duty.hour <= 22
+
+
+def test_the_plan_is_roughly_on_schedule_on_every_day_of_a_year():
+    for today in (date(2028, 1, 1) + timedelta(days=days) for days in range(366)):
+        items = plan_items(today)
+        assert sum(item.weight for item in items if item.year == today.year) == 100
+        for item in items:
+            assert item.first_month <= item.last_month
+            for target in item.targets.values():
+                assert due_by(asdict(item), target.wanted, today) - target.reached <= 2
+                assert target.reached <= target.wanted * 1.2
