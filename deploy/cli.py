@@ -9,6 +9,7 @@ from typing import Any
 import click
 
 from deploy import commands
+from shared.version import VERSION
 
 
 class Commands(click.Group):
@@ -53,6 +54,7 @@ def _server_troubles() -> tuple[type[Exception], ...]:
 
 
 @click.group(cls=Commands)
+@click.version_option(VERSION, message="kindhours %(version)s")
 def main() -> None:
     """Run Kindhours on this machine and look after it."""
 

@@ -4,6 +4,7 @@ from flask import Response
 
 from services.hours.store import Store
 from shared.pages import Both, Pages, show, t
+from shared.version import VERSION
 from shared.watch.pages import pages as health_pages
 from shared.web import allow
 
@@ -35,8 +36,10 @@ def routes(store: Store) -> list[Pages]:
     @allow("coordinator")
     def health() -> Response:
         return show(
-            "hours/health.html", title=t("系统是否正常", "Is everything working?"),
+            "hours/health.html",
+            title=t("系统是否正常", "Is everything working?"),
             services=SERVICES,
-        )  # fmt: skip
+            version=VERSION,
+        )
 
     return [routes, health_pages("hours", Both("爱心计时", "The hour bank"), _WORK, store.database)]

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from shared.version import VERSION
 from tests.integration.hours.matrix import HER
 
 
@@ -10,6 +11,7 @@ def test_it_puts_all_together(desk: Any) -> None:
         page = desk.open(grants=[("coordinator", "/a/")], language=language)
         page = page.get(f"/office/health?lang={language}")
         assert title in page.html.h1.text
+        assert page.html.select_one("#version").text.endswith(VERSION)
         for service in ("volunteers", "activities", "hours", "notifications", "registers"):
             assert f'include virtual="/{service}/parts/health"' in page.text
         assert len(page.html.select(".answer + .no-answer")) == 5
