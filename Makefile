@@ -3,6 +3,7 @@
 .PHONY: help setup run demo test system browser faults lint bench pictures clean
 PYTHON := .venv/bin/python
 ARGS ?=
+WITHOUT_BROWSER ?= skip
 SIDE_BY_SIDE := -n 2 --dist loadfile --no-loadscope-reorder
 WHOLE := $(addprefix tests/,browser faults journeys releases benchmarks integration/deploy)
 VOLUNTEERS ?= 3000
@@ -13,7 +14,7 @@ help: ## this list
 	@echo 'Kindhours 爱心计时'
 	@sed -n 's/^\([a-z]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 16
 
-setup: ## install what is missing: locked packages, RabbitMQ, nginx (done by every other target)
+setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, nginx (done by every other target)
 	@sh deploy/setup.sh
 
 run: setup ## start everything on this machine; Ctrl-C ends it, the data stays in var/
@@ -23,8 +24,8 @@ demo: setup ## play a county's season and check its hours; make demo VOLUNTEERS=
 	@$(PYTHON) -m deploy.cli demo --volunteers $(VOLUNTEERS)
 
 test: setup ## all parts, on temporary servers; make test ARGS="tests/unit -k hours" for some
-	@sh deploy/setup.sh browser
-	@$(PYTHON) -m pytest $(or $(ARGS),$(SIDE_BY_SIDE) $(WHOLE:%=--ignore=%))
+	@sh deploy/setup.sh optional-browser
+	@WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(SIDE_BY_SIDE) $(WHOLE:%=--ignore=%))
 
 system: setup ## the whole: each page in a browser, kills, installation, upgrade, backup
 	@sh deploy/setup.sh browser

@@ -1,14 +1,15 @@
 #!/bin/sh
-# Everything the targets of the Makefile stand on: a locked environment, MongoDB, RabbitMQ, nginx.
-# Quick when all is there. Asks nothing; what it may not install it says in one line.
-# With the word `bench`, an environment of its own in var/bench that holds the peers as well.
-# With the word `browser`, also chromium and a Chinese font: for its tests and for pictures of pages.
+# Install what the Makefile's targets need: Python, the locked packages, MongoDB, RabbitMQ, nginx.
+# Needs only Python 3.11 or later: no root, pip, ensurepip or compiler. Never prompts.
+#   setup.sh bench             uses a separate environment, var/bench, that also holds the peers
+#   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
+#   setup.sh optional-browser  the same, but continues without them
 set -eu
 cd "$(dirname "$0")/.."
-mkdir -p var
 log=var/setup.log
 environment=.venv
 groups=
+export UV_PYTHON_DOWNLOADS=never
 if [ "${1:-}" = bench ]; then
     environment=var/bench
     groups="--group bench"
@@ -28,12 +29,11 @@ may_install() {
 }
 
 install_packages() {
-    may_install || fail "Missing: $*. Please type: sudo apt-get install --no-install-recommends $*"
     echo "installing $* (apt-get, see $log)"
     { as_root apt-get update &&
         as_root env DEBIAN_FRONTEND=noninteractive \
             apt-get install -y --no-install-recommends "$@"; } </dev/null >>"$log" 2>&1 ||
-        { tail -n 15 "$log" >&2; fail "apt-get could not install $*; all of it is in $log"; }
+        { tail -n 15 "$log" >&2; echo "apt-get could not install $*; see $log" >&2; }
 }
 
 works() {
@@ -47,12 +47,39 @@ find_uv() {
     return 1
 }
 
+# Set $python to an interpreter that can run deploy/bootstrap.py.
+find_python() {
+    for python in python3 python3.12 python3.11 python3.13 python3.14 python; do
+        if "$python" -c 'import tomllib' 2>/dev/null; then return 0; fi
+    done
+    return 1
+}
+
+require_python() {
+    find_python || fail "Kindhours needs Python 3.11 or later, and none is on the PATH."
+}
+
+check_system() {
+    find_python || python=python3
+    if works "$python"; then "$python" -m deploy.local.host; fi
+}
+
 install_uv() {
+    require_python
     echo "installing uv into var/tools"
-    { python3 -m venv --clear var/tools &&
-        var/tools/bin/python -m pip install --quiet --disable-pip-version-check "uv>=0.8,<1"; } \
-        </dev/null >>"$log" 2>&1 ||
-        { tail -n 15 "$log" >&2; fail "pip could not install uv; all of it is in $log"; }
+    "$python" -m deploy.bootstrap uv var/tools
+    find_uv || fail "var/tools/bin/uv does not start. Is this folder mounted noexec?"
+}
+
+# eventlet misbehaves from Python 3.13 on, so newer systems get 3.12 from conda-forge.
+provide_python() {
+    provided=$PWD/var/programs/python-3.12
+    if [ ! -e "$provided/whole" ]; then
+        require_python
+        "$python" -m deploy.bootstrap py-rattler var/tools
+        PYTHONPATH=var/tools "$python" -m deploy.local.programs python=3.12
+    fi
+    export UV_PYTHON="$provided/bin/python"
 }
 
 synced() {
@@ -65,20 +92,29 @@ has_library() {
     /sbin/ldconfig -p | grep -q "$1 "
 }
 
-# What Debian has to give, all at once: who may not install types one line, not two.
-missing=
-synced || find_uv || python3 -c 'import ensurepip, venv' 2>/dev/null || missing="python3-venv"
-if [ "${1:-}" = browser ]; then
-    works curl || missing="$missing curl" # docs/api.md is walked
-    works chromium || works chromium-browser || missing="$missing chromium"
-    # Tests take chromium too, but that draws windows, which nobody sees.
-    works chromium-headless-shell || works chromium-browser || ! may_install ||
+missing_browser_packages() {
+    works curl || printf 'curl ' # the examples in docs/api.md are run
+    .venv/bin/python -m deploy.local.chromium >/dev/null 2>&1 || printf 'chromium '
+    has_library 'libatomic\.so\.1' || printf 'libatomic1 ' # Playwright's driver loads it
+    [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ] || printf 'fontconfig fonts-wqy-microhei '
+}
+
+install_browser() {
+    may_install || return 0
+    missing=$(missing_browser_packages)
+    # Faster than the full browser. Ubuntu has no such package.
+    if grep -qsx ID=debian /etc/os-release && ! works chromium-headless-shell; then
         missing="$missing chromium-headless-shell"
-    has_library 'libatomic\.so\.1' || missing="$missing libatomic1" # Playwright's driver loads it
-    [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ] || missing="$missing fontconfig fonts-wqy-microhei"
-fi
-# shellcheck disable=SC2086 # the names are words
-[ -z "$missing" ] || install_packages $missing
+    fi
+    # shellcheck disable=SC2086 # a list of package names
+    [ -z "$missing" ] || install_packages $missing
+}
+
+require_browser() {
+    .venv/bin/python -m deploy.local.chromium >/dev/null
+    missing=$(missing_browser_packages)
+    [ -z "$missing" ] || fail "Packages are missing. Run: sudo apt-get install $missing"
+}
 
 # medici, one of the ledgers the bench compares with: without npm it is left out there.
 install_medici() {
@@ -100,13 +136,22 @@ install_medici() {
 }
 
 if ! synced; then
-    find_uv || { install_uv && find_uv; } || fail "uv does not start; see $log"
+    check_system
+    find_uv || install_uv
+    "$uv" python find --system >/dev/null 2>&1 || provide_python
     echo "installing the locked packages into $environment"
     # shellcheck disable=SC2086 # the groups are words
-    UV_PROJECT_ENVIRONMENT=$environment UV_PYTHON_DOWNLOADS=never \
+    UV_PROJECT_ENVIRONMENT=$environment \
         "$uv" sync --frozen --quiet --compile-bytecode --extra local --extra sms $groups </dev/null
     touch "$environment/.synced"
 fi
 
 "$environment/bin/python" -m deploy.local.programs nginx mongodb rabbitmq-server
-if [ "$environment" = var/bench ]; then install_medici; fi
+case ${1:-} in
+    bench) install_medici ;;
+    optional-browser) install_browser ;;
+    browser)
+        install_browser
+        require_browser
+        ;;
+esac

@@ -1,8 +1,6 @@
-"""Debian's Chromium, which the set-up of the tests installs: its shell without windows, where there
-is one. To draw windows that nobody sees is a fifth of their work."""
+"""Launch Chromium for the browser tests."""
 
 import os
-import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -11,16 +9,20 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, sync_playwright
 
+from deploy.local.chromium import BrowserMissing, find_chromium
+
 # Each window draws the list under its line of addresses, which nobody sees.
 _NO_POPUPS = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup"
 
 
 def how() -> dict[str, Any]:
-    """What to launch chromium with. Without one these tests fail: they are no choice."""
-    names = ("chromium-headless-shell", "chromium", "chromium-browser")
-    program = next(filter(None, map(shutil.which, names)), None)
-    if program is None:
-        pytest.fail("chromium is not installed: sh deploy/setup.sh browser", pytrace=False)
+    """Return the launch options. A missing browser fails the test unless WITHOUT_BROWSER=skip."""
+    try:
+        program = find_chromium()
+    except BrowserMissing as missing:
+        if os.environ.get("WITHOUT_BROWSER") == "skip":
+            pytest.skip(missing.message)
+        pytest.fail(missing.message, pytrace=False)
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
     return {"executable_path": program, "args": [*as_root, "--disable-dev-shm-usage", _NO_POPUPS]}
 
@@ -28,8 +30,9 @@ def how() -> dict[str, Any]:
 @contextmanager
 def opened_chromium() -> Iterator[Browser]:
     """A browser."""
+    options = how()
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(**how())
+        browser = playwright.chromium.launch(**options)
         yield browser
         browser.close()
 

@@ -13,9 +13,15 @@ import subprocess
 import sys
 from pathlib import Path
 
+from deploy.local import host
 from deploy.local.surroundings import ROOT
 
 VERSIONS = {"mongodb": "8.0", "rabbitmq-server": "4.2", "nginx": "1.30"}
+_ALTERNATIVES = {
+    "python": ", or install Python 3.12 yourself",
+    "mongodb": ", or set MONGO_URI to a running MongoDB",
+    "rabbitmq-server": ", or set AMQP_URI to a running RabbitMQ",
+}
 
 
 def folder(name: str, version: str = "") -> Path:
@@ -54,14 +60,15 @@ def _install(name: str, version: str) -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)  # two may want it at once
         if _is_whole(found):
             return
+        host.require_supported()
         shutil.rmtree(found, ignore_errors=True)  # of one that was cut off
         print(f"installing {name} {version} from conda-forge", flush=True)
         try:
             asyncio.run(_from_conda_forge(f"{name} {version}.*", found))
         except Exception as trouble:
             sys.exit(
-                f"{name} {version} could not be installed from conda-forge: {trouble}. Try again; "
-                "or set MONGO_URI and AMQP_URI, where MongoDB and RabbitMQ run already."
+                f"{name} {version} could not be installed from conda-forge: {trouble}. "
+                f"Try again{_ALTERNATIVES.get(name, '')}."
             )
         (found / "whole").touch()
 

@@ -2,7 +2,6 @@
 
 import io
 import os
-import shutil
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,6 +15,7 @@ from playwright.sync_api import Browser, sync_playwright
 from deploy.demo.client import Client
 from deploy.example import programme
 from deploy.example.beginning import Beginning
+from deploy.local.chromium import find_chromium
 from deploy.local.first_people import found_first_people
 from deploy.local.stack import Stack
 from deploy.pictures.photographs import small_png
@@ -90,10 +90,8 @@ def _shown_there(client: Client, token: str) -> dict[str, str]:
 
 @contextmanager
 def chromium() -> Iterator[Browser]:
-    """Debian's own. Raises ClickException without it."""
-    program = shutil.which("chromium") or shutil.which("chromium-browser")
-    if program is None:
-        raise click.ClickException("chromium is not installed: sh deploy/setup.sh browser")
+    """Launch Chromium. Raises ClickException without it."""
+    program = find_chromium()
     as_root = ["--no-sandbox"] if os.geteuid() == 0 else []
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=program, args=as_root)

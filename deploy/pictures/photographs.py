@@ -1,15 +1,14 @@
 """Pictures of what a browser and a PDF reader show, as PNG."""
 
 import io
-import shutil
 import subprocess
 import tempfile
 from pathlib import Path
 
-import click
 import pypdfium2
 from PIL import Image, ImageChops
 
+from deploy.local.chromium import find_chromium
 from deploy.pictures.office import office
 
 _PHONE = (390, 2400)  # the page's own width, and more than its height
@@ -32,9 +31,7 @@ def _first_page(pdf: bytes) -> bytes:
 
 def _browse(url: str, width: int, height: int) -> bytes:
     """What chromium shows of a page, down to its end. Raises ClickException without chromium."""
-    browser = shutil.which("chromium") or shutil.which("chromium-browser")
-    if browser is None:
-        raise click.ClickException("chromium is not installed: sh deploy/setup.sh browser")
+    browser = find_chromium()
     with tempfile.TemporaryDirectory(prefix="kindhours-") as folder:
         file = Path(folder) / "page.png"
         command = [

@@ -20,7 +20,7 @@ def install(folder: Path) -> Path:
     environment = folder / "environment"
     _uv("build", "--no-build-isolation", "--python", sys.executable, "--out-dir", folder)
     _uv(
-        "sync", "--frozen", "--no-default-groups", "--extra", "local",
+        "sync", "--frozen", "--no-default-groups", "--extra", "local", "--python", sys.executable,
         UV_PROJECT_ENVIRONMENT=str(environment),
     )  # fmt: skip
     [wheel] = folder.glob("*.whl")
