@@ -16,6 +16,7 @@ from services.notifications.operations.mark_all_read import mark_all_read
 from services.notifications.operations.mark_read import mark_read
 from services.notifications.store import Store
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Input, Instant, YesNo
 
 Plain = dict[str, Any]
@@ -114,22 +115,28 @@ def _messages(context: Context) -> Blueprint:
 def _preferences(store: Store) -> Blueprint:
     routes = Blueprint("preferences", __name__, url_prefix="/api/v1/preferences")
 
+    def load() -> Plain:
+        return views.preferences(current().volunteer_id, store=store)
+
     @routes.route("")
     class OwnPreferences(MethodView):
         @allow("volunteer")
         @routes.response(200, PreferencesAnswer())
-        def get(self) -> Plain:
+        def get(self) -> Tagged:
             """In which language I am told, and which kinds of news come by e-mail."""
-            return views.preferences(current().volunteer_id, store=store)
+            preferences = load()
+            return preferences, etag(preferences)
 
         @allow("volunteer")
         @routes.arguments(PreferencesInput())
         @routes.response(200, PreferencesAnswer())
-        def put(self, wanted: Plain) -> Plain:
+        @if_match(load, key=lambda: current().volunteer_id)
+        def put(self, wanted: Plain) -> Tagged:
             """Replace what I chose."""
             mine = current().volunteer_id
             chosen = Preferences(wanted["language"], wanted["email"], wanted["sms"])
             choose_preferences(mine, chosen, store=store)
-            return views.preferences(mine, store=store)
+            preferences = load()
+            return preferences, etag(preferences)
 
     return routes

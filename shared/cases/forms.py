@@ -12,20 +12,24 @@ from shared.cases.own import OfficeForm, form_at
 from shared.cases.shown import options_of
 from shared.cases.standing import place_of
 from shared.cases.taking import change, file
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 
 def add_change(made: Pages, kind: Kind, context: Any, href: str) -> None:
     @made.route("/<string:key>/change", methods=["GET", "POST"])
     @allow(kind.files)
     def change_one(key: str) -> Response:
+        lock_for_edit(key)
         by = current()
         record = reading.one(kind, key, by=by, context=context)
         by.must_reach(kind.files, place_of(kind, record, context))
         here = form_at(kind, place_of(kind, record, context), context)
         asked = here.asked(kind.changed)
-        form = Form({**_as_typed(kind, record, context), "own": here.typed(record)})
+        form = EditForm(
+            {**_as_typed(kind, record, context), "own": here.typed(record)}, record=record
+        )
         kept = {one.kept: record.get(one.kept) for one in kind.changed if one not in asked}
         if form.sent and form.attempt(lambda: _change(form, kind, here, key, kept, context)):
             return done(f"{href}/{key}", "已修改。", "It is changed.")

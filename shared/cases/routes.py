@@ -11,8 +11,9 @@ from shared.cases.kind import HERSELF, Kind
 from shared.cases.steps import chosen
 from shared.cases.taking import change, file, take
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 
-View = Callable[..., dict[str, Any]]
+View = Callable[..., dict[str, Any] | Tagged]
 
 
 def routes(
@@ -52,9 +53,22 @@ def add_filing(made: Blueprint, kind: Kind, context: Any, answer: Schema) -> Non
 
 
 def _add_changing(made: Blueprint, kind: Kind, context: Any, answer: Schema, key: str) -> None:
-    def put_case(body: dict[str, Any], **path: str) -> dict[str, Any]:
-        """Say anew what it says."""
-        return change(kind, path[key], body, by=current(), context=context)
+    def load(case_id: str) -> dict[str, Any]:
+        return reading.one(kind, case_id, by=current(), context=context)
+
+    @made.get(f"/<string:{key}>")
+    @allow(kind.reads)
+    @made.response(200, answer)
+    def get_case(**path: str) -> Tagged:
+        """Get one record, with the ETag for editing it."""
+        record = load(path[key])
+        return record, etag(record)
+
+    @if_match(load)
+    def put_case(body: dict[str, Any], **path: str) -> Tagged:
+        """Replace the record's editable fields."""
+        record = change(kind, path[key], body, by=current(), context=context)
+        return record, etag(record)
 
     view = made.response(200, answer)(_taking(made, schemas.changing(kind), put_case))
     made.put(f"/<string:{key}>")(allow(kind.files)(view))
@@ -81,7 +95,7 @@ def _taking(made: Blueprint, schema: Schema, view: View) -> View:
         taking: View = made.arguments(schema)(view)
         return taking
 
-    def bare(**path: str) -> dict[str, Any]:
+    def bare(**path: str) -> dict[str, Any] | Tagged:
         return view({}, **path)
 
     bare.__doc__ = view.__doc__

@@ -1,5 +1,6 @@
 """Pages: what the services' HTML has in common. One look, one sign-in, two languages."""
 
+from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form
 from shared.pages.putting_up import put_up
 from shared.pages.routes import Pages
@@ -8,6 +9,7 @@ from shared.pages.words import Both, now, t, zone
 
 __all__ = [
     "Both",
+    "EditForm",
     "Form",
     "Pages",
     "answer",

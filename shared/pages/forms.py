@@ -1,10 +1,11 @@
 """A form: what was typed stays, and what is wrong with it stands beside its field."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from flask import request
 from marshmallow import Schema, ValidationError
+from werkzeug.datastructures import MultiDict
 
 from shared.pages.filling import filled, flat
 from shared.pages.refused import status_of
@@ -25,6 +26,7 @@ class Form:
     def __init__(self, values: Mapping[str, Any] | None = None, name: str = "") -> None:
         self.name = name
         self.first = flat(values or {})
+        self.submitted: MultiDict[str, str] = request.form
         mine = not name or request.form.get("form") == name
         self.sent = request.method == "POST" and mine
         self.errors: dict[str, list[str]] = {}
@@ -35,7 +37,7 @@ class Form:
 
     def load(self, schema: Schema) -> dict[str, Any]:
         """What was typed, as ``schema`` takes it. Raises marshmallow's ValidationError."""
-        loaded: dict[str, Any] = schema.load(filled(schema, request.form))
+        loaded: dict[str, Any] = schema.load(filled(schema, self.submitted))
         return loaded
 
     def attempt(self, action: Callable[[], Any]) -> bool:
@@ -67,19 +69,27 @@ class Form:
     def value(self, name: str) -> str:
         """What stands in the field."""
         if self.sent:
-            return request.form.get(name, "")
+            return self.submitted.get(name, "")
         value = self.first.get(name, "")
         return "\n".join(map(str, value)) if isinstance(value, list) else str(value)
 
     def list(self, name: str) -> list[str]:
         """What is chosen of several."""
         if self.sent:
-            return request.form.getlist(name)
+            return self.submitted.getlist(name)
         value = self.first.get(name, [])
         return [str(one) for one in value] if isinstance(value, list) else [str(value)]
 
     def ticked(self, name: str) -> bool:
         """Whether the box is ticked."""
         if self.sent:
-            return name in request.form
+            return name in self.submitted
         return bool(self.first.get(name))
+
+    def label(self, name: str, text: str, options: Iterable[tuple[object, object]] = ()) -> str:
+        """Return a field's label; an EditForm also remembers it for its conflict table."""
+        return text
+
+    def option(self, name: str, value: str, text: str) -> str:
+        """Return the text of a labelled field's option; an EditForm also remembers it."""
+        return text

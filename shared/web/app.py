@@ -13,7 +13,7 @@ from shared.clock import Clock
 from shared.settings import Settings
 from shared.storage.format import Format
 from shared.storage.mongo import Db
-from shared.web import access, health, problems
+from shared.web import access, health, problems, revisions
 from shared.web.door import LARGEST_BODY, Door
 from shared.web.endings import Endings
 from shared.web.gate import Gate
@@ -51,6 +51,7 @@ def create_app(
     gate = Gate(database)
     app.extensions["kindhours"] = Kernel(settings, database, clock, gate, Endings(database, clock))
     app.before_request(gate.check)
+    app.teardown_request(revisions.release_edit_lock)
     api = Documented(app)
     for blueprint in blueprints:
         _refuse_unknown_filters(blueprint)

@@ -24,6 +24,7 @@ from services.activities.views import activities as views
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
+from shared.web.revisions import IF_MATCH, etag
 
 Plain = dict[str, Any]
 
@@ -82,6 +83,7 @@ def _writing(routes: Blueprint, context: Context) -> None:
 
     @routes.patch("/<string:activity_id>")
     @allow("organiser")
+    @routes.doc(parameters=[IF_MATCH])
     @routes.arguments(ActivityFields())
     @routes.response(200, ActivityAnswer())
     def change(fields: Plain, activity_id: str) -> Any:
@@ -108,11 +110,6 @@ def made(activity: Document, store: Store) -> Any:
     answer = views.shown(activity, store)
     place = {"Location": f"/api/v1/activities/{answer['activity_id']}"}
     return answer, 201, etag(answer) | place
-
-
-def etag(answer: Plain) -> dict[str, str]:
-    """The revision as an ETag."""
-    return {"ETag": f'"{answer["revision"]}"'}
 
 
 def revision_if_seen() -> int | None:

@@ -8,7 +8,7 @@ from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import FileStorage
 
 from services.activities.context import Context
-from services.activities.http.activities import etag, revision_if_seen
+from services.activities.http.activities import revision_if_seen
 from services.activities.http.answers import ActivityAnswer
 from services.activities.operations.publishing.add_photo import AddPhoto, add_photo
 from services.activities.operations.publishing.keep_file import (
@@ -22,6 +22,7 @@ from services.activities.views.activities import shown
 from shared.imports.http import File, Routes
 from shared.pictures import LARGEST
 from shared.web import allow, current, sends
+from shared.web.revisions import IF_MATCH, etag
 from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
 
 Plain = dict[str, Any]
@@ -83,6 +84,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.put("/<string:activity_id>/summary")
     @allow("volunteer")
+    @routes.doc(parameters=[IF_MATCH])
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
     def summary(body: Plain, activity_id: str) -> Plain:
@@ -93,6 +95,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.put("/<string:activity_id>/results")
     @allow("volunteer")
+    @routes.doc(parameters=[IF_MATCH])
     @routes.arguments(ResultsInput())
     @routes.response(200, ActivityAnswer())
     def results(body: Plain, activity_id: str) -> Any:

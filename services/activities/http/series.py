@@ -20,6 +20,7 @@ from services.activities.operations.publishing.repeat_weekly import (
 )
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import IF_MATCH
 from shared.web.schemas import Input, Instant, WholeNumber, YesNo
 
 Plain = dict[str, Any]
@@ -69,6 +70,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.patch("/<string:activity_id>/series")
     @allow("organiser")
+    @routes.doc(parameters=[IF_MATCH])
     @routes.arguments(ActivityFields())
     @routes.response(200, WeeksAnswer())
     def change(body: Plain, activity_id: str) -> Plain:

@@ -6,7 +6,6 @@ from flask_smorest import Blueprint
 from marshmallow import fields, validate
 
 from services.activities.context import Context
-from services.activities.http.activities import etag
 from services.activities.http.answers import ActivityAnswer
 from services.activities.http.inputs import Reason
 from services.activities.operations.publishing.assign_activity import (
@@ -27,8 +26,10 @@ from services.activities.operations.publishing.publish_activity import (
 from services.activities.operations.publishing.take_back import TakeBack, take_back
 from services.activities.store import Store
 from services.activities.views import activities as views
+from services.activities.views.organised import run_by
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.revisions import etag, if_match
 from shared.web.schemas import Id, Input
 
 Plain = dict[str, Any]
@@ -97,6 +98,7 @@ def _afterwards(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.arguments(BelongsTo())
     @routes.response(200, ActivityAnswer())
+    @if_match(lambda key: run_by(key, current(), store=context.store))
     def assign(body: Plain, activity_id: str) -> Any:
         """Say for which items of the plan and projects it counts, also after it was held."""
         message = AssignActivity(activity_id, body["belongs_to"], current())

@@ -18,6 +18,7 @@ from shared.pages.refused import status_of
 from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
 
 Plain = dict[str, Any]
 
@@ -113,7 +114,9 @@ def _keeping(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
     @allow("volunteer")
     def describe(activity_id: str, photo_id: str) -> Any:
-        form = Form()
+        lock_for_edit(photo_id)
+        photo = views.photo(activity_id, photo_id, current(), store=context.store)
+        form = closing.caption_form(photo, sent=True)
 
         def described() -> Any:
             return describe_photo(activity_id, photo_id, _about(), current(), context=context)

@@ -1,7 +1,6 @@
 """/organise/<id>/close: settle who came and how long, write the summary, close."""
 
 from collections.abc import Sequence
-from datetime import datetime
 from typing import Any
 
 from flask import Response, request
@@ -21,13 +20,16 @@ from services.activities.operations.publishing.keep_file import (
     keep_results,
 )
 from services.activities.pages import organise_words as words
-from services.activities.pages.results import as_typed, seen, typed, written_since
+from services.activities.pages.correcting import attendance_form, correction_page
+from services.activities.pages.results import as_typed, typed
 from services.activities.views import closing as views
 from services.activities.views.organised import run_by
-from shared.pages import Both, Form, Pages, done, show, t, zone
+from services.activities.views.presence import one_interval
+from shared.pages import Both, EditForm, Form, Pages, done, show, t
 from shared.pages.filling import filled
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
 
 Plain = dict[str, Any]
 
@@ -56,9 +58,10 @@ def shown(
         found=views.closing(activity, store=context.store, now=now),
         form=form or Form(),
         wrong_row=wrong_row,
-        summary=_summary(activity),
-        results=_results(activity, form, context),
-        since=written_since(activity) if form else (),
+        summary=form if "summary" in request.form else _file_form(activity, context),
+        results=form if "guests" in request.form else _file_form(activity, context),
+        attendance_form=attendance_form,
+        caption_form=caption_form,
         most=views.MOST,
         over=bool(activity["ends_at"] and activity["ends_at"] <= now),
         begun=bool(activity["starts_at"] and activity["starts_at"] <= now),
@@ -66,26 +69,25 @@ def shown(
         closes=me.reaches("organiser", activity["organisation_path"]),
         photos_most=context.settings.photos,
         words=words,
-        local=_local,
     )
 
 
-def _local(moment: datetime) -> str:
-    """As the browser's field for a day and time has it."""
-    return f"{moment.astimezone(zone()):%Y-%m-%dT%H:%M}"
+def caption_form(photo: Plain, *, sent: bool = False) -> EditForm:
+    return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
 
 
-def _results(activity: Plain, form: Form | None, context: Context) -> Form:
-    """What was typed, or stands, or was so the last time."""
-    if form and "guests" in request.form:
-        return form
-    known = activity.get("results") or context.store.organised.last_results(activity)
-    return Form(as_typed(known) if known else None, name="results")
+def _file_form(activity: Plain, context: Context, *, sent: bool = False) -> EditForm:
+    """Build the form for summary and results; new results start from the last similar activity."""
+    results = activity.get("results") or context.store.organised.last_results(activity)
+    values = {"summary": activity.get("summary", ""), **(as_typed(results) if results else {})}
+    return EditForm(values, record=activity, sent=sent)
 
 
-def _summary(activity: Plain) -> str:
-    typed = request.form.get("summary") if request.method == "POST" else None
-    return activity.get("summary", "") if typed is None else typed
+def _submitted_file_form(activity_id: str, context: Context) -> tuple[EditForm, int]:
+    """Return the form, and the revision of the activity that it is compared with."""
+    lock_for_edit(activity_id)
+    activity = run_by(activity_id, current(), store=context.store)
+    return _file_form(activity, context, sent=True), activity["revision"]
 
 
 def _evening(routes: Pages, context: Context) -> None:
@@ -99,8 +101,9 @@ def _evening(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def close(activity_id: str) -> Any:
         """Save the numbers, and close it unless only they were to be saved."""
-        form, only = Form(), request.form.get("do") == "count"
-        if not form.attempt(lambda: _closed(form, activity_id, only, context)):
+        form, revision = _submitted_file_form(activity_id, context)
+        only = request.form.get("do") == "count"
+        if not form.attempt(lambda: _closed(form, activity_id, revision, only, context)):
             return shown(activity_id, context, form=form)
         where = f"/organise/{activity_id}"
         if not only:
@@ -112,11 +115,11 @@ def _evening(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/summary")
     @allow("volunteer")
     def summarise(activity_id: str) -> Any:
-        form = Form()
+        form, revision = _submitted_file_form(activity_id, context)
 
         def kept() -> Any:
             text = form.load(SummaryInput(partial=True)).get("summary", "")
-            return keep_file(KeepFile(activity_id, text, current(), seen()), context=context)
+            return keep_file(KeepFile(activity_id, text, current(), revision), context=context)
 
         if not form.attempt(kept):
             return shown(activity_id, context, form=form)
@@ -125,14 +128,16 @@ def _evening(routes: Pages, context: Context) -> None:
         )
 
 
-def _closed(form: Form, activity_id: str, only_numbers: bool, context: Context) -> Any:
+def _closed(
+    form: Form, activity_id: str, revision: int, only_numbers: bool, context: Context
+) -> Any:
     results = typed(form) if "guests" in request.form else None
     summary = form.load(SummaryInput(partial=True)).get("summary")
     if only_numbers:
         return keep_results(
-            activity_id, results or {}, current(), seen(), summary=summary, context=context
+            activity_id, results or {}, current(), revision, summary=summary, context=context
         )
-    message = CloseActivity(activity_id, current(), results, seen(), summary)
+    message = CloseActivity(activity_id, current(), results, revision, summary)
     return close_activity(message, context=context)
 
 
@@ -154,11 +159,15 @@ def _settling(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
     @allow("volunteer")
     def correct(activity_id: str, attendance_id: str) -> Any:
-        form = Form()
+        lock_for_edit(attendance_id)
+        row, interval = one_interval(attendance_id, current(), store=context.store)
+        form = attendance_form(interval)
 
         def corrected() -> Any:
             schema = CorrectionInput()
-            body = filled(schema, request.form)
+            body = filled(schema, request.form) | {"revision": interval["revision"]}
+            if request.form.get("check_in_at") == form.first["check_in_at"]:
+                del body["check_in_at"]  # unchanged, so it keeps its seconds
             if body.get("void"):
                 body.pop("check_out_at", None)  # its field is filled in all the same
             fields = schema.load(body)
@@ -167,6 +176,8 @@ def _settling(routes: Pages, context: Context) -> None:
             )
 
         if not form.attempt(corrected):
+            if form.has_conflict:  # a corrected attendance has left this page's list
+                return correction_page(row, interval, form)
             return shown(activity_id, context, form=form, wrong_row=attendance_id)
         return done(
             f"/organise/{activity_id}/close#forgotten",

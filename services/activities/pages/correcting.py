@@ -10,9 +10,10 @@ from services.activities.http.presence_schemas import CorrectionInput, NothingCo
 from services.activities.operations.presence.correct_attendance import correct_attendance
 from services.activities.pages.sign_up_words import WAYS
 from services.activities.views import presence
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.filling import filled
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 HREF = "/organise/attendances"
 _TIMES = ("check_in_at", "check_out_at")
@@ -26,8 +27,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def one(attendance_id: str) -> Response:
         """The times that stand, and the right ones; the hour bank counts anew by itself."""
+        lock_for_edit(attendance_id)
         row, interval = presence.one_interval(attendance_id, current(), store=context.store)
-        form = Form({name: interval[name] for name in _TIMES})
+        form = attendance_form(interval)
 
         def corrected() -> Any:
             asked = _correction(form, interval)
@@ -39,24 +41,33 @@ def pages(context: Context) -> Pages:
                 "已改正，时长马上重新计算，本人会收到通知。",
                 "Corrected. The hours are counted anew at once, and she is told.",
             )
-        return show(
-            "activities/organise/correct.html",
-            title=t("改正到场时间", "Correct the time"),
-            status=form.status,
-            back=(f"/organise/{row['activity_id']}", row["activity_title"]),
-            row=row,
-            interval=interval,
-            form=form,
-            ways=WAYS,
-        )
+        return correction_page(row, interval, form)
 
     return routes
+
+
+def correction_page(row: dict[str, Any], interval: dict[str, Any], form: Form) -> Response:
+    return show(
+        "activities/organise/correct.html",
+        title=t("改正到场时间", "Correct the time"),
+        status=form.status,
+        back=(f"/organise/{row['activity_id']}", row["activity_title"]),
+        row=row,
+        interval=interval,
+        form=form,
+        ways=WAYS,
+    )
+
+
+def attendance_form(interval: dict[str, Any], *, sent: bool | None = None) -> EditForm:
+    values = {name: interval[name] for name in (*_TIMES, "void")}
+    return EditForm(values, record=interval, sent=sent)
 
 
 def _correction(form: Form, interval: dict[str, Any]) -> Correction:
     """What was typed. A time that was left as it is keeps its seconds. Raises ValidationError,
     NothingCorrected."""
-    typed = filled(schema := CorrectionInput(), request.form)
+    typed = filled(schema := CorrectionInput(), request.form) | {"revision": interval["revision"]}
     if typed.get("void"):
         typed = {name: value for name, value in typed.items() if name not in _TIMES}
     else:

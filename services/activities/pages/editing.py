@@ -18,12 +18,12 @@ from services.activities.operations.publishing.repeat_weekly import Repeated
 from services.activities.pages import sheet_words
 from services.activities.pages.publish import note_blanks, shown, whole
 from services.activities.pages.series import told
-from services.activities.pages.sheet import Sheet, beside, numbered
+from services.activities.pages.sheet import EditSheet, Sheet, beside, numbered
 from services.activities.views.organised import run_by
 from shared.pages import Pages, done
 from shared.pages.filling import filled, flat
-from shared.refusal import Changed
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 Plain = dict[str, Any]
 
@@ -39,11 +39,12 @@ def _edit(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/edit", methods=["GET", "POST"])
     @allow("organiser")
     def edit(activity_id: str) -> Any:
+        lock_for_edit(activity_id)
         store, me = context.store, current()
         activity = run_by(activity_id, me, store=store)
         me.must_reach("organiser", activity["organisation_path"])
         lifecycle.check_status(activity, "draft", "published")
-        sheet = Sheet(_known(activity, context))
+        sheet = EditSheet(_known(activity, context), record=activity)
         if (
             sheet.sent
             and not sheet.turn()
@@ -79,26 +80,18 @@ def _changed(sheet: Sheet, activity: Plain, context: Context) -> Any:
     loaded = schema.load(filled(schema, sheet.typed()))
     fields = whole(sheet, loaded, activity, context)
     fields.setdefault("shifts", [])
-    seen = sheet.value("revision")
-    revision = int(seen) if seen.isdecimal() and len(seen) < 10 else -1
-    key, by = activity["_id"], current()
-    try:
-        with beside(fields["shifts"], activity["shifts"]):
-            if sheet.step == "publish" and activity["status"] == "draft":
-                note_blanks(sheet, {**activity, **fields})
-                made = publish_draft(PublishDraft(fields, by, key, revision), context=context)
-                return [Repeated(None, "done", made)]
-            change = ChangeActivity(key, revision, fields, by)
-            if activity["status"] == "published" and _touches(sheet, change, context):
-                return None
-            if sheet.ticked("following"):
-                return change_series(change, context=context)
-            return [Repeated(None, "done", change_activity(change, context=context))]
-    except Changed:
-        sheet.first["revision"] = str(activity["revision"])
-        known = _known(activity, context)
-        sheet.others = sheet_words.differences(known, sheet.first, context.store)
-        raise
+    key, revision, by = activity["_id"], activity["revision"], current()
+    with beside(fields["shifts"], activity["shifts"]):
+        if sheet.step == "publish" and activity["status"] == "draft":
+            note_blanks(sheet, {**activity, **fields})
+            made = publish_draft(PublishDraft(fields, by, key, revision), context=context)
+            return [Repeated(None, "done", made)]
+        change = ChangeActivity(key, revision, fields, by)
+        if activity["status"] == "published" and _touches(sheet, change, context):
+            return None
+        if sheet.ticked("following"):
+            return change_series(change, context=context)
+        return [Repeated(None, "done", change_activity(change, context=context))]
 
 
 def _touches(sheet: Sheet, change: ChangeActivity, context: Context) -> bool:
@@ -115,4 +108,4 @@ def _known(activity: Plain, context: Context) -> Plain:
     """A record as the sheet shows it; what is cancelled is not changed here."""
     held = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     typed = sheet_words.as_typed({**activity, "shifts": held}, context.store)
-    return numbered(flat(typed)) | {"revision": str(activity["revision"])}
+    return numbered(flat(typed))

@@ -10,8 +10,9 @@ from services.activities.operations.news.change_picture import change_picture
 from services.activities.operations.news.write_news import WriteNews, take_back_news, write_news
 from services.activities.store.news import FRONT
 from services.activities.views import front as views
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
 
 HERE = "/office/front"
@@ -72,8 +73,10 @@ def _writing(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def write(news_id: str | None = None) -> Response:
         """News in two minutes: a title, a few lines, a picture."""
+        if news_id:
+            lock_for_edit(news_id)
         known = context.store.news.get(news_id) if news_id else None
-        form = Form(known or {})
+        form = EditForm(known, record=known) if known else Form()
 
         def act() -> str:
             asked: dict[str, Any] = form.load(NewsPage())

@@ -3,7 +3,6 @@
 from decimal import Decimal
 from typing import Any
 
-from flask import request
 from marshmallow import ValidationError, fields, validate
 
 from services.activities.http.files import MOST_GOODS, ResultsInput
@@ -55,25 +54,6 @@ def typed(form: Form) -> Plain:
             goods[row["name"]] = goods.get(row["name"], 0) + row["number"]
     found: Plain = ResultsInput().load({**loaded, "goods": goods})
     return found
-
-
-def seen() -> int | None:
-    """The activity's revision as it stood when the form was opened."""
-    revision = request.form.get("revision", "")
-    return int(revision) if revision.isdecimal() and len(revision) < 10 else None
-
-
-def written_since(activity: Plain) -> set[str]:
-    """What of the summary and the results somebody else has written while this form was open."""
-    before = seen()
-    if before is None:
-        return set()
-    typed = {"summary": "summary", "results": "guests"}
-    return {
-        name
-        for name, field in typed.items()
-        if field in request.form and activity.get(f"{name}_revision", 0) > before
-    }
 
 
 def as_typed(results: Plain) -> Plain:

@@ -4,7 +4,7 @@ Its form is flat: shifts.0.start, shifts.0.roles.1.name. Rows are numbered witho
 are read, so that what is wrong stands beside the right one.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 from typing import Any
@@ -12,7 +12,7 @@ from typing import Any
 from flask import request
 from werkzeug.datastructures import MultiDict
 
-from shared.pages import Form, now, t, zone
+from shared.pages import EditForm, Form, now, t, zone
 from shared.refusal import Refusal
 
 Values = dict[str, Any]  # texts; of what is ticked among several a list of them
@@ -24,16 +24,18 @@ MOST_SHIFTS, MOST_ROLES = 40, 12
 class Sheet(Form):
     """A form that shows ``values`` even when something was sent: the rows may be others now."""
 
-    def __init__(self, first: Mapping[str, Any]) -> None:
-        super().__init__(first)
+    def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
+        super().__init__(first, name)
         self.boxes = request.form.getlist("boxes")
-        self.others: list[dict[str, Any]] = []
         self.touches: dict[str, Any] = {}
         self.step = request.form.get("do", "") if self.sent else ""
         if self.sent:
-            plain = {key: value for key, value in request.form.items() if key not in _KERNEL}
-            several = {key: request.form.getlist(key) for key in _SEVERAL if key in plain}
-            self.first = numbered(plain | several)
+            self._show_submitted()
+
+    def _show_submitted(self) -> None:
+        plain = {key: value for key, value in self.submitted.items() if key not in _KERNEL}
+        several = {key: self.submitted.getlist(key) for key in _SEVERAL if key in plain}
+        self.first = numbered(plain | several)
 
     @property
     def rows(self) -> Rows:
@@ -71,13 +73,23 @@ class Sheet(Form):
         return True
 
 
+class EditSheet(EditForm, Sheet):
+    """The sheet of a stored activity."""
+
+    def attempt(self, action: Callable[[], Any]) -> bool:
+        succeeded = super().attempt(action)
+        if self.has_conflict:
+            self._show_submitted()
+        return succeeded
+
+
 _FOLDED = (
     "mode", "withdrawal_minutes", "opens_at", "closes_at", "minimum_age", "maximum_age",
     "qualifications", "in_charge", "person_in_charge_id", "point", "check_in", "team_ids",
     "course",
 )  # fmt: skip
 _SEVERAL = ("team_ids", "belongs_to")
-_KERNEL = ("csrf", "command", "form", "do", "boxes")
+_KERNEL = ("csrf", "command", "form", "do", "boxes", "revision")
 
 
 def numbered(typed: Mapping[str, Any]) -> Values:

@@ -1,10 +1,11 @@
-"""What the sheet shows beside what is typed: choices, and what somebody else has changed."""
+"""The options and initial values of the activity form."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from services.activities.domain.belonging import PLACE, PROJECT, TASK, called
+from services.activities.domain.giving import gives
 from services.activities.store import Store
 from services.activities.views.my_activities import latest
 from shared.auth import Identity
@@ -22,26 +23,8 @@ _DEADLINES = {
     2880: Both("开始前2天", "2 days before"),
     4320: Both("开始前3天", "3 days before"),
 }
-_BY_HAND = ("person", "other")
-_LABELS = {
-    **{one.name: Both(*one.labels) for one in FIELDS if one.kind not in _BY_HAND},
-    "point.latitude": Both("纬度", "Latitude"),
-    "point.longitude": Both("经度", "Longitude"),
-    "in_charge": Both("负责人编号", "Number of the person in charge"),
-    "check_in.location": Both("定位签到", "Check-in by location"),
-    "check_in.radius": Both("定位半径", "Radius"),
-    "course.qualification": Both("学完得到的资格", "Qualification it gives"),
-    "course.share": Both("到课比例", "Share of the lessons"),
-    "course.months": Both("资格有效期", "Months it holds"),
-}
-_SHIFT = {
-    "start": Both("开始", "start"),
-    "end": Both("结束", "end"),
-    "name": Both("岗位", "role"),
-    "places": Both("名额", "places"),
-    "minimum": Both("最少人数", "people needed"),
-    "gives": Both("所得", "what it gives"),
-}
+_EDITED = {field.name for field in FIELDS if field.kind not in ("person", "other")}
+_EDITED |= {"point", "check_in", "course", "shifts"}
 
 
 def units(identity: Identity, store: Store) -> list[tuple[str, str]]:
@@ -105,8 +88,7 @@ def deadlines(chosen: str) -> list[tuple[str, str]]:
 
 def as_typed(activity: Mapping[str, Any], store: Store) -> dict[str, Any]:
     """The record's fields as the sheet's, nested."""
-    names = {name.partition(".")[0] for name in _LABELS} | {"shifts"}
-    shown = {name: value for name, value in activity.items() if name in names}
+    shown = {name: value for name, value in activity.items() if name in _EDITED}
     if point := shown.pop("point", None):
         longitude, latitude = point["coordinates"]
         shown["point"] = {"latitude": latitude, "longitude": longitude}
@@ -117,48 +99,7 @@ def as_typed(activity: Mapping[str, Any], store: Store) -> dict[str, Any]:
     shown["in_charge"] = person["number"] if person else ""
     shown["shifts"] = [
         {name: value for name, value in shift.items() if name != "cancelled"}
+        | {"roles": [{**role, "gives": gives(role)} for role in shift["roles"]]}
         for shift in activity["shifts"]
     ]
     return shown
-
-
-def differences(now: Mapping[str, Any], typed: Mapping[str, Any], store: Store) -> list[Document]:
-    """[{label, now, typed}] of the fields in which somebody else's differ from hers."""
-    found = []
-    now, typed = _named(now, store), _named(typed, store)
-    for name in dict.fromkeys([*now, *typed]):
-        label = _label(name)
-        theirs, hers = (_plain(values.get(name)) for values in (now, typed))
-        if label and theirs != hers:
-            found.append({"label": label, "now": theirs, "typed": hers})
-    return found
-
-
-def _named(values: Mapping[str, Any], store: Store) -> dict[str, Any]:
-    """With names instead of ids."""
-    teams = [row["name"] for row in store.copies.teams(values.get("team_ids", ())).values()]
-    chosen = [*values.get("belongs_to", ()), values.get("place_id") or ""]
-    cases = store.copies.cases(chosen)
-    titles = {key: called(row) for key, row in cases.items()}
-    return {
-        **values,
-        "team_ids": "、".join(sorted(teams)),
-        "belongs_to": "、".join(titles[one] for one in chosen[:-1] if one in titles),
-        "place_id": titles.get(chosen[-1], ""),
-    }
-
-
-def _plain(value: Any) -> str:
-    if isinstance(value, bool):
-        return "on" if value else ""
-    return "" if value is None else str(value).replace("\r\n", "\n").strip()
-
-
-def _label(name: str) -> str:
-    if name in _LABELS:
-        return str(_LABELS[name])
-    steps = name.split(".")
-    if steps[0] == "shifts" and steps[-1] in _SHIFT:
-        number = int(steps[1]) + 1
-        return str(Both(f"场次{number}", f"Shift {number}")) + " " + str(_SHIFT[steps[-1]])
-    return ""

@@ -18,6 +18,7 @@ from services.hours.views.certificates.keys import key_of
 from services.hours.views.certificates.mine import certificates_of, summary
 from shared.web import allow, current, sends
 from shared.web.caller import household
+from shared.web.revisions import Tagged, etag, if_match
 
 Plain = dict[str, Any]
 
@@ -108,10 +109,26 @@ def _offices(routes: Blueprint, context: Context) -> None:
         taken = revoke_certificate(number, body["reason"], by=current(), context=context)
         return {**summary(taken, context.url), "code": "", "check_url": ""}
 
+    def load_issuer(organisation_id: str) -> Plain:
+        organisation = context.store.copies.known_organisation(organisation_id)
+        current().must_reach("coordinator", organisation["path"])
+        issuer = context.store.certificates.issuers.nearest([organisation_id])
+        return issuer or {"_id": organisation_id}
+
+    @routes.get("/issuers/<string:organisation_id>")
+    @allow("coordinator")
+    @routes.response(200, schemas.IssuerAnswer())
+    def get_issuer(organisation_id: str) -> Tagged:
+        """Get an organisation's own signatories; only its id if it has named none."""
+        issuer = load_issuer(organisation_id)
+        return issuer, etag(issuer)
+
     @routes.put("/issuers/<string:organisation_id>")
     @allow("coordinator")
     @routes.arguments(schemas.IssuerBody())
     @routes.response(200, schemas.IssuerAnswer())
-    def put_issuer(body: Plain, organisation_id: str) -> Plain:
+    @if_match(load_issuer)
+    def put_issuer(body: Plain, organisation_id: str) -> Tagged:
         """Name who signs for an organisation and for those below it that name nobody."""
-        return name_issuer(organisation_id, body, by=current(), context=context)
+        issuer = name_issuer(organisation_id, body, by=current(), context=context)
+        return issuer, etag(issuer)

@@ -10,8 +10,9 @@ from services.notifications.domain.phrases import LANGUAGES
 from services.notifications.operations.choose_preferences import choose_preferences
 from services.notifications.pages.kinds import KINDS, SUBJECTS
 from services.notifications.store import Store
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input
 
 HERE = "/messages/preferences"
@@ -34,9 +35,10 @@ def pages(store: Store) -> Pages:
     @allow("volunteer")
     def preferences() -> Response:
         mine, texting = current().volunteer_id, SMS in store.sending.channels()
+        lock_for_edit(mine)
         known = views.preferences(mine, store=store)
         chosen = known["chosen"]
-        form = Form(
+        form = EditForm(
             {
                 "language": chosen["language"] or "",
                 "email": [kind for kind, wanted in known["email"].items() if wanted],
@@ -60,6 +62,7 @@ def pages(store: Store) -> Pages:
         return show(
             "notifications/preferences.html", title=t("怎样通知我", "How I am told"),
             status=form.status, form=form, subjects=SUBJECTS,
+            kinds=[(kind, about.name) for kind, about in KINDS.items()],
             languages=[(word, IN_ITS_OWN_WORDS[word]) for word in LANGUAGES],
             address=known["address"], texting=texting, back=("/messages", t("消息", "Messages")),
         )  # fmt: skip

@@ -11,10 +11,11 @@ from services.notifications.operations.leave_sending import leave_sending
 from services.notifications.operations.send_test import send_test
 from services.notifications.pages.sending_forms import SECRETS, GroupPage, MailPage, SmsPage
 from shared.auth import OutOfScope
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.watch.pages import of_all
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
 
 HERE = "/office/settings/sending"
 _BY = f"{HERE}/<any('email','sms','group'):by>"
@@ -35,7 +36,9 @@ def pages(context: Context) -> Pages:
     def sending() -> Response:
         """Each of the forms is saved by itself."""
         _must_be_of_all()
-        sent = next((form for form in map(_empty, _SCHEMAS) if form.sent), Form())
+        lock_for_edit("sending")
+        forms = (_form(channel, context) for channel in _CHANNELS.values())
+        sent = next((form for form in forms if form.sent), Form())
         if sent.name and sent.attempt(lambda: _save(sent, context)):
             return done(
                 HERE, "已保存。请发一条测试消息，看是否收得到。", "Saved. Now send yourself a test."
@@ -65,8 +68,9 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _empty(by: str) -> Form:
-    return Form(name=by)
+def _form(channel: Channel, context: Context) -> Form:
+    stored = context.store.sending.chosen(channel).get("said")
+    return EditForm(stored or _FIRST.get(channel, {}), channel.name)
 
 
 def _save(form: Form, context: Context) -> None:
@@ -100,8 +104,7 @@ def _way(channel: Channel, sent: Form, context: Context) -> dict[str, Any]:
     secrets, which stay while their fields are empty."""
     outside = context.store.sending.outside(channel)
     said = context.store.sending.chosen(channel).get("said")
-    first = said or _FIRST.get(channel, {})
-    form = sent if sent.name == channel.name else Form(first, name=channel.name)
+    form = sent if sent.name == channel.name else _form(channel, context)
     return {
         "outside": outside,
         "on": bool(outside or said),

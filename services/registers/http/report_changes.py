@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+from flask import request
 from flask_smorest import Blueprint
 from marshmallow import fields, validate
 
@@ -15,6 +16,7 @@ from services.registers.views.report import Report
 from services.registers.views.spread import spread_of
 from shared.web import allow, current
 from shared.web.problems import language
+from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import Input, Prose, YesNo
 
 Plain = dict[str, Any]
@@ -59,17 +61,23 @@ def take_back(report: Report, context: Context) -> None:
 def add_changes(routes: Blueprint, context: Context) -> None:
     """The commands beside the report itself; each answers how it reads then."""
 
-    def after(year: str, args: Plain, change: Callable[[Report], None]) -> Plain:
+    def requested() -> Report:
+        args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
+        return report_of(year, args["half"], args["organisation_id"], context)
+
+    def after(year: str, args: Plain, change: Callable[[Report], None]) -> Tagged:
         which = (year, args["half"], args["organisation_id"], context)
         change(report_of(*which))
-        return told(report_of(*which))
+        report = report_of(*which)
+        return told(report), etag(report.made)
 
     @routes.post("/<string:year>/sentences")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.arguments(SentenceInput())
     @routes.response(200, ReportAnswer())
-    def post_sentence(args: Plain, body: Plain, year: str) -> Plain:
+    @if_match(lambda _: requested().made, key=lambda: requested().key)
+    def post_sentence(args: Plain, body: Plain, year: str) -> Tagged:
         """Reword a sentence, leave it out, or add one."""
         return after(year, args, lambda report: reword(report, body, context))
 
@@ -77,7 +85,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_send(args: Plain, year: str) -> Plain:
+    def post_send(args: Plain, year: str) -> Tagged:
         """From now on it keeps what it says, and the organisations above read it."""
         return after(year, args, lambda report: send(report, context))
 
@@ -85,7 +93,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_take_back(args: Plain, year: str) -> Plain:
+    def post_take_back(args: Plain, year: str) -> Tagged:
         """It follows the records again, and can be changed."""
         return after(year, args, lambda report: take_back(report, context))
 

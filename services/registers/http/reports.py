@@ -13,6 +13,7 @@ from services.registers.views.papers import FILES
 from services.registers.views.report import Report
 from shared.web import allow, current, sends
 from shared.web.problems import language
+from shared.web.revisions import Tagged, etag
 from shared.web.schemas import Id, Input, Instant, QueryNumber
 
 Plain = dict[str, Any]
@@ -72,12 +73,12 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(ReportArgs(), location="query")
     @sends(routes, *(kind.mime for kind in FILES.values()))
     @routes.response(200, ReportAnswer())
-    def get_report(args: Plain, year: str) -> Plain | Response:
+    def get_report(args: Plain, year: str) -> Tagged | Response:
         """What an organisation did in a year or half of one, in sentences; as Word or Excel."""
         report = report_of(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
             return as_file(report, args["format"])
-        return told(report)
+        return told(report), etag(report.made)
 
     return routes
 

@@ -9,9 +9,10 @@ from services.registers.domain.own_fields import TYPES
 from services.registers.pages.where import home_of
 from shared.cases.kind import Kind
 from shared.cases.own import form_at
-from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages import Both, EditForm, Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Prose
 
 
@@ -37,17 +38,21 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
     @allow("organiser")
     def asked() -> Response:
         home, by = home_of(context), current()
+        lock_for_edit(f"{home['_id']}/{path}")
         here = form_at(kind, home["path"], context)
         left = [one.name for one in optional if one.name in here.without]
-        ticked = Form({"fields": [one.name for one in optional if one.name not in left]}, "fields")
+        ticked = EditForm(
+            {"fields": [one.name for one in optional if one.name not in left]}, "fields"
+        )
         added, removed = Form(name="own"), Form(name="remove")
         href = f"/desk/{path}/asked?organisation_id={home['_id']}"
         if request.method == "POST":
             by.must_reach("coordinator", home["path"])
         if ticked.sent:
             gone = [one.name for one in optional if one.name not in ticked.list("fields")]
-            context.store.forms.leave_out(home["_id"], kind.collection, gone)
-            return done(href, "已保存。", "It is saved.")
+            forms = context.store.forms
+            if ticked.attempt(lambda: forms.leave_out(home["_id"], kind.collection, gone)):
+                return done(href, "已保存。", "It is saved.")
         if removed.sent:
             context.store.forms.remove(home["_id"], kind.collection, removed.value("name"))
             return done(href, *_REMOVED)
@@ -55,8 +60,13 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
             return done(href, "已增加。", "It is added.")
         own = context.store.forms.of(kind.collection).get(home["_id"], {}).get("own", ())
         return show(
-            "registers/asked.html", title=str(TITLE), home=home,
-            back=(f"/desk/{path}", t(*kind.title)), status=added.status, ticked=ticked, added=added,
+            "registers/asked.html",
+            title=str(TITLE),
+            home=home,
+            back=(f"/desk/{path}", t(*kind.title)),
+            status=max(added.status, ticked.status),
+            ticked=ticked,
+            added=added,
             form=Form({"organisation_id": home["_id"]}),
             units=context.store.copies.choices(by.paths("organiser")),
             may_change=by.reaches("coordinator", home["path"]),
@@ -64,7 +74,7 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
             types=[(key, t(*said)) for key, said in TYPES.items()],
             own=[(one, t(*TYPES[one.kind])) for one in here.own],
             mine={one["name"] for one in own},
-        )  # fmt: skip
+        )
 
     return routes
 

@@ -7,12 +7,14 @@ from flask import Response, redirect, request
 from services.registers.context import Context
 from services.registers.http.report_changes import SentenceInput, reword, send, take_back
 from services.registers.http.reports import ReportArgs, WhichArgs, as_file, report_of
-from services.registers.pages.report_shown import address_of, shown
+from services.registers.pages.report_shown import address_of, sentence_form, shown
 from services.registers.views.organisations import organisation_of
 from services.registers.views.report import Report
 from shared.pages import Form, Pages, done
 from shared.pages.filling import asked
 from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import QueryNumber
 
 
@@ -46,8 +48,10 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:year>")
     @allow("coordinator")
     def write(year: str) -> Response:
-        args, form = asked(ReportArgs()), Form(name=request.form.get("form", ""))
+        args = asked(ReportArgs())
         found = report_of(year, args["half"], args["organisation_id"], context)
+        lock_for_edit(found.key)
+        form = _submitted_form(found)
         if form.attempt(lambda: _write(form, found, context)):
             here = address_of(found.organisation["_id"], found.year, found.half)
             return done(here, "已保存。", "It is saved.")
@@ -62,6 +66,14 @@ def due_of(today: date) -> tuple[int, int | None]:
     if today.month <= 2:
         return today.year - 1, None
     return today.year, 1 if today.month <= 8 else None
+
+
+def _submitted_form(report: Report) -> Form:
+    name = request.form.get("name")
+    for sentence in report.told(language()) if name and not report.made["sent"] else ():
+        if sentence["name"] == name:
+            return sentence_form(sentence, sent=True)
+    return Form(name=request.form.get("form", ""))
 
 
 def _write(form: Form, report: Report, context: Context) -> None:

@@ -13,7 +13,7 @@ from services.registers.views.figures import page_of
 from services.registers.views.papers.words import EARLIER, SOURCES, WHOLE_EARLIER, plain, title_of
 from services.registers.views.report import Report
 from services.registers.views.spread import COLUMNS, by_month, by_unit
-from shared.pages import Form, show, t
+from shared.pages import EditForm, Form, show, t
 from shared.web import current
 from shared.web.problems import language
 
@@ -34,7 +34,7 @@ def shown(report: Report, form: Form, context: Context) -> Response:
     return show(
         "registers/report.html", title=title_of(report, spoken), status=form.status, form=form,
         **_choices(report, context), sent=sent, own=report.own, longest=LONGEST, plain=plain,
-        year=report.year,
+        year=report.year, sentence_form=sentence_form, submitted=form.submitted.get("name"),
         compared=report.compared, earlier=t(*(EARLIER if report.over else WHOLE_EARLIER)),
         here=address_of(report.organisation["_id"], report.year, report.half),
         sentences=[_sentence(one, report.before, spoken) for one in told if not one.get("left")],
@@ -44,6 +44,10 @@ def shown(report: Report, form: Form, context: Context) -> Response:
         columns=[(name, t(*words)) for name, words in COLUMNS.items()],
         below=_below(report, context),
     )  # fmt: skip
+
+
+def sentence_form(sentence: Plain, *, sent: bool = False) -> EditForm:
+    return EditForm({"text": sentence["text"], "left": sentence["left"]}, "sentence", sent=sent)
 
 
 def _month(number: str) -> str:

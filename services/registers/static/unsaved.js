@@ -10,7 +10,19 @@
     });
   }
   function save(form) {
-    return fetch(form.action, { method: "POST", body: new FormData(form), credentials: "same-origin" });
+    return fetch(form.action, { method: "POST", body: new FormData(form), credentials: "same-origin" })
+      .then(function (response) {
+        return response.ok || response.text().then(function (html) { showRefusal(form, html); return false; });
+      });
+  }
+  /* Show a conflict or an error in place, since leaving the page would lose what was typed. */
+  function showRefusal(form, html) {
+    var page = new DOMParser().parseFromString(html, "text/html");
+    var notice = page.querySelector(".conflict, #trouble") || page.querySelector("h1");
+    var merged = notice.closest("form"), details = form.closest("details");
+    if (details) { details.open = true; }
+    if (merged) { form.replaceWith(merged); } else { form.before(notice); }
+    notice.focus();
   }
   document.addEventListener("submit", function (event) {
     var form = event.target, button = event.submitter, name = document.createElement("input");
@@ -18,14 +30,17 @@
       return one !== form && changed(one);
     });
     if (!others.length) { return; }
-    function send() { form.submit(); }
-    event.preventDefault();
-    if (button && button.name) {
-      name.type = "hidden"; name.name = button.name; name.value = button.value;
-      form.appendChild(name);
+    function send(allSaved) {
+      if (!allSaved) { form.removeAttribute("data-sent"); return; }
+      if (button && button.name) {
+        name.type = "hidden"; name.name = button.name; name.value = button.value;
+        form.appendChild(name);
+      }
+      form.submit();
     }
+    event.preventDefault();
     others.reduce(function (before, one) {
-      return before.then(function () { return save(one); });
-    }, Promise.resolve()).then(send, send);
+      return before.then(function (saved) { return saved && save(one); });
+    }, Promise.resolve(true)).then(send, send);
   });
 }());

@@ -43,6 +43,10 @@ class Report:
         return found if self.own or found["sent"] else reports.blank(*which)
 
     @property
+    def key(self) -> str:
+        return f"{self.organisation['_id']}/{self.year}/{self.half}"
+
+    @property
     def own(self) -> bool:
         """Whether its reader writes it."""
         return self.organisation["path"] in self.by.paths("coordinator")

@@ -17,6 +17,7 @@ from services.volunteers.views import people as views
 from services.volunteers.views.accesses import accesses as list_accesses
 from shared.web import allow, current
 from shared.web.caller import household
+from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs
 
 Plain = dict[str, Any]
@@ -35,21 +36,24 @@ def _record(routes: Blueprint, context: Context) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
-    def me() -> Plain:
+    def me() -> Tagged:
         """My record (Measures, article 12: a volunteer may query it)."""
         mine = current()
         person = look_at_volunteer(mine.volunteer_id, actor=mine, context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.patch("/me")
     @allow("volunteer", secret=True)
     @routes.arguments(OwnFields())
     @routes.response(200, VolunteerAnswer())
-    def change_me(fields: Plain) -> Plain:
+    @if_match(
+        lambda: context.store.people.get(current().volunteer_id), key=lambda: current().volunteer_id
+    )
+    def change_me(fields: Plain) -> Tagged:
         """Change my contact, language, skills, kinds of service, residence or organisation."""
         mine = current()
         person = change_details(mine.volunteer_id, fields, actor=mine, context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.get("/me/accesses")
     @allow("volunteer")

@@ -18,6 +18,7 @@ from services.volunteers.operations.organisations.add_organisation import (
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.views import organisations as views
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 
 Plain = dict[str, Any]
 
@@ -34,12 +35,16 @@ def blueprint(context: Context) -> Blueprint:
         """The tree, or a part of it: to choose where to register."""
         return views.organisations(views.Listing(**args), context.store)
 
+    def load(organisation_id: str) -> Plain:
+        return context.store.organisations.get(organisation_id)
+
     @routes.get("/<string:organisation_id>")
     @allow("public")
     @routes.response(200, OrganisationAnswer())
-    def organisation(organisation_id: str) -> Plain:
+    def organisation(organisation_id: str) -> Tagged:
         """One organisation."""
-        return views.shown(context.store.organisations.get(organisation_id))
+        node = load(organisation_id)
+        return views.shown(node), etag(node)
 
     @routes.post("")
     @allow("administrator")
@@ -54,9 +59,10 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator")
     @routes.arguments(OrganisationInput())
     @routes.response(200, OrganisationAnswer())
-    def change(fields: Plain, organisation_id: str) -> Plain:
+    @if_match(load)
+    def change(fields: Plain, organisation_id: str) -> Tagged:
         """Rename, move, close or open an organisation of my scope."""
         node = change_organisation(organisation_id, fields, actor=current(), context=context)
-        return views.shown(node)
+        return views.shown(node), etag(node)
 
     return routes

@@ -22,6 +22,7 @@ from services.volunteers.operations.people.look_at_volunteer import (
 )
 from services.volunteers.views import people as views
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 
 Plain = dict[str, Any]
 
@@ -54,10 +55,10 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
-    def volunteer(volunteer_id: str) -> Plain:
+    def volunteer(volunteer_id: str) -> Tagged:
         """One volunteer of my scope, or myself; the look is noted for her to see."""
         person = look_at_volunteer(volunteer_id, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.details(person, context.settings, context.clock()), etag(person)
 
 
 def _writing(routes: Blueprint, context: Context) -> None:
@@ -65,10 +66,11 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @allow("coordinator", secret=True)
     @routes.arguments(AllFields())
     @routes.response(200, VolunteerAnswer())
-    def change(fields: Plain, volunteer_id: str) -> Plain:
+    @if_match(lambda key: look_at_volunteer(key, actor=current(), context=context))
+    def change(fields: Plain, volunteer_id: str) -> Tagged:
         """Put right what stands in a record of my scope."""
         person = change_details(volunteer_id, fields, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)

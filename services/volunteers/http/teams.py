@@ -11,6 +11,7 @@ from services.volunteers.operations.organisations.found_team import NewTeam, cha
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
 from services.volunteers.views import teams as views
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 
 Plain = dict[str, Any]
 
@@ -32,12 +33,16 @@ def _teams(routes: Blueprint, context: Context) -> None:
         """Teams of an organisation and all below it."""
         return views.teams(context.store, **args)
 
+    def load(team_id: str) -> Plain:
+        return context.store.teams.get(team_id)
+
     @routes.get("/<string:team_id>")
     @allow("volunteer")
     @routes.response(200, TeamAnswer())
-    def team(team_id: str) -> Plain:
+    def team(team_id: str) -> Tagged:
         """One team. Its members: GET /volunteers?team_id=…"""
-        return views.shown(context.store.teams.get(team_id))
+        team = load(team_id)
+        return views.shown(team), etag(team)
 
     @routes.post("")
     @allow("coordinator")
@@ -52,9 +57,11 @@ def _teams(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(TeamInput())
     @routes.response(200, TeamAnswer())
-    def change(fields: Plain, team_id: str) -> Plain:
+    @if_match(load)
+    def change(fields: Plain, team_id: str) -> Tagged:
         """Rename a team, change its leaders, or dissolve it."""
-        return views.shown(change_team(team_id, fields, actor=current(), context=context))
+        team = change_team(team_id, fields, actor=current(), context=context)
+        return views.shown(team), etag(team)
 
 
 def _members(routes: Blueprint, context: Context) -> None:

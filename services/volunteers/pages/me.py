@@ -15,9 +15,10 @@ from services.volunteers.store import Store
 from services.volunteers.views import accesses as looks
 from services.volunteers.views import organisations, people, teams
 from shared.contracts.volunteer_fields import FIELDS
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.cookies import LANGUAGE, put
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import CursorArgs, Id, Input
 
 _TOLD_FOR = timedelta(days=60)
@@ -93,7 +94,8 @@ def _contact(routes: Pages, mine: Any, context: Context) -> None:
     @allow("volunteer", secret=True)
     def contact() -> Response:
         """Phone, e-mail, language, skills, kinds of service, area."""
-        form = Form(as_typed(mine()))
+        lock_for_edit(current().volunteer_id)
+        form = EditForm(as_typed(mine()), record=context.store.people.get(current().volunteer_id))
         if form.sent and form.attempt(lambda: _change(form, ContactPage(), context)):
             answer = done("/me", "资料已更改。", "Your record was changed.")
             put(answer, LANGUAGE, form.result["language"], seconds=_YEAR)
@@ -114,7 +116,8 @@ def _moving(routes: Pages, mine: Any, context: Context) -> None:
     @allow("volunteer")
     def organisation() -> Response:
         """Move to another organisation; the hours go along."""
-        form = Form(mine())
+        lock_for_edit(current().volunteer_id)
+        form = EditForm(mine())
         if choosing.carried_out(form, lambda: _change(form, OrganisationPage(), context)):
             return done("/me", "所属组织已更改。", "Your organisation was changed.")
         return show(

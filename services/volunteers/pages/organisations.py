@@ -10,9 +10,10 @@ from services.volunteers.operations.organisations.change_organisation import cha
 from services.volunteers.pages import choosing, words
 from services.volunteers.store import Store
 from services.volunteers.views import organisations as views
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text
 
 _MOST_SHOWN = 300
@@ -99,8 +100,9 @@ def _changing(routes: Pages, store: Store, change: Change) -> None:
     @allow("administrator")
     def rename(organisation_id: str) -> Response:
         """Another name or area code."""
+        lock_for_edit(organisation_id)
         node = administered(organisation_id, store)
-        form = Form({"name": node["name"], "code": node["code"]})
+        form = EditForm({"name": node["name"], "code": node["code"]}, record=node)
         if form.sent and form.attempt(lambda: change(organisation_id, form.load(NamePage()))):
             return _back(organisation_id)
         return show(
@@ -132,8 +134,9 @@ def _moving(routes: Pages, store: Store, change: Change) -> None:
     @allow("administrator")
     def move(organisation_id: str) -> Response:
         """Under another parent, with everybody and everything below it."""
+        lock_for_edit(organisation_id)
         node = administered(organisation_id, store)
-        form = Form({"organisation_id": node["parent_id"]})
+        form = EditForm({"organisation_id": node["parent_id"]}, record=node)
 
         def act() -> Document:
             return change(organisation_id, {"parent_id": form.load(MovePage())["organisation_id"]})

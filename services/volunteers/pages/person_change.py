@@ -14,8 +14,9 @@ from services.volunteers.pages import choosing, words
 from services.volunteers.pages.me import as_typed
 from services.volunteers.views import people
 from shared.contracts.volunteer_fields import FIELDS
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Text
 
 Plain = dict[str, Any]
@@ -44,8 +45,9 @@ def _details(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def details(volunteer_id: str) -> Response:
         """Everything but the document."""
+        lock_for_edit(volunteer_id)
         person = _seen(volunteer_id, context)
-        form = Form(as_typed(person))
+        form = EditForm(as_typed(person), record=context.store.people.get(volunteer_id))
         if choosing.carried_out(form, lambda: _change(volunteer_id, form, PersonPage(), context)):
             return done(f"/office/people/{volunteer_id}", "资料已更改。", "The record was changed.")
         return show(

@@ -7,8 +7,9 @@ from services.volunteers.context import Context
 from services.volunteers.operations.change_site import change_site
 from services.volunteers.pages import words
 from shared.contracts.volunteers import COLOURS
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Prose, Text
 
 
@@ -35,7 +36,9 @@ def pages(context: Context) -> Pages:
     @allow("administrator")
     def settings() -> Response:
         current().must_reach("administrator", context.store.organisations.root()["path"])
-        form = Form(context.store.site.get())
+        lock_for_edit("site")
+        site = context.store.site.get()
+        form = EditForm({name: site.get(name) for name in SitePage().fields}, record=site)
 
         def change() -> None:
             logo = request.files.get("logo")

@@ -14,9 +14,10 @@ from services.volunteers.pages.team import coordinated
 from services.volunteers.store import Store
 from services.volunteers.views import organisations
 from services.volunteers.views import teams as views
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.storage.mongo import Document
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Text
 
 
@@ -95,8 +96,9 @@ def _changing(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def rename(team_id: str) -> Response:
         """Another name."""
+        lock_for_edit(team_id)
         team = coordinated(team_id, context.store)
-        form = Form({"name": team["name"]})
+        form = EditForm({"name": team["name"]}, record=team)
         if form.sent and form.attempt(lambda: change(team_id, form.load(NamePage()))):
             return done(f"/office/teams/{team_id}", "队伍已改名。", "The team was renamed.")
         return show(

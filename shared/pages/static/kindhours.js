@@ -13,7 +13,7 @@
     for (var i = 0; i < sent.length; i += 1) { sent[i].removeAttribute("data-sent"); }
   });
   /* What went wrong is read out, and reached, first. */
-  var trouble = document.getElementById("trouble");
+  var trouble = document.querySelector("#trouble, .conflict");
   if (trouble) { trouble.focus(); }
   /* A key that is held down presses a button once. Escape shuts what asks, and goes back to where
      it was opened; not while Chinese is being put together from letters. */

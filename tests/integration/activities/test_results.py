@@ -118,7 +118,7 @@ def test_the_second_of_two_who_write_at_once_sees_what_the_first_wrote(over: Sit
         refused = numbers.submit("do", value="count", expect_errors=True)
         assert refused.status_code == text.submit(expect_errors=True).status_code == status
     assert kept(over.activity_id)["results"]["guests"] == 120
-    assert "刚才另有人保存了这些数字" in words(refused)
+    assert [cell.text for cell in refused.html.select(".conflict td")][:2] == ["120", "90"]
     again = form_to(refused, "/close")
     assert again["guests"].value == "90"
     again.submit("do", value="count").follow()

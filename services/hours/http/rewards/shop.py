@@ -18,6 +18,7 @@ from services.hours.views.rewards.shop import (
     reservations_by,
 )
 from shared.web import allow, current
+from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs
 
 
@@ -34,13 +35,28 @@ def offers(context: Context) -> Blueprint:
         """Offer something for time currency to the volunteers of an organisation and below."""
         return make_offer(body.pop("organisation_id"), body, by=current(), context=context)
 
+    def load(offer_id: str) -> dict[str, Any]:
+        offer = context.store.offers.get(offer_id)
+        current().must_reach("organiser", context.store.copies.path_of(offer))
+        return offer
+
+    @routes.get("/<string:offer_id>")
+    @allow("organiser")
+    @routes.response(200, schemas.Offer())
+    def get_offer(offer_id: str) -> Tagged:
+        """Get one offer, with the ETag for editing it."""
+        offer = load(offer_id)
+        return offer, etag(offer)
+
     @routes.patch("/<string:offer_id>")
     @allow("coordinator")
     @routes.arguments(schemas.OfferChanges())
     @routes.response(200, schemas.Offer())
-    def patch_offer(body: dict[str, Any], offer_id: str) -> dict[str, Any]:
+    @if_match(load)
+    def patch_offer(body: dict[str, Any], offer_id: str) -> Tagged:
         """Change an offer; what was reserved keeps its price."""
-        return change_offer(offer_id, body, body.pop("more"), by=current(), store=context.store)
+        offer = change_offer(offer_id, body, body.pop("more"), by=current(), store=context.store)
+        return offer, etag(offer)
 
     @routes.post("/<string:offer_id>/reservations")
     @allow("volunteer")

@@ -12,7 +12,7 @@ from services.hours.http.schemas import ReverseBody
 from services.hours.operations.reverse_journal import must_be_hers_to_reverse, reverse_journal
 from services.hours.pages.office.desk import Desk, refusal_of
 from services.hours.views.office.one import one_credit
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -28,13 +28,15 @@ def pages(desk: Desk) -> Pages:
     def one(key: str) -> Response:
         by = current()
         line, journal = one_credit(key, by=by, context=desk, language=language())
-        form = Form({name: journal[name] for name in ("check_in_at", "check_out_at")})
+        times = {name: journal[name] for name in ("check_in_at", "check_out_at")}
+        form = Form()
         if form.sent and form.attempt(lambda: _reverse(form, key, desk)):
             said = ("已收回，本人会收到说明。", "It is taken back; she is told why.")
             return done(f"{HREF}/{key}", *said)
         return show(
             "hours/office/line.html", title=t("更正时长", "Correct the hours"), line=line,
             form=form, status=form.status, back=_whose(line),
+            times=EditForm(times, sent=False),  # submitted to the activities service
             why_not=refusal_of(lambda: must_be_hers_to_reverse(journal, by, desk.store)),
         )  # fmt: skip
 

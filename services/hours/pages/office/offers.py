@@ -12,8 +12,9 @@ from services.hours.pages.office.rules import Where
 from services.hours.pages.office.shop_desk import HREF as SHOP
 from services.hours.views.office.shop import one_offer
 from services.hours.views.rewards.shop import offers_of
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 
 HREF = f"{SHOP}/offers"
 _TERMS = ("title", "description", "place", "minutes", "keep_days", "opens_at", "closes_at")
@@ -56,8 +57,9 @@ def _one(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
+        lock_for_edit(key)
         row = one_offer(key, by=current(), store=desk.store)
-        form = Form({name: row[name] for name in _TERMS})
+        form = EditForm({name: row[name] for name in _TERMS}, record=row)
         if form.sent and form.attempt(lambda: _change(form, key, desk)):
             return done(f"{HREF}/{key}", "已保存。", "Saved.")
         return show(

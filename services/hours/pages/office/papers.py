@@ -8,8 +8,9 @@ from services.hours.http.certificate_schemas import IssuerBody, RevokeBody
 from services.hours.operations.certificates.name_issuer import name_issuer
 from services.hours.operations.certificates.revoke_certificate import revoke_certificate
 from services.hours.pages.office.desk import Desk
-from shared.pages import Form, Pages, done, show, t
+from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Text
 
 HREF = "/office/hours/certificates"
@@ -33,9 +34,10 @@ def pages(desk: Desk) -> Pages:
     def papers() -> Response:
         wanted = request.args.get("organisation_id")
         units, where = desk.choice(current(), "coordinator", wanted)
+        lock_for_edit(where)
         issuer, path = _issuer(where, desk)
         forms = {
-            "issuer": Form({**issuer, "organisation_id": where}, name="issuer"),
+            "issuer": EditForm({**issuer, "organisation_id": where}, name="issuer"),
             "revoke": Form({"number": request.args.get("number", "")[:40]}, name="revoke"),
         }
         if _done(forms, desk):

@@ -30,7 +30,7 @@ def test_when_somebody_was_quicker_both_are_shown_and_hers_may_win(office: Offic
     page = organiser(office).get(f"/organise/{old['activity_id']}/edit")
     assert office.change(old, address="体育馆").status_code == 200
     both = fill(page, address="文化广场2号").submit("do", value="save", status=412)
-    table = both.html.find(id="others").find_parent("section").find("table").text
+    table = both.html.select_one(".conflict table").text
     assert "体育馆" in table
     assert "文化广场2号" in table
     assert both.forms["sheet"]["address"].value == "文化广场2号", "what was typed stays"
