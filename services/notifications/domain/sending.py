@@ -24,10 +24,10 @@ class SecretWanted(Invalid):
 
 
 class TypeItAgain(Invalid):
-    """Raised when a known password would go to another server than it was typed for."""
+    """Raised when the stored password would be sent over a connection it was not entered for."""
 
-    zh = "服务器换了，请重新填写密码。"
-    en = "This is another server: type the password again."
+    zh = "服务器、端口或加密方式已更改，请重新填写密码。"
+    en = "The server, port or encryption changed: enter the password again."
 
 
 class SecretLost(Conflict):
@@ -54,7 +54,8 @@ def mail_secrets(before: Words, said: Words, known: Secrets, password: str) -> S
     """
     if not said["user"]:
         return {"password": ""}
-    if not password and known.get("password") and before.get("host") != said["host"]:
+    moved = any(before.get(name) != said[name] for name in ("host", "port", "security"))
+    if moved and not password and known.get("password"):
         raise TypeItAgain(field="password")
     return _whole({"password": password}, known)
 

@@ -94,14 +94,14 @@ def test_a_test_mail_reaches_who_asked(
 def test_a_secret_is_sealed_never_shown_and_kept_while_its_field_is_empty(
     open_page: Any, kept: Store
 ) -> None:
-    page = typed(open_page(), "email", **OFFICE, port=25, user="hours", password="letters")
-    page = typed(page, "email", port=26)
+    page = typed(open_page(), "email", **OFFICE, port=26, user="old", password="letters")
+    page = typed(page, "email", user="hours")
     wanted = Mail("127.0.0.1", 26, "hours@example.org", "hours", "letters", "none", 2)
     assert kept.sending.means(EMAIL) == wanted
     assert "letters" not in page.text + str(kept.database["sending"].find_one())
-    other = typed(page, "email", host="mail.example.org")
-    assert "请重新填写密码" in other.text, "another server would learn it"
-    assert kept.sending.means(EMAIL) == wanted
+    for change in ({"host": "mail.example.org"}, {"port": 27}, {"security": "tls"}):
+        assert "请重新填写密码" in typed(open_page(), "email", **change).text, change
+        assert kept.sending.means(EMAIL) == wanted
     typed(page, "email", host="127.0.0.1", user="")
     assert kept.sending.means(EMAIL) == replace(wanted, user="", password="")
 
