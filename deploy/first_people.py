@@ -8,22 +8,31 @@ either.
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 from services.volunteers import settings as own_settings
 from services.volunteers.context import Context
 from services.volunteers.domain.documents import check_character, read_document
+from services.volunteers.domain.organisations import LEVELS, read_code
+from services.volunteers.operations.organisations.add_organisation import new_node
 from services.volunteers.operations.organisations.found_first_organisation import (
     Beginning,
     FirstPerson,
-    Founded,
+    build_first_person,
+    first_person_id,
     found_first_organisation,
 )
 from services.volunteers.store import Store
+from services.volunteers.store.districts import is_district
 from shared import settings
+from shared.ids import new_id
+from shared.refusal import Refusal
 from shared.storage.mongo import connect
 
+_OFFICE_KEYS = ("federation", "level", "code", "name", "phone", "identity")
 TREE = {
     "name": "绍兴市妇联",
     "level": "city",
@@ -75,30 +84,68 @@ class First(NamedTuple):
     accounts: Sequence[Account]
 
 
+class BadSetting(ValueError):
+    """Raised with one line that names what is wrong in FIRST_OFFICE or FIRST_PASSWORDS."""
+
+
 def first_of(office: str) -> First:
-    """``office``: federation, level, code, and of the administrator name, phone and identity
-    number, as JSON; "" for the small tree above. Raises KeyError, ValueError."""
+    """Parse FIRST_OFFICE; an empty text stands for the trial tree above."""
     if not office:
         return First(TREE, ACCOUNTS)
-    said = json.loads(office)
-    federation, identity = said["federation"], said["identity"]
+    values = _parse("FIRST_OFFICE", office, _OFFICE_KEYS)
+    if values["level"] not in LEVELS:
+        raise BadSetting("FIRST_OFFICE: level must be city, county, town or village")
+    federation, identity = values["federation"], values["identity"]
     born = str(read_document("resident_card", identity).birth_date())
-    her = Account("administrator", said["name"], born, said["phone"], federation, identity)
-    tree = {"name": federation, "level": said["level"], "code": said["code"]}
-    return First(tree, (her,))
+    account = Account("administrator", values["name"], born, values["phone"], federation, identity)
+    return First({"name": federation, "level": values["level"], "code": values["code"]}, (account,))
 
 
-def found(first: First, passwords: dict[str, str]) -> Founded:
-    """The tree and the people as they are now; ``passwords`` by role."""
+def _parse(setting: str, text: str, keys: Sequence[str]) -> dict[str, Any]:
+    template = json.dumps(dict.fromkeys(keys, "…"), ensure_ascii=False)
+    try:
+        values = json.loads(text)
+    except ValueError:
+        values = None
+    if not isinstance(values, dict):
+        raise BadSetting(f"{setting}: not a JSON object; write it as {template}")
+    for key in keys:
+        value = values.get(key)
+        is_numeric_phone = key == "phone" and isinstance(value, int | float)
+        if not (is_numeric_phone or (isinstance(value, str) and value.strip())):
+            raise BadSetting(
+                f"{setting}: {key} is missing or not in quotes; write it as {template}"
+            )
+    return values
+
+
+@contextmanager
+def _refusals_as_bad_settings(office: str) -> Iterator[None]:
+    try:
+        yield
+    except Refusal as refusal:
+        if refusal.field == "password":
+            raise BadSetting(f"FIRST_PASSWORDS: {refusal}") from None
+        parts = ("FIRST_OFFICE" if office else "trial accounts", refusal.field, str(refusal))
+        raise BadSetting(": ".join(filter(None, parts))) from None
+
+
+def service_context() -> Context:
     general, own = settings.read("volunteers"), own_settings.read()
-    people = [_person(account, passwords[account.role], first) for account in first.accounts]
-    store = Store(connect(general), own)
-    return found_first_organisation(
-        Beginning(first.tree, people), context=Context.of(general, store, own)
-    )
+    return Context.of(general, Store(connect(general), own), own)
 
 
-def _person(account: Account, password: str, first: First) -> FirstPerson:
+def check(office: str) -> None:
+    """Validate FIRST_OFFICE without contacting the database. Raises BadSetting."""
+    with _refusals_as_bad_settings(office):
+        first, context = first_of(office), service_context()
+        name, level = first.tree["name"], first.tree["level"]
+        code = read_code(level, first.tree["code"], is_district)
+        root = new_node(new_id(), name, level, code, None, context.clock())
+        build_first_person(_person(first.accounts[0], None, first), {name: root}, context)
+
+
+def _person(account: Account, password: str | None, first: First) -> FirstPerson:
     seventeen = "330603" + account.birth_date.replace("-", "") + "002"
     identity = account.identity or seventeen + check_character(seventeen)
     registration: dict[str, Any] = {
@@ -114,10 +161,20 @@ def _person(account: Account, password: str, first: First) -> FirstPerson:
     return FirstPerson(registration, account.organisation, roles)
 
 
-def begin(written: str, office: str = "") -> str:
-    """Found them with the passwords in JSON; the accounts as JSON. Raises KeyError, ValueError."""
-    passwords, first = json.loads(written), first_of(office)
-    found(first, passwords)
+def begin(passwords_json: str, office: str = "") -> str:
+    """Create the first people unless they exist; return their accounts as JSON.
+
+    Trial accounts are never added beside a real administrator. Raises BadSetting.
+    """
+    with _refusals_as_bad_settings(office):
+        first = first_of(office)
+        roles = [account.role for account in first.accounts]
+        passwords, context = _parse("FIRST_PASSWORDS", passwords_json, roles), service_context()
+        if not office and _has_real_administrator(context):
+            print("This installation has its own administrator: nobody was added.", file=sys.stderr)
+            return "[]"
+        people = [_person(account, passwords[account.role], first) for account in first.accounts]
+        found_first_organisation(Beginning(first.tree, people), context=context)
     accounts = [
         {**account._asdict(), "password": passwords[account.role]} for account in first.accounts
     ]
@@ -126,5 +183,14 @@ def begin(written: str, office: str = "") -> str:
     return json.dumps(accounts, ensure_ascii=False)
 
 
+def _has_real_administrator(context: Context) -> bool:
+    trial = ACCOUNTS[0]._replace(phone=f"+86{ACCOUNTS[0].phone}")  # whatever PHONE_REGION is
+    trial_id = first_person_id(_person(trial, None, First(TREE, ACCOUNTS)), context)
+    return context.store.people.has_administrator() and not context.store.people.find(trial_id)
+
+
 if __name__ == "__main__":
-    print(begin(os.environ["FIRST_PASSWORDS"], os.environ.get("FIRST_OFFICE", "")))
+    try:
+        print(begin(os.environ.get("FIRST_PASSWORDS", ""), os.environ.get("FIRST_OFFICE", "")))
+    except BadSetting as error:
+        sys.exit(f"Error: {error}")

@@ -15,12 +15,13 @@ from deploy.backup.contents import Document, Manifest, Part
 from deploy.backup.moment import Client
 from deploy.backup.sealing import Unreadable
 from deploy.backup.writing import DATABASES, Progress
+from services.volunteers.store import setup
 from shared.contracts.catalogue import SERVICES
 from shared.storage import kernel, leases
 from shared.storage.format import Format
 
 _FORMAT, _MARK = "format", "restore"
-_OF_ITSELF = {_FORMAT, kernel.BEATS, leases.COLLECTION, kernel.SEEN}
+_OF_ITSELF = {_FORMAT, kernel.BEATS, leases.COLLECTION, kernel.SEEN, setup.COLLECTION}
 """What a service writes that nobody uses."""
 _PATIENCE_SECONDS = 20.0
 _ADDED_BY_THE_SERVER = ("v", "ns")

@@ -9,11 +9,16 @@ from environs import Env
 
 from deploy import elsewhere
 from deploy.local.surroundings import EXAMPLE
+from deploy.settings_check import find_problems
 
 _NEXT = {
     "kubernetes": "kubectl apply -k {0}",
     "systemd": "cp {0}/kindhours* /etc/systemd/system; cp {0}/nginx/kindhours.conf "
     "/etc/nginx/conf.d; systemctl enable --now kindhours.target; systemctl reload nginx",
+}
+_LOG = {
+    "kubernetes": "kubectl logs deployment/volunteers-worker",
+    "systemd": "journalctl -u kindhours-worker@volunteers",
 }
 
 
@@ -38,8 +43,11 @@ def command(kind: str, folder: Path, settings: Path) -> None:
     env = Env()
     env.read_env(settings, recurse=False)
     known = {name: value for name in names if (value := env.str(name, ""))}
+    if problems := find_problems(known):
+        raise click.ClickException(f"{settings}: {'; '.join(problems)}")
     try:
         elsewhere.write(kind, folder, known)
     except elsewhere.Unfit as trouble:
         raise click.ClickException(f"{settings}: {trouble}") from None
     click.echo(f"{folder} is ready. Next: {_NEXT[kind].format(folder)}")
+    click.echo(f"A new installation then logs its set-up link: {_LOG[kind]} | grep setup_link")

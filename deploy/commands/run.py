@@ -3,7 +3,7 @@
 import os
 import signal
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from types import FrameType
 
@@ -18,6 +18,13 @@ from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
 from deploy.local.reach import STATE
 from deploy.local.run_file import RATHER, AlreadyRunning
+from deploy.local.setup import (
+    check_settings,
+    holds_data,
+    is_own_office,
+    mark_own_office,
+    new_setup_link,
+)
 from deploy.local.show import show_address
 from deploy.local.stack import Stack
 
@@ -26,39 +33,78 @@ _OWN = (
     "MONGO_URI",
     "AMQP_URI",
     "KINDHOURS_CLOCK_FILE",
-    "FIRST_OFFICE",
 )  # where one is set, no example is made
+_HOLDS_DATA = (
+    f"{STATE} already holds the example or other data, which stays as it is. Set up your office in "
+    "a new folder: repeat the command with KINDHOURS_DATA=~/my-office in front"
+)
 _NO_EXAMPLE = "no example, the next start tries again, EXAMPLE=no begins without it"
 
 
-@click.command("run")
+class _OneLineErrors(click.Command):
+    """A command that reports a bad EXAMPLE or SETUP value like any other bad setting."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        try:
+            return super().parse_args(ctx, args)
+        except click.BadParameter as error:
+            if error.param is None:
+                raise
+            raise click.ClickException(f"{error.param.envvar}: Must be yes or no") from None
+
+
+@click.command("run", cls=_OneLineErrors)
 @click.option(
     "--example/--no-example",
     envvar="EXAMPLE",
     default=True,
-    help="Begin a new installation with a small county to look at, or empty.",
+    help="Begin a new installation with a small county to look at, or with four trial accounts.",
 )
-def command(example: bool) -> None:
+@click.option(
+    "--setup/--no-setup",
+    envvar="SETUP",
+    default=False,
+    help="Begin an installation of your own: print a link that creates its administrator.",
+)
+def command(example: bool, setup: bool) -> None:
     """Start every part, print the address and the sign-ins, end all of it on Ctrl-C.
 
-    The first start makes an example, unless MongoDB is yours (MONGO_URI).
+    The first start makes an example, unless you pass --setup or MongoDB is yours (MONGO_URI).
     """
     console = Console(highlight=False)
     wanted = threading.Event()
     _at_an_ending(_stop_starting)
-    beginning = Beginning(STATE, wanted=example and not any(map(os.environ.get, _OWN)))
-    stack = _stack(beginning)
+    office = bool(os.environ.get("FIRST_OFFICE"))
+    if setup and office:
+        raise click.ClickException("use either --setup (SETUP=yes) or FIRST_OFFICE, not both")
+    is_own = setup or office or is_own_office(STATE)
+    with_example = example and not is_own and not any(map(os.environ.get, _OWN))
+    beginning = Beginning(STATE, wanted=with_example)
+
+    def prepare() -> Mapping[str, str]:
+        if is_own and not holds_data(STATE):
+            mark_own_office(STATE)
+        if setup and not is_own_office(STATE):
+            raise click.ClickException(_HOLDS_DATA)
+        return beginning.prepare()
+
+    stack = _stack(prepare)
     try:
+        check_settings()
         with _steps(console, stack) as moving:
             stack.start()
             beginning.bring_back(stack)
-            sign_ins = found_first_people(stack)
+            sign_ins = found_first_people(stack) if office or not is_own else []
+            link = None if sign_ins else new_setup_link(stack)
             beginning.complete(stack, sign_ins, moving)
         _at_an_ending(lambda *_: wanted.set())
         _say_taken(console, stack)
-        show_address(console, stack.url, sign_ins, beginning.try_first())
+        if sign_ins:
+            show_address(console, stack.url, sign_ins, beginning.try_first())
+        else:
+            _show_own_office(console, stack.url, link)
         wanted.wait()
-    except (StartFailed, AlreadyRunning, PortTaken, FileNotFoundError) as trouble:
+    except (StartFailed, AlreadyRunning, PortTaken, OSError) as trouble:
         raise click.ClickException(str(trouble)) from None
     except (Unanswered, NeverCame) as trouble:
         raise click.ClickException(f"{_NO_EXAMPLE}: {trouble}") from None
@@ -77,14 +123,26 @@ def _at_an_ending(act: Callable[[int, FrameType | None], None] | signal.Handlers
         signal.signal(ending, act)
 
 
-def _stack(beginning: Beginning) -> Stack:
+def _show_own_office(console: Console, url: str, link: str | None) -> None:
+    console.print(f"Kindhours is ready: {url}", soft_wrap=True)
+    if link:
+        console.print("Create your organisation and its administrator with this one-time link:")
+        console.print(f"\n  [bold]{link}[/]\n", soft_wrap=True)
+    else:
+        console.print(f"This installation is set up. Sign in at {url}/sign-in", soft_wrap=True)
+    console.print(
+        f"API: {url}/api/<service>/docs   Ctrl-C ends everything, the data stays.", soft_wrap=True
+    )
+
+
+def _stack(prepare: Callable[[], Mapping[str, str]]) -> Stack:
     return Stack(
         STATE,
         mongo_uri=os.environ.get("MONGO_URI"),
         amqp_uri=os.environ.get("AMQP_URI"),
         rather=RATHER,
         only=_asked_port(),
-        prepare=beginning.prepare,
+        prepare=prepare,
     )
 
 

@@ -20,7 +20,7 @@ def keys_of(folder: Path) -> dict[str, str]:
     path = folder / "secrets.json"
     kept: dict[str, str] = json.loads(path.read_text()) if path.exists() else {}
     if not {*_names()} <= kept.keys():
-        kept = {**_make(), **kept}
+        kept = {**generate(), **kept}
         keep(folder, kept)
     return kept
 
@@ -56,7 +56,8 @@ def _names() -> list[str]:
     return [*shared, *users, *(f"FIRST_{role}" for role in FIRST_ROLES)]
 
 
-def _make() -> dict[str, str]:
+def generate() -> dict[str, str]:
+    """Generate a full set of secrets."""
     made = {name: secrets.token_urlsafe(24) for name in _names()}
     made["TOKEN_PRIVATE_KEY"], made["TOKEN_PUBLIC_KEY"] = token_pair()
     made |= {f"FIRST_{role}": secrets.token_urlsafe(9) for role in FIRST_ROLES}  # to be typed

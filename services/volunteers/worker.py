@@ -7,11 +7,13 @@ from services.volunteers.consumers import handlers
 from services.volunteers.context import Context
 from services.volunteers.operations.forget_past_states import forget_past_states
 from services.volunteers.operations.organisations.follow_moves import follow_moves
+from services.volunteers.operations.organisations.set_up_office import issue_setup_link
 from services.volunteers.operations.people.import_volunteers import import_volunteers
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.store import OUTBOXES, Store
 from services.volunteers.store.format import FORMAT
 from shared.jobs import Job
+from shared.logs import logger
 from shared.settings import Settings
 from shared.storage.mongo import connect
 
@@ -21,6 +23,8 @@ def build(general: Settings) -> Parts:
     own = settings.read()
     context = Context.of(general, Store(connect(general), own), own)
     context.store.prepare()
+    if link := issue_setup_link(general.public_url, context=context):
+        logger().info("no administrator yet: open this link to set up Kindhours", setup_link=link)
     return Parts(
         database=context.store.database,
         handlers=handlers(context),

@@ -3,6 +3,9 @@
 Who makes a page longer sees it here.
 """
 
+import os
+import subprocess
+import sys
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
@@ -12,20 +15,12 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from deploy.demo.people import identity_number
-from deploy.local.first_people import found_first_people
-from deploy.local.show import SignIn
-from deploy.local.stack import Stack
 from tests.browser.effort import Effort
 from tests.browser.organising import held
 from tests.browser.scene import PASSWORD, Scene
 from tests.browser.test_road_of_a_volunteer import soon
 from tests.browser.visits import Visits, until
 from tests.browser.ways import DESK
-
-FIRST_OFFICE = (
-    '{"federation": "海宁市妇联", "level": "county", "code": "330481", "name": "王丽",'
-    ' "phone": "13857300001", "identity": "330481197903080020"}'
-)
 
 
 def test_a_volunteer_registers_serves_and_has_her_certificate(visits: Visits, scene: Scene) -> None:
@@ -144,28 +139,39 @@ def test_a_coordinator_changes_the_leader_of_a_team(visits: Visits, scene: Scene
 
 
 @pytest.fixture
-def own_office(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> Iterator[tuple[str, list[SignIn]]]:
-    """An installation that begins as a federation's own, and who can sign in."""
-    monkeypatch.setenv("FIRST_OFFICE", FIRST_OFFICE)
-    with Stack(tmp_path) as stack:
-        yield stack.url, found_first_people(stack)
+def setup_link(tmp_path: Path) -> Iterator[str]:
+    """Start an empty installation with ``kindhours run --setup``; yield the link it prints."""
+    command = [sys.executable, "-m", "deploy.cli", "run", "--setup"]
+    environment = {**os.environ, "KINDHOURS_DATA": str(tmp_path)}
+    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as run:
+        try:
+            yield next(line.strip() for line in run.stdout if "/setup?token=" in line)
+        finally:
+            run.terminate()
+            run.communicate()
 
 
-def test_an_administrator_has_her_first_day(
-    own_office: tuple[str, list[SignIn]], chromium: Browser
-) -> None:
-    """From nothing but herself to the first activity, by a list that ticks itself off."""
-    url, [her] = own_office
-    assert (her.role, her.name, her.organisation) == ("administrator", "王丽", "海宁市妇联")
+def _set_up(page: Page, link: str) -> None:
+    page.goto(link)
+    values = {"federation": "海宁市妇联", "code": "330481", "name": "王丽", "phone": "13857300001"}
+    values |= {"birth_date": "1979-03-08", "password": PASSWORD, "password_again": PASSWORD}
+    for name, value in values.items():
+        page.fill(f"#f-{name}", value)
+    page.select_option("#f-level", "county")
+    page.select_option("#f-sex", "female")
+    page.check("#f-consent_version")
+    page.get_by_role("button", name="创建并登录").click()
+    page.get_by_role("link", name="进入工作台").click()
+    until(page, "/office", "发布第一个活动")
+
+
+def test_an_administrator_has_her_first_day(setup_link: str, chromium: Browser) -> None:
+    """From an empty installation to the first activity, by a list that ticks itself off."""
+    url = setup_link.partition("/setup")[0]
     context = chromium.new_context(base_url=url, viewport={"width": DESK, "height": 900})
     context.add_cookies([{"name": "language", "value": "zh", "url": url}])
     page = context.new_page()
-    page.goto("/sign-in?next=/office")
-    page.locator("[name=phone]").fill(her.phone)
-    page.locator("[name=password]").fill(her.password)
-    page.locator("main form button").click()
+    _set_up(page, setup_link)
     she = Effort(page)
     _say_whose_it_is(she)
     _name_a_colleague(she)

@@ -19,6 +19,7 @@ from services.volunteers.pages import (
     renewal,
     second_factor,
     settings,
+    setup,
     sign_in,
     team,
     teams,
@@ -30,6 +31,7 @@ from shared.pages import Pages
 def blueprints(context: Context) -> list[Pages]:
     """All pages of this service."""
     return [
+        setup.pages(context),
         sign_in.pages(context),
         forgotten.pages(context),
         renewal.pages(context),

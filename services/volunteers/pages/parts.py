@@ -4,6 +4,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.domain.roles import by_password_alone
+from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.http.inputs import VolunteersArgs
 from services.volunteers.operations.people.look_at_volunteer import look_through_list
 from services.volunteers.pages.people import word
@@ -27,8 +28,22 @@ def pages(context: Context) -> Pages:
         """What waits for a coordinator: lists to decide upon, people who are suspended."""
         who, at = current(), context.clock()
         counts = waiting(context.store, who.paths("coordinator"), at)
-        alone = by_password_alone(context.store.people.get(who.volunteer_id), at)
-        return fragment("volunteers/parts_office.html", counts=counts, alone=alone)
+        person, root = (
+            context.store.people.get(who.volunteer_id),
+            context.store.organisations.root(),
+        )
+        lacks_code = root["code"] is None and root["level"] != "unit"
+        lacks_document = person["identity"]["kind"] == UNVERIFIED
+        is_top = root["path"] in who.paths("administrator")
+        if is_top and lacks_document and person["status"] == "active":
+            counts["unverified"] -= 1  # listed in a row of its own
+        return fragment(
+            "volunteers/parts_office.html",
+            counts=counts,
+            alone=by_password_alone(person, at),
+            add_document_to=is_top and lacks_document and person["_id"],
+            add_code_to=is_top and lacks_code and root["_id"],
+        )
 
     @routes.get("/first-day")
     @allow("administrator")

@@ -19,6 +19,7 @@ from services.volunteers.store.sealing import Vault
 from services.volunteers.store.second_factors import SecondFactors
 from services.volunteers.store.sending import Sending
 from services.volunteers.store.sessions import Sessions
+from services.volunteers.store.setup import Setup
 from services.volunteers.store.sign_ins import SignIns
 from services.volunteers.store.site import Sites
 from services.volunteers.store.teams import Teams
@@ -43,6 +44,7 @@ class Store:
         self.organisations = Organisations(database)
         self.teams = Teams(database)
         self.site = Sites(database)
+        self.setup = Setup(database)
         self.sending = Sending(database)
         self.second_factors = SecondFactors(self.people, self.vault)
         self.endings = Endings(database, self.people, own.access_token_minutes)

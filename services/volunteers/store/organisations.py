@@ -75,10 +75,15 @@ class Organisations:
 
     def root(self) -> Document:
         """The organisation at the top of the tree. Raises UnknownOrganisation where none is."""
-        found = self.collection.find_one({"parent_id": None}, HIDDEN, sort=[("path", ASCENDING)])
-        if found is None:
+        root = self.find_root()
+        if root is None:
             raise UnknownOrganisation()
-        return found
+        return root
+
+    def find_root(self, session: ClientSession | None = None) -> Document | None:
+        """Return the organisation at the top of the tree, or None before set-up."""
+        order = [("path", ASCENDING)]
+        return self.collection.find_one({"parent_id": None}, HIDDEN, sort=order, session=session)
 
     def find(self, organisation_id: str, session: ClientSession | None = None) -> Document | None:
         """The record without its outbox, or None."""

@@ -73,6 +73,15 @@ class People:
             raise RoleNotYours()
         return found
 
+    def find(self, volunteer_id: str) -> Document | None:
+        """Return the record without its outbox, or None."""
+        return self.collection.find_one({"_id": volunteer_id}, HIDDEN)
+
+    def has_administrator(self, session: ClientSession | None = None) -> bool:
+        """Return whether anybody holds the administrator role, at any level."""
+        grant = {"$elemMatch": {"role": "administrator", "organisation_path": beginning("/")}}
+        return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
+
     def has_other_administrator(self, path: str, than: str, session: ClientSession) -> bool:
         """Whether somebody else in good standing administers all from ``path`` on."""
         grant = {"$elemMatch": {"role": "administrator", "organisation_path": path}}

@@ -10,6 +10,7 @@ revision, outbox
 from datetime import datetime
 from typing import Any
 
+from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.store.records import HIDDEN, save
@@ -38,18 +39,24 @@ class Sites:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def get(self) -> Document:
-        return self._rows.find_one({"_id": ID}, HIDDEN) or dict(NEW)
+    def get(self, session: ClientSession | None = None) -> Document:
+        return self._rows.find_one({"_id": ID}, HIDDEN, session=session) or dict(NEW)
 
-    def change(self, before: Document, changes: dict[str, Any], at: datetime) -> None:
+    def change(
+        self,
+        before: Document,
+        changes: dict[str, Any],
+        at: datetime,
+        session: ClientSession | None = None,
+    ) -> None:
         """Save with site_changed in one write. Raises Changed when somebody was quicker."""
         after = {**before, **changes, "revision": before["revision"] + 1}
         event = _event(after, at)
         if before["revision"]:
-            save(self._rows, before, changes, [event])
+            save(self._rows, before, changes, [event], session)
             return
         try:
-            self._rows.insert_one({**after, "outbox": [event]})
+            self._rows.insert_one({**after, "outbox": [event]}, session=session)
         except DuplicateKeyError:
             raise Changed from None
 

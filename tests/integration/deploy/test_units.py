@@ -98,6 +98,7 @@ def _written(folder: Path, mongo_uri: str, bus: int) -> dict[str, str]:
 
 def test_a_service_stands_by_its_units_alone(units: Units) -> None:
     assert "hours: format" in units.run("migrate")
+    assert "/setup?token=" in units.run("setup-link")
     passwords = json.dumps(dict.fromkeys(FIRST_ROLES, PASSWORD))
     accounts = json.loads(units.run("first-people", FIRST_PASSWORDS=passwords))
     assert [one["role"] for one in accounts][-1] == "volunteer"

@@ -4,20 +4,21 @@ Nobody is there yet to ask for it, so it is no route: the set-up calls it with t
 settings. Running it again changes nothing, also not what was changed since.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from pymongo.client_session import ClientSession
+
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import check_place, read_code
 from services.volunteers.domain.roles import ROLES
+from services.volunteers.domain.setup import AlreadySetUp
 from services.volunteers.operations.organisations.add_organisation import new_node
 from services.volunteers.operations.people.register_volunteer import Registration, build_person
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
-from services.volunteers.store.organisations import UnknownOrganisation
-from services.volunteers.store.people import UnknownVolunteer
 from services.volunteers.store.phones import read_phone
 from shared.ids import id_from
 from shared.storage.mongo import Document
@@ -52,73 +53,99 @@ class Founded:
 
 
 def found_first_organisation(plan: Beginning, *, context: Context) -> Founded:
-    """The tree and people as they are now. Raises refusals when the plan itself is wrong."""
-    at = context.clock()
+    """Create whatever is missing of the plan in one transaction; return the current records.
+
+    Raises a refusal when the plan is wrong, and AlreadySetUp after a set-up in the browser.
+    """
+    store, at = context.store, context.clock()
     tree: dict[str, Document] = {}
-    _plant(plan.tree, None, (), tree, context.store, at)
-    people = [_settle(person, tree, context, at) for person in plan.people]
-    if not (site := context.store.site.get())["revision"]:
-        context.store.site.change(site, {"name": plan.tree["name"]}, at)
-    return Founded(tree, people)
+    new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
+    ids = [first_person_id(person, context) for person in plan.people]
+    new_people = [
+        build_first_person(person, tree, context)
+        for person, person_id in zip(plan.people, ids, strict=True)
+        if store.people.find(person_id) is None
+    ]
+
+    def work(session: ClientSession) -> None:
+        store.organisations.lock(session)
+        if store.setup.completed_by(session):
+            raise AlreadySetUp()
+        for node in new_nodes:
+            store.organisations.insert(node, at, session)
+        for person in new_people:
+            store.people.insert(person, session)
+        name_site(plan.tree["name"], store, at, session)
+        store.setup.revoke_links(session)
+
+    if new_nodes or new_people or not store.site.get()["revision"]:
+        store.transaction(work)
+    return Founded(tree, [store.people.get(person_id) for person_id in ids])
 
 
-def _plant(
-    wanted: Mapping[str, Any],
+def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> None:
+    """Name the site after its first organisation, unless it has settings already."""
+    if not (site := store.site.get(session))["revision"]:
+        store.site.change(site, {"name": name}, at, session)
+
+
+def _missing_nodes(
+    planned: Mapping[str, Any],
     parent: Document | None,
     above: tuple[str, ...],
     tree: dict[str, Document],
     store: Store,
     at: datetime,
-) -> None:
-    """A node, unless it is there already, and all below it."""
-    name = wanted["name"]
+) -> Iterator[Document]:
+    """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
+    name = planned["name"]
     if name in tree:
         raise ValueError(f"two organisations of the plan are called {name}")
     names = (*above, name)
     node_id = id_from("first organisation", *names)
-    try:
-        node = store.organisations.get(node_id)
-    except UnknownOrganisation:
-        check_place(wanted["level"], parent)
-        code = read_code(wanted["level"], wanted.get("code"), is_district)
-        node = new_node(node_id, name, wanted["level"], code, parent, at)
-        store.organisations.insert(node, at)
+    node = store.organisations.find(node_id)
+    if node is None:
+        check_place(planned["level"], parent)
+        code = read_code(planned["level"], planned.get("code"), is_district)
+        node = new_node(node_id, name, planned["level"], code, parent, at)
+        yield node
     tree[name] = node
-    for child in wanted.get("children", ()):
-        _plant(child, node, names, tree, store, at)
+    for child in planned.get("children", ()):
+        yield from _missing_nodes(child, node, names, tree, store, at)
 
 
-def _settle(
-    wanted: FirstPerson, tree: Mapping[str, Document], context: Context, at: datetime
+def first_person_id(planned: FirstPerson, context: Context) -> str:
+    """Derive the id from phone and name, so that a second run finds the record."""
+    phone = read_phone(planned.registration["phone"], context.settings.phone_region)
+    return id_from("first person", phone, planned.registration["name"])
+
+
+def build_first_person(
+    planned: FirstPerson, tree: Mapping[str, Document], context: Context
 ) -> Document:
-    """A person with roles and password in one write, unless she is there already."""
-    asked = Registration(
-        **wanted.registration,
-        organisation_id=tree[wanted.organisation]["_id"],
+    """Validate a person and build the record with roles and password. Needs no database."""
+    at, organisation = context.clock(), tree[planned.organisation]
+    registration = Registration(
+        **planned.registration,
+        organisation_id=organisation["_id"],
         consent_version=context.settings.consent_version,
     )
-    person_id = id_from(
-        "first person", read_phone(asked.phone, context.settings.phone_region), asked.name
+    person = build_person(
+        registration,
+        person_id=first_person_id(planned, context),
+        organisation=organisation,
+        context=context,
+        at=at,
+        by=None,
     )
-    try:
-        return context.store.people.get(person_id)
-    except UnknownVolunteer:
-        person = build_person(
-            asked,
-            person_id=person_id,
-            organisation=tree[wanted.organisation],
-            context=context,
-            at=at,
-            by=None,
-        )
-    person["grants"] = [_grant(role, tree[name], at) for role, name in wanted.roles]
-    if asked.password is not None:
-        person["password_hash"] = context.store.passwords.hash(asked.password)
-    context.store.people.insert(context.store.people.complete(person, at))
-    return context.store.people.get(person_id)
+    person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
+    if registration.password is not None:
+        person["password_hash"] = context.store.passwords.hash(registration.password)
+    return context.store.people.complete(person, at)
 
 
-def _grant(role: str, organisation: Document, at: datetime) -> Document:
+def first_grant(role: str, organisation: Document, at: datetime) -> Document:
+    """Build a grant that the installation itself gives."""
     if role not in ROLES:
         raise ValueError(f"no role is called {role}")
     return {

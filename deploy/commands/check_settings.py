@@ -1,0 +1,15 @@
+"""``kindhours check-settings``: find bad settings without starting or contacting a server."""
+
+import os
+
+import click
+
+from deploy.settings_check import find_problems
+
+
+@click.command("check-settings")
+def command() -> None:
+    """Check the settings in the environment and name all bad ones in one line."""
+    if problems := find_problems(os.environ):
+        raise click.ClickException("; ".join(problems))
+    click.echo("The settings are valid.")

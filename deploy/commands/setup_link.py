@@ -1,0 +1,29 @@
+"""``kindhours setup-link``: a new one-time link to the set-up page."""
+
+import os
+from datetime import UTC, datetime
+
+import click
+
+from deploy.local.reach import database_of, running
+from services.volunteers.domain.setup import AlreadySetUp
+from services.volunteers.store.people import People
+from services.volunteers.store.setup import Setup
+
+
+@click.command("setup-link")
+def command() -> None:
+    """Print a new link to the set-up page and revoke the earlier ones.
+
+    Works only while the installation has no administrator.
+    """
+    url = os.environ.get("PUBLIC_URL") or running().url
+    if not url:
+        raise click.ClickException("set PUBLIC_URL to the address of this installation")
+    database = database_of("volunteers")
+    with database.client:
+        if People(database).has_administrator():
+            raise click.ClickException(AlreadySetUp.en)
+        setup = Setup(database)
+        setup.revoke_links()
+        click.echo(setup.add_link(url, datetime.now(UTC)))

@@ -1,0 +1,44 @@
+"""Prepare a local run: check its settings, and track whether its folder is a real office's."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+from deploy.example import note
+from deploy.local.processes import StartFailed
+from deploy.local.stack import Stack
+from deploy.local.surroundings import ROOT
+
+_MARKER = "own-office"
+
+
+def check_settings() -> None:
+    """Raise StartFailed with one line that names every bad setting.
+
+    The check runs in its own process so that the long-lived supervisor stays small.
+    """
+    command = [sys.executable, "-m", "deploy.cli", "check-settings"]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    if result.returncode:
+        raise StartFailed(result.stderr.strip().rpartition("\n")[2].removeprefix("Error: "))
+
+
+def is_own_office(folder: Path) -> bool:
+    """Return whether the folder was first started with ``--setup`` or ``FIRST_OFFICE``."""
+    return os.path.exists(folder / _MARKER)  # noqa: PTH110 - False for an unreadable folder
+
+
+def holds_data(folder: Path) -> bool:
+    """Return whether the folder has data to keep; an unfinished example is discarded anyway."""
+    example = note.read(folder)
+    return example.made if example else (folder / "mongo").exists()
+
+
+def new_setup_link(stack: Stack) -> str | None:
+    """Return a link to the set-up page, or None once there is an administrator."""
+    return stack.run_beside("volunteers", "deploy.local.setup_link").strip() or None
+
+
+def mark_own_office(folder: Path) -> None:
+    (folder / _MARKER).write_text("No example and no trial accounts are ever added here.\n")
