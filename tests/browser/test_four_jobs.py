@@ -161,7 +161,7 @@ def _set_up(page: Page, link: str) -> None:
     page.select_option("#f-sex", "female")
     page.check("#f-consent_version")
     page.get_by_role("button", name="创建并登录").click()
-    page.get_by_role("link", name="进入工作台").click()
+    page.get_by_role("link", name="进入办公页面").click()
     until(page, "/office", "发布第一个活动")
 
 
