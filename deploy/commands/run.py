@@ -18,15 +18,15 @@ from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
 from deploy.local.reach import STATE
 from deploy.local.run_file import RATHER, AlreadyRunning
-from deploy.local.setup import (
+from deploy.local.show import show_address
+from deploy.local.stack import Stack
+from deploy.own_office import (
     check_settings,
     holds_data,
     is_own_office,
     mark_own_office,
     new_setup_link,
 )
-from deploy.local.show import show_address
-from deploy.local.stack import Stack
 
 _ENDINGS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 _OWN = (
