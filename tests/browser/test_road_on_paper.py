@@ -33,6 +33,9 @@ def test_five_people_on_paper(visits: Visits, scene: Scene, way: Way) -> None:
         if here.count():
             here.uncheck()
         page.locator("#people button[type=submit]").click()
+        expect(page.locator("#rows fieldset")).to_have_count(5)
+        seen_well(page)
+        page.locator("#rows button[type=submit]").click()
         _say_more(page, f"陈{sure} 女 70岁")
         _print(page, shift_id, [*(one.name for one in known), sure, f"陈{sure}"])
         scene.pass_by(hours=3)

@@ -6,15 +6,11 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.context import Context
-from services.activities.domain.entering import WhoIsThat
 from services.activities.domain.roster_lines import phone_as_shown
 from services.activities.http.presence_answers import slug_of
-from services.activities.operations.presence.enter_people import (
-    Entered,
-    EnterPeople,
-    Person,
-    enter_people,
-)
+from services.activities.operations.presence.admission import Entered, Person
+from services.activities.operations.presence.enter_people import EnterPeople, enter_people
+from shared.people.details import WhoIsThat
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose, YesNo
@@ -47,6 +43,7 @@ class EntriesInput(Input):
     role_id = Id(load_default=None, allow_none=True)
     here = YesNo(load_default=False)
     over_places = YesNo(load_default=False)
+    dry_run = YesNo(load_default=False, metadata={"description": "Preview: enter nobody."})
 
 
 class FoundAnswer(Schema):
@@ -67,6 +64,7 @@ class EntryAnswer(Schema):
         validate=validate.OneOf(("done", "repeated", "choose", "unknown", "refused")),
     )
     person = fields.Nested(FoundAnswer(), required=True, allow_none=True)
+    new = fields.Boolean(metadata={"description": "The line registers a new person."})
     found = fields.List(fields.Nested(FoundAnswer()), required=True)
     problem = fields.String(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
@@ -101,6 +99,7 @@ def shown(row: int, one: Entered) -> Plain:
         "row": row,
         "outcome": one.word,
         "person": _person(one.person) if one.person else None,
+        "new": one.is_new,
         "found": [_person(person) for person in one.found],
         "problem": one.refusal and slug_of(one.refusal),
         "reason": one.refusal and one.refusal.text(language()),

@@ -8,9 +8,8 @@ from flask_smorest import Blueprint
 from marshmallow import fields, validate, validates_schema
 
 from services.activities.context import Context
-from services.activities.domain.entering import WhoIsThat
 from services.activities.http.entries import EntriesAnswer, PersonInput, shown
-from services.activities.operations.presence.enter_people import Person
+from services.activities.operations.presence.admission import Person
 from services.activities.operations.presence.type_sheet import (
     MOST_ROWS,
     Signed,
@@ -19,9 +18,10 @@ from services.activities.operations.presence.type_sheet import (
 )
 from services.activities.operations.rosters.print_sheet import print_sheet
 from services.activities.views.papers import sheet_pdf
+from shared.people.details import WhoIsThat
 from shared.web import allow, current, sends
 from shared.web.problems import language
-from shared.web.schemas import Id, Input, Instant
+from shared.web.schemas import Id, Input, Instant, YesNo
 
 Plain = dict[str, Any]
 
@@ -44,6 +44,7 @@ class SheetInput(Input):
     rows = fields.List(
         fields.Nested(SignedInput()), required=True, validate=validate.Length(1, MOST_ROWS)
     )
+    dry_run = YesNo(load_default=False, metadata={"description": "Preview: enter nobody."})
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -65,7 +66,7 @@ def blueprint(context: Context) -> Blueprint:
     def type_back(body: Plain, shift_id: str) -> Plain:
         """What was signed, until a day after the shift; each line with an outcome."""
         rows = [signed(row) for row in body["rows"]]
-        message = TypeSheet(shift_id, rows, current())
+        message = TypeSheet(shift_id, rows, current(), body["dry_run"])
         outcomes = type_sheet(message, context=context)
         return {"rows": [shown(at, one) for at, one in enumerate(outcomes)]}
 

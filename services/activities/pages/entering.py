@@ -1,24 +1,17 @@
 """/onsite/<shift_id>/enter: the organiser types people in, one to a line."""
 
-from typing import Any
-
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.http.entries import MOST, shown
-from services.activities.operations.presence.enter_people import (
-    Entered,
-    EnterPeople,
-    Person,
-    enter_people,
-)
+from services.activities.operations.presence.admission import Entered, Person
+from services.activities.operations.presence.enter_people import EnterPeople, enter_people
 from services.activities.operations.rosters.see_shift import see_shift
 from services.activities.pages.onsite import state_of
+from services.activities.pages.people_list import PeopleList, build_rows, read_people
 from shared.pages import Both, Form, Pages, show, t
-from shared.refusal import Invalid
+from shared.people.lists import EmptyList
 from shared.web import allow, current
 
-Plain = dict[str, Any]
 _WORDS = {
     "phone": Both("电话中同意", "Agreed by phone"),
     "here": Both("当面同意", "Agreed in person"),
@@ -26,19 +19,8 @@ _WORDS = {
 }
 
 
-class NobodyWritten(Invalid):
-    zh = "请至少写一个人，每行一位。"
-    en = "Write somebody, one person to a line."
-
-
-class TooManyWritten(Invalid):
-    zh = "一次最多{most}人。"
-    en = "At most {most} people at once."
-
-
 def pages(context: Context) -> Pages:
-    """Who is found by what was typed has her place at once; the others are asked about, each in a
-    form of her own row."""
+    """Build the page: paste a list, check its preview (``?preview``), then confirm it."""
     routes = Pages("entering", __name__, url_prefix="/onsite")
 
     @routes.route("/<string:shift_id>/enter", methods=["GET", "POST"])
@@ -46,12 +28,17 @@ def pages(context: Context) -> Pages:
     def enter(shift_id: str) -> Response:
         form = Form()
         shift = see_shift(shift_id, current(), context=context)
-        lines = _lines()
-        good = form.sent and form.attempt(lambda: _entered(shift_id, lines, form, context))
-        rows = [
-            shown(at, one) | {"written": person.written}
-            for at, (person, one) in enumerate(zip(lines, form.result or [], strict=False))
-        ]
+        is_preview, pasted = "preview" in request.args, PeopleList()
+
+        def submit() -> list[Entered]:
+            nonlocal pasted
+            pasted = read_people("people")
+            if not pasted.people and "people" in request.form:
+                raise EmptyList(field="people")
+            return _enter(shift_id, pasted.people, form, context, dry_run=is_preview)
+
+        good = form.sent and form.attempt(submit)
+        rows = build_rows(pasted.people, form.result or [], context)
         state = state_of(shift, context.clock())
         return show(
             "activities/enter.html",
@@ -61,8 +48,10 @@ def pages(context: Context) -> Pages:
             shift=shift,
             state=state,
             form=form,
-            done=[row for row in rows if row["outcome"] in ("done", "repeated")],
-            open_rows=[row for row in rows if row["outcome"] not in ("done", "repeated")],
+            done=[row for row in rows if row.is_accepted and not is_preview],
+            open_rows=[row for row in rows if is_preview or not row.is_accepted],
+            ignored=pasted.ignored,
+            is_preview=is_preview,
             words=_WORDS,
             arrived=form.ticked("here") if form.sent else state == "open",
             fresh=not form.sent or good,
@@ -71,24 +60,9 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _lines() -> list[Person]:
-    """Who was typed, one to a line; or the rows that were asked about."""
-    found = [Person(line.strip()) for line in request.form.get("people", "").splitlines()]
-    for name, written in request.form.items():
-        if name.startswith("row."):
-            chosen = request.form.get(f"who.{name.removeprefix('row.')}", "")
-            if chosen and chosen != "new":
-                found.append(Person(written, chosen))
-            else:
-                found.append(Person(written, new=chosen == "new"))
-    return [one for one in found if one.written or one.volunteer_id]
-
-
-def _entered(shift_id: str, people: list[Person], form: Form, context: Context) -> list[Entered]:
-    if not people:
-        raise NobodyWritten(field="people")
-    if len(people) > MOST:
-        raise TooManyWritten(field="people", most=MOST)
+def _enter(
+    shift_id: str, people: list[Person], form: Form, context: Context, *, dry_run: bool
+) -> list[Entered]:
     message = EnterPeople(
         shift_id,
         people,
@@ -97,5 +71,6 @@ def _entered(shift_id: str, people: list[Person], form: Form, context: Context) 
         role_id=form.value("role_id") or None,
         here=form.ticked("here"),
         over_places=form.ticked("over_places"),
+        dry_run=dry_run,
     )
     return enter_people(message, context=context)

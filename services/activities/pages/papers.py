@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.http.entries import shown
 from services.activities.http.papers import pdf
-from services.activities.operations.presence.enter_people import Entered, Person
+from services.activities.operations.oversee_activity import overseen
+from services.activities.operations.presence.admission import Entered, Person
 from services.activities.operations.presence.type_sheet import (
     MOST_ROWS,
     Signed,
@@ -17,6 +17,7 @@ from services.activities.operations.presence.type_sheet import (
     type_sheet,
 )
 from services.activities.operations.rosters.print_sheet import print_sheet
+from services.activities.pages.people_list import PeopleList, build_rows, read_people
 from services.activities.store import Store
 from services.activities.views import activities as views
 from services.activities.views.papers import BLANK_LINES, poster_pdf, sheet_pdf
@@ -83,22 +84,24 @@ def _typing(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def paper(shift_id: str) -> Response:
         """The list as it was printed: tick who signed; times only where they differ."""
-        form, lines = Form(), []
+        form, pasted, is_preview = Form(), PeopleList(), False
+        overseen(shift_id, current(), store)
 
-        def typed() -> list[Entered]:
-            start = _shift(shift_id, store)["start"]
-            lines.extend(_signed(form, start, context.zone))
-            if not lines:
+        def submit() -> list[Entered]:
+            nonlocal pasted, is_preview
+            pasted = read_people("more")
+            is_preview = "preview" in request.args and bool(pasted.people)
+            lines = _signed(form, pasted.people, _shift(shift_id, store)["start"], context.zone)
+            if not lines and "more" in request.form:
                 raise NobodyTicked(field="signed")
-            message = TypeSheet(shift_id, [row for _, row in lines], current())
-            return type_sheet(message, context=context)
+            return type_sheet(TypeSheet(shift_id, lines, current(), is_preview), context=context)
 
-        good = form.sent and form.attempt(typed)
-        found = form.result if good else []
-        rows = [
-            shown(at, one) | {"written": written}
-            for at, ((written, _), one) in enumerate(zip(lines, found, strict=False))
-        ]
+        good = form.sent and form.attempt(submit)
+        entries: list[Entered] = form.result or []
+        ticked = form.list("signed")
+        # A refused first submission returns to the text area, to be previewed next time.
+        people = pasted.people if good or "more" not in request.form else []
+        rows = build_rows(people, entries[len(ticked) :], context)
         sheet = print_sheet(shift_id, current(), context=context, printed=False)
         return show(
             "activities/paper.html",
@@ -108,9 +111,16 @@ def _typing(routes: Pages, context: Context) -> None:
             sheet=sheet,
             roles=_shift(shift_id, store).get("roles", ()),
             form=form,
-            number=sum(row["outcome"] in ("done", "repeated") for row in rows),
-            wrong=[row for row in rows if row["outcome"] not in ("done", "repeated")],
-            good=good,
+            number=sum(entry.word in ("done", "repeated") for entry in entries),
+            wrong=[
+                (form.value(f"name.{key}"), entry.refusal.text(language()))
+                for key, entry in zip(ticked, entries, strict=False)
+                if entry.refusal
+            ],
+            open_rows=[row for row in rows if is_preview or not row.is_accepted],
+            ignored=pasted.ignored,
+            is_preview=is_preview,
+            good=good and not is_preview,
             most=MOST_ROWS,
         )
 
@@ -121,8 +131,8 @@ def _shift(shift_id: str, store: Store) -> Plain:
     return found[0] if found else {"start": None}
 
 
-def _signed(form: Form, start: datetime, zone: ZoneInfo) -> list[tuple[str, Signed]]:
-    """Each line with what it says. Raises NotATime."""
+def _signed(form: Form, people: list[Person], start: datetime, zone: ZoneInfo) -> list[Signed]:
+    """Read the ticked lines, then those written below the list. Raises NotATime."""
     usual = {name: form.value(f"usual.{name}") for name in ("in", "out")}
 
     def times(key: str) -> Plain:
@@ -132,15 +142,14 @@ def _signed(form: Form, start: datetime, zone: ZoneInfo) -> list[tuple[str, Sign
             raise NotATime(field=f"in.{key}")
         return {"came_at": came_at, "left_at": _at(left, came_at, zone, f"out.{key}")}
 
-    found = [
-        (request.form.get(f"name.{key}", ""), Signed(**times(key), sign_up_id=key))
-        for key in form.list("signed")
+    role_id = form.value("role_id") or None
+    return [
+        *(Signed(**times(key), sign_up_id=key) for key in form.list("signed")),
+        *(
+            Signed(**times(f"more{index}"), person=person, role_id=role_id)
+            for index, person in enumerate(people)
+        ),
     ]
-    for at, line in enumerate(form.value("more").splitlines()):
-        if line.strip():
-            who: Plain = {"person": Person(line.strip()), "role_id": form.value("role_id") or None}
-            found.append((line.strip(), Signed(**times(f"more{at}"), **who)))
-    return found
 
 
 def _at(text: str, after: datetime, zone: ZoneInfo, field: str) -> datetime | None:
@@ -148,6 +157,8 @@ def _at(text: str, after: datetime, zone: ZoneInfo, field: str) -> datetime | No
     plain = text.strip().replace("：", ":").replace(".", ":")
     if not plain:
         return None
+    if len(plain.partition(":")[2]) != 2:  # 9.5 may mean 09:05, 09:30 or 09:50
+        raise NotATime(field=field)
     try:
         clock = datetime.strptime(plain, "%H:%M").time()  # noqa: DTZ007 (a time has no zone)
     except ValueError:

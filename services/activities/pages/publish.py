@@ -24,9 +24,9 @@ from services.activities.views import my_activities as views
 from services.activities.views.organised import run_by
 from shared.contracts.activity_fields import BY_NAME, GIVES
 from shared.coordinates import MAPS, MapMissing
-from shared.copies import spellings
 from shared.pages import Pages, done, show, t
 from shared.pages.filling import filled
+from shared.people.directory import Directory
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -109,9 +109,11 @@ def whole(sheet: Sheet, loaded: Plain, before: Plain | None, context: Context) -
         fields.setdefault("course", None)
     if "check_in.location" in sheet.boxes:
         fields.setdefault("check_in", {"location": False, "radius": None})
-    if number := sheet.value("in_charge").strip():
-        found = context.store.attendance.volunteers_of(spellings(number))
-        fields["person_in_charge_id"] = next(iter(found.values()), number)
+    if text := sheet.value("in_charge").strip():
+        directory = Directory(
+            context.store.people.rows, current().paths("organiser"), context.today
+        )
+        fields["person_in_charge_id"] = directory.require(text, "person_in_charge_id")["_id"]
     return at_place(fields, before or {}, context.store)
 
 

@@ -80,16 +80,6 @@ class OnSite:
         found = self._people.find({"$or": wanted, "status": "active"}, limit=most)
         return list(found.sort("name", ASCENDING).max_time_ms(_LONGEST_MILLISECONDS))
 
-    def numbered(
-        self, digits: str, phones: Sequence[str], scopes: Sequence[str], most: int
-    ) -> list[Document]:
-        """Volunteers with this number, or within ``scopes`` with one of these phones."""
-        inside = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in scopes]
-        of_phone = {"phone": {"$in": list(phones)}, "$or": inside}
-        wanted = {"$or": [{"number": digits}, of_phone], "status": "active"}
-        found = self._people.find(wanted, limit=most).sort("name", ASCENDING)
-        return list(found.max_time_ms(_LONGEST_MILLISECONDS))
-
     def take_back(self, row: Document, day: str) -> bool:
         """Remove the row's open check-in as if it had not been; False: it is not as read."""
         first = min((one["check_in_at"] for one in row["intervals"]), default=None)

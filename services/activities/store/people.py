@@ -1,7 +1,7 @@
 """The collection people: what sign-ups need of a volunteer, and when she is busy.
 
     _id                volunteer id
-    number, name, pinyin, birth_date, phone, status, organisation_id, organisation_path,
+    number, name, pinyin, sex, birth_date, phone, status, organisation_id, organisation_path,
     team_ids, qualifications, revision         the copy, from the volunteers service's events
     identified         bool, False while she is known by name only; absent in older records
     busy               [{sign_up_id, shift_id, start, end, title}], her accepted shifts; ours
@@ -31,7 +31,7 @@ INDEXES = [
     IndexModel([("team_ids", ASCENDING)]),
 ]
 _FIELDS = (
-    "number", "name", "pinyin", "birth_date", "phone", "status", "organisation_id",
+    "number", "name", "pinyin", "sex", "birth_date", "phone", "status", "organisation_id",
     "organisation_path", "team_ids", "qualifications", "identified",
     *(one.name for one in ON_ROSTER),
 )  # fmt: skip

@@ -1,5 +1,6 @@
 """An organiser enters people: by name, phone or number, several at once, and by name alone."""
 
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -55,7 +56,9 @@ def test_somebody_without_phone_or_papers_by_her_name(site: Site) -> None:
     events = office.publish_events()
     [told] = [one["data"] for one in events if one["type"] == "activities.person_entered"]
     assert (told["name"], told["sex"], told["birth_date"]) == ("王桂花", "female", "1964-01-01")
-    state = volunteer_state(told["volunteer_id"], name="王桂花", number="100000000009")
+    state = volunteer_state(
+        told["volunteer_id"], name="王桂花", number="100000000009", birth_date=told["birth_date"]
+    )
     office.deliver(VolunteerRegistered, state | {"identified": False})
     [held] = office.rows()
     assert (held["number"], held["identified"], bool(held["open"])) == ("100000000009", False, True)
@@ -90,3 +93,55 @@ def test_a_repeated_command_enters_nobody_twice(site: Site) -> None:
         assert answer.json["rows"][0]["outcome"] == "done"
         site.office.store.database["answers"].delete_many({})
     assert len(site.office.rows()) == 1
+
+
+def stored(site: Site) -> list[Any]:
+    names = ("people", "sign_ups", "places", "activities")
+    return [list(site.office.store.database[name].find()) for name in names]
+
+
+def test_a_detail_that_disagrees_asks_for_a_choice(site: Site) -> None:
+    lines = (
+        "小雨 女 15 13800000003",
+        "李春 13900000009",
+        "李春 男",
+        "李春 12岁",
+        "赵一 100000000003",
+    )
+    assert outcomes(enter(site, *lines, "青禾村李春", "李春 请假")) == ["choose"] * 7
+    assert site.office.rows() == []
+    [girl] = enter(site, {"written": lines[0], "new": True})
+    assert girl["person"]["name"] == "小雨"
+    assert outcomes(enter(site, "13800000003", "王芳 13800000002")) == ["choose", "done"]
+
+
+def test_a_refused_line_leaves_nothing_behind(site: Site) -> None:
+    site.office.volunteer(name="钱停", status="suspended")
+    before = stored(site)
+    rows = enter(site, "豆豆 女 4", "钱停 女 1980", "孙兰 女 60 带孙子")
+    assert [row["problem"] for row in rows] == ["too-young", "not-active", "unclear-name"]
+    site.office.clock.now = site.office.at(hours=1)
+    rows = enter(site, "王桂花 女 62", "李春", {"volunteer_id": "0" * 24}, here=True)
+    assert [row["problem"] for row in rows] == ["too-early", "too-early", "person-not-found"]
+    assert stored(site) == before
+
+
+def test_a_preview_predicts_the_outcomes_and_writes_nothing(site: Site) -> None:
+    site.office.store.places.rows.update_many({}, {"$set": {"places": 2}})
+    lines = ("李春", "王桂花 女 62", "王桂花 女 62", "王芳", "孙兰 女 60")
+    expected, before = ["done", "done", "repeated", "choose", "refused"], stored(site)
+    assert outcomes(enter(site, *lines, dry_run=True)) == expected
+    assert stored(site) == before
+    assert outcomes(enter(site, *lines)) == expected
+
+
+def test_an_identity_number_is_not_stored(site: Site) -> None:
+    [row] = enter(site, "杨梅\t女\t59\t33060319670101118X")
+    assert row["person"]["name"] == "杨梅"
+    assert "3306031967" not in str(stored(site))
+
+
+def test_concurrent_entries_register_a_new_person_once(site: Site) -> None:
+    with ThreadPoolExecutor(4) as pool:
+        rows = list(pool.map(lambda _: enter(site, "王桂花 女 62")[0], range(4)))
+    assert len({row["person"]["volunteer_id"] for row in rows}) == len(site.office.rows()) == 1

@@ -1,6 +1,6 @@
 """A sheet is printed, signed on site and typed back in."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from io import BytesIO
 from typing import Any
 
@@ -96,7 +96,9 @@ def test_the_pages_print_and_type_back(site: Site) -> None:
     for box in form.fields["signed"][:2]:
         box.checked = True
     form["more"] = "王桂花 女 62岁"
-    told = form.submit()
+    preview = form.submit()
+    assert not any(row["intervals"] for row in office.rows())
+    told = preview.forms["sheet"].submit()
     assert "已录入 3 人" in words(told), words(told)
     assert sum(bool(row["intervals"]) for row in office.rows()) == 3
 
@@ -119,3 +121,20 @@ def test_the_page_gives_the_same_file(site: Site) -> None:
     answer = organiser(site.office).get(f"/onsite/{site.shift_id}/sheet.pdf")
     assert answer.content_type == "application/pdf"
     assert "签名" in "".join(p.extract_text() for p in PdfReader(BytesIO(answer.body)).pages)
+
+
+def test_a_line_with_an_impossible_time_records_nothing(site: Site) -> None:
+    office = site.office
+    printed(site)
+    before = office.rows()
+    start = before[0]["start"]
+    office.clock.now = start + timedelta(minutes=30)
+    for hours, problem in ((1, "tap-after-sending"), (-0.1, "left-before-arrival")):
+        times = {
+            "came_at": start.isoformat(),
+            "left_at": (start + timedelta(hours=hours)).isoformat(),
+        }
+        new = {"written": "王桂花 女 62", "role_id": site.role_id}
+        assert typed(site, times | new, times | {"sign_up_id": before[0]["_id"]}) == [problem] * 2
+    assert office.rows() == before
+    assert office.store.people.rows.find_one({"name": "王桂花"}) is None

@@ -6,6 +6,7 @@ from services.activities.context import Context
 from services.activities.domain.roster_lines import phone_as_shown
 from services.activities.operations.oversee_activity import overseen
 from shared.auth import Identity
+from shared.identity_numbers import redact
 from shared.ids import id_from, new_id
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -39,7 +40,7 @@ def find_walk_in(
     people = context.store.on_site.known(words, _phones(words), scopes, MOST_FOUND)
     ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
     rows = context.store.attendance.of_shift(shift_id, ids.values())
-    _note(shift_id, words, len(people), activity, identity, context)
+    log_search(shift_id, words, len(people), activity, identity, context)
     return [_found(person, rows.get(ids[person["_id"]])) for person in people]
 
 
@@ -54,7 +55,7 @@ def _found(person: Document, row: Document | None) -> dict[str, Any]:
     }
 
 
-def _note(
+def log_search(
     shift_id: str, words: str, people: int, activity: Document, identity: Identity, context: Context
 ) -> None:
     """Log the look before its answer goes out."""
@@ -65,7 +66,7 @@ def _note(
             "by": identity.volunteer_id,
             "number": identity.number,
             "scope": activity["organisation_path"],
-            "filter": {"shift_id": shift_id, "text": words},
+            "filter": {"shift_id": shift_id, "text": redact(words)},
             "form": "walk_in",
             "rows": people,
             "whole_phones": 0,

@@ -5,18 +5,22 @@ counts as the taps of a phone that had no network do, between the printing and n
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import date, datetime
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import partial
 from typing import Any
 
 from services.activities.context import Context
+from services.activities.domain.entering import LeftBeforeArrival
+from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.preparations import Preparation, note_of
 from services.activities.domain.roll import Outcome
-from services.activities.domain.taps import Tap
+from services.activities.domain.taps import Clocks, SentTooLate, Tap
 from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.presence.enter_people import Entered, Person, find_person
+from services.activities.operations.presence.admission import Admission, Entered, Person
 from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.rosters.print_sheet import PAPER
+from services.activities.operations.sign_ups.sign_up import SignUp
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
@@ -51,6 +55,7 @@ class TypeSheet:
     shift_id: str
     rows: Sequence[Signed]
     by: Identity
+    dry_run: bool = False
 
 
 def type_sheet(message: TypeSheet, *, context: Context) -> list[Entered]:
@@ -63,12 +68,31 @@ def type_sheet(message: TypeSheet, *, context: Context) -> list[Entered]:
     if printed is None:
         raise NotPrinted()
     now = context.clock()
-    today = now.astimezone(context.zone).date()
-    found = [
-        _found(row, str(at), message, activity, today, context)
-        for at, row in enumerate(message.rows)
+    clocks = Clocks(printed, printed, now, now)
+    admission = Admission(activity, message.by, context, dry_run=message.dry_run)
+
+    def admit(row: Signed, person: Document) -> str:
+        _check_times(row, clocks)
+        if now > context.settings.kept_until(find_shift(activity, message.shift_id)):
+            raise SentTooLate(hours=context.settings.offline_hours)
+        before = context.store.sign_ups.of_shift(message.shift_id, person["_id"])
+        if before is None or before["status"] not in ("accepted", "no_show", "cancelled"):
+            admission.give_place(person, _walk_in(row, person, message), row.came_at, row.left_at)
+        return "done"
+
+    entries = [
+        admission.process(row.person, index, partial(admit, row))
+        if row.person
+        else _check_listed(row, clocks)
+        for index, row in enumerate(message.rows)
     ]
-    taps = [_taps(row, who) for row, who in zip(message.rows, found, strict=True)]
+    admission.log_access(message.shift_id, entries)
+    if message.dry_run:
+        return entries
+    taps = [
+        _taps(row, entry.person) if entry.word == "done" else []
+        for row, entry in zip(message.rows, entries, strict=True)
+    ]
     note = Preparation(message.shift_id, message.by.volunteer_id, printed)
     batch = Batch(
         shift_id=message.shift_id,
@@ -80,27 +104,42 @@ def type_sheet(message: TypeSheet, *, context: Context) -> list[Entered]:
     )
     settled = {one.tap_id: one.outcome for one in sync_taps(batch, context=context).settled}
     return [
-        who if isinstance(who, Entered) else _outcome([settled[tap.tap_id] for tap in two], who)
-        for who, two in zip(found, taps, strict=True)
+        _outcome([settled[tap.tap_id] for tap in pair], entry) if pair else entry
+        for entry, pair in zip(entries, taps, strict=True)
     ]
 
 
-def _found(
-    row: Signed, place: str, message: TypeSheet, activity: Document, today: date, context: Context
-) -> Document | Entered | None:
-    """Who was written below the list; None: somebody on it."""
-    if row.person is None:
-        return None
+def _walk_in(row: Signed, person: Document, message: TypeSheet) -> SignUp:
+    return SignUp(
+        shift_id=message.shift_id,
+        volunteer_id=person["_id"],
+        role_id=row.role_id,
+        signed_up_by=message.by.volunteer_id,
+        walk_in=True,
+        over_places=True,
+        came_at=row.came_at,
+    )
+
+
+def _check_times(row: Signed, clocks: Clocks) -> None:
+    """Refuse the whole line if either time is impossible, so that no half of it is recorded."""
+    clocks.counted(Tap("", "in", row.came_at))
+    if row.left_at:
+        if row.left_at < row.came_at:
+            raise LeftBeforeArrival()
+        clocks.counted(Tap("", "out", row.left_at))
+
+
+def _check_listed(row: Signed, clocks: Clocks) -> Entered:
     try:
-        return find_person(row.person, place, activity, message.by, today, context)
-    except Refusal as no:
-        return Entered("refused", refusal=no)
+        _check_times(row, clocks)
+    except Refusal as refusal:
+        return Entered("refused", refusal=refusal)
+    return Entered("done")
 
 
-def _taps(row: Signed, who: Document | Entered | None) -> list[Tap]:
+def _taps(row: Signed, who: Document | None) -> list[Tap]:
     """Coming, and going where that was written; the same line typed twice is the same taps."""
-    if isinstance(who, Entered):
-        return []
     whose: dict[str, Any] = {"sign_up_id": row.sign_up_id}
     if who:
         # They were there, whether there was a place or not: the roster says so.
@@ -115,10 +154,10 @@ def _taps(row: Signed, who: Document | Entered | None) -> list[Tap]:
     ]
 
 
-def _outcome(outcomes: Sequence[Outcome], who: Document | None) -> Entered:
+def _outcome(outcomes: Sequence[Outcome], entry: Entered) -> Entered:
     """The first refusal of a line, else what became of it."""
     refused = next((one for one in outcomes if one.refusal), None)
     if refused:
-        return Entered("refused", who, refusal=refused.refusal)
+        return replace(entry, word="refused", refusal=refused.refusal)
     word = "done" if any(one.word == "done" for one in outcomes) else "repeated"
-    return Entered(word, who)
+    return replace(entry, word=word)

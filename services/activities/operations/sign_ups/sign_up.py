@@ -77,19 +77,24 @@ def sign_up(message: SignUp, *, context: Context) -> Document:
     """
 
     def work(session: ClientSession) -> Document:
-        activity, now = _activity(message.shift_id, context.store, session), context.clock()
-        old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
-        if old and is_repeat(old):
-            return old
-        wanted = [message, *_lessons(message, activity, context.store, now, session)]
-        placed = [_place(one, activity, context, now, session) for one in wanted]
-        rows = sorted((one.row for one in placed), key=itemgetter("start"))
-        lessons = courses.told_of(rows, apart=True)
-        first, *_ = [_save(x, lessons[x.row["_id"]], activity, context, session) for x in placed]
-        return first
+        return sign_up_in_transaction(message, context, session)
 
     row = context.store.transaction(work, turn=message.shift_id)
     return _moved_up(row, context) if row["status"] == "waitlisted" else row
+
+
+def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSession) -> Document:
+    """Write the sign-up within the caller's transaction."""
+    activity, now = _activity(message.shift_id, context.store, session), context.clock()
+    old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
+    if old and is_repeat(old):
+        return old
+    wanted = [message, *_lessons(message, activity, context.store, now, session)]
+    placed = [_place(one, activity, context, now, session) for one in wanted]
+    rows = sorted((one.row for one in placed), key=itemgetter("start"))
+    lessons = courses.told_of(rows, apart=True)
+    first, *_ = [_save(x, lessons[x.row["_id"]], activity, context, session) for x in placed]
+    return first
 
 
 def _lessons(

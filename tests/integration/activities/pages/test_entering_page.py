@@ -13,13 +13,33 @@ def test_five_at_once_and_one_more_word_about_one(office: Office) -> None:
     browser = organiser(office)
     form = browser.get(f"/onsite/{site.shift_id}/enter").forms["people"]
     form["people"] = "李春\n王桂花 女 62岁\n陈陌生"
-    told = form.submit()
+    told = form.submit().forms["rows"].submit()
     assert "已登记 2 人" in words(told)
     assert "身份由办公室补全" in words(told)
     rest = told.forms["rows"]
     rest["row.2"] = "陈陌生 男 70岁"
     assert "已登记 1 人" in words(rest.submit())
     assert len(office.rows()) == 3
+
+
+def test_a_wechat_list_is_previewed_then_entered_as_chosen(office: Office) -> None:
+    site = Site(office, people=0, places=9)
+    mother = office.volunteer(name="李春", phone="+8613800000003")
+    form = organiser(office).get(f"/onsite/{site.shift_id}/enter").forms["people"]
+    form["people"] = (
+        "#接龙\n周六包饺子\n\n1. 李春 带擀面杖\n2. 小雨 女 15 13800000003\n"
+        "3. 杨梅 33060319670101118X\n4. 孙兰 女 60"
+    )
+    preview = form.submit()
+    assert office.rows() == []
+    assert "姓名、年龄不一致" in words(preview)
+    assert "周六包饺子" in words(preview)
+    assert "3306031967" not in preview.text
+    rows = preview.forms["rows"]
+    rows["who.0"], rows["who.1"], rows["who.3"] = mother, "new", "skip"
+    for _ in range(2):  # a double click
+        assert "已登记 3 人" in words(rows.submit())
+    assert sorted(row["name"] for row in office.rows()) == ["小雨", "李春", "杨梅"]
 
 
 def test_nobody_written_is_asked_for(office: Office) -> None:

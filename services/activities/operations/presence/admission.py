@@ -1,0 +1,209 @@
+"""Identify the people on an organiser's list and give each a place.
+
+A new person's record is written in the transaction of her sign-up, so a refused line leaves
+nothing behind. A preview runs the same transaction and rolls it back.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.domain.attendance import may_check_out, must_not_be_own
+from services.activities.domain.check_in_rules import check_in_refusal
+from services.activities.domain.entering import MoreToKnow, NumberOfNewPerson, UnclearName
+from services.activities.domain.placing import AlreadySignedUp, counter_id
+from services.activities.operations.presence.find_walk_in import log_search
+from services.activities.operations.presence.prove_presence import rules_of
+from services.activities.operations.sign_ups.sign_up import SignUp, sign_up_in_transaction
+from shared.auth import Identity
+from shared.context import command_key
+from shared.contracts.activities import PersonEntered
+from shared.ids import id_from, new_id
+from shared.people.details import PersonDetails, parse_person
+from shared.people.directory import Directory
+from shared.people.matching import Match, PersonNotFound, match_person
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.storage.outbox import fact
+
+_EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisation_id")
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person."""
+
+    written: str = ""
+    volunteer_id: str | None = None
+    new: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Entered:
+    """The outcome of a line.
+
+    ``word`` is done, repeated (already had a place), choose (among ``found``), unknown (nobody
+    matches and the line does not describe a new person) or refused.
+    """
+
+    word: str
+    person: Document | None = None
+    found: Sequence[Document] = ()
+    refusal: Refusal | None = None
+    details: PersonDetails | None = None
+    is_new: bool = False
+
+
+class _RollBack(Exception):
+    """Raised to abort the transaction of a preview."""
+
+
+class _EnteredMeanwhile(Exception):
+    """Raised when another request has just registered the same new person."""
+
+
+class Admission:
+    """The state of one list while its lines are processed in order."""
+
+    def __init__(
+        self, activity: Document, by: Identity, context: Context, *, dry_run: bool
+    ) -> None:
+        self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
+        self._store = context.store
+        paths = by.paths("organiser")
+        if not by.reaches("organiser", activity["organisation_path"]):
+            paths.append(activity["organisation_path"])  # she is the person in charge
+        self._directory = Directory(self._store.people.rows, paths, context.today)
+        self._unsaved: dict[str, PersonDetails | None] = {}
+        self._previewed_people: list[Document] = []
+        self._previewed_places: Counter[str] = Counter()
+
+    def process(self, line: Person, index: int, enter: Callable[[Document], str]) -> Entered:
+        """Identify the line's person and pass her to ``enter``, which returns the outcome."""
+        entry = Entered("refused")
+        try:
+            entry = self._identify(line, index)
+            return replace(entry, word=enter(entry.person)) if entry.person else entry
+        except _EnteredMeanwhile:
+            return self.process(line, index, enter)
+        except Refusal as refusal:
+            return Entered("refused", refusal=refusal, details=entry.details)
+
+    def give_place(
+        self,
+        person: Document,
+        request: SignUp,
+        came_at: datetime | None,
+        left_at: datetime | None = None,
+    ) -> None:
+        """Sign the person up, unless that or her check-in at ``came_at`` is refused."""
+        must_not_be_own(self._by.volunteer_id, person["_id"])
+
+        def work(session: ClientSession) -> None:
+            if person["_id"] in self._unsaved:
+                self._register(person, session)
+            for place_id, taken in self._previewed_places.items():
+                self._store.places.count(place_id, session, taken=taken)
+            row = sign_up_in_transaction(request, self._context, session)
+            if came_at:
+                self._check_attendance(row, came_at, left_at, session)
+            if self._dry_run:
+                self._previewed_places[counter_id(row["shift_id"], row["role_id"])] += 1
+                self._previewed_people.append(person)
+                raise _RollBack
+
+        if person not in self._previewed_people:
+            with suppress(_RollBack, AlreadySignedUp):  # another organiser may have been quicker
+                self._store.transaction(work, turn=request.shift_id)
+
+    def log_access(self, shift_id: str, entries: Sequence[Entered]) -> None:
+        """Log how many people the response shows without putting them on the roster."""
+        count = sum(len(entry.found) for entry in entries)
+        if self._dry_run:
+            count += sum(bool(entry.person) and not entry.is_new for entry in entries)
+        if count:
+            log_search(shift_id, "", count, self._activity, self._by, self._context)
+
+    def _identify(self, line: Person, index: int) -> Entered:
+        if line.volunteer_id:
+            if chosen := self._store.people.get(line.volunteer_id):
+                return Entered("done", chosen)
+            raise PersonNotFound(text=line.volunteer_id)
+        if not line.new and (holders := self._directory.holders_of(line.written)):
+            return Entered("done", holders[0], details=PersonDetails(number=holders[0]["number"]))
+        details = parse_person(line.written, self._context.today)
+        command = command_key.get()
+        person_id = id_from("entered", command, str(index)) if command else new_id()
+        if registered := self._store.people.get(person_id):  # the command is being retried
+            return Entered("done", registered, details=details, is_new=True)
+        match = Match() if line.new else self._match(details)
+        if match.person:
+            return Entered("done", match.person, details=details)
+        if match.candidates:
+            return Entered("choose", found=match.candidates, details=details)
+        try:
+            person = self._new_person(person_id, details)
+        except Refusal as refusal:
+            return Entered("unknown", refusal=refusal, details=details)
+        self._unsaved[person_id] = None if line.new else details
+        return Entered("done", person, details=details, is_new=True)
+
+    def _match(self, details: PersonDetails) -> Match:
+        match = self._directory.match(details)
+        if match.person or match.candidates:
+            return match
+        return Match(match_person(details, self._previewed_people, self._context.today).person)
+
+    def _new_person(self, person_id: str, details: PersonDetails) -> Document:
+        born = details.birth_date(self._context.today)
+        if details.number:
+            raise NumberOfNewPerson(number=details.number)
+        if details.words and not details.has_clean_name:
+            raise UnclearName(text=" / ".join(details.words))
+        if not (details.words and details.sex and born):
+            raise MoreToKnow()
+        return {
+            "_id": person_id,
+            "volunteer_id": person_id,
+            "name": details.name,
+            "sex": details.sex,
+            "birth_date": born.isoformat(),
+            "phone": details.phone,
+            "organisation_id": self._activity["organisation_id"],
+            "organisation_path": self._activity["organisation_path"],
+            "number": "",
+            "pinyin": [],
+            "status": "active",
+            "team_ids": [],
+            "qualifications": [],
+            "revision": 0,
+            "identified": False,
+        }
+
+    def _register(self, person: Document, session: ClientSession) -> None:
+        if not self._store.people.begin(person, session):
+            return
+        data = {name: person[name] for name in _EVENT_FIELDS}
+        data["entered_by"] = self._by.volunteer_id
+        event = fact(PersonEntered, self._activity["_id"], data, at=self._context.clock())
+        self._store.activities.tell(self._activity["_id"], event, session)
+        # That write locked the activity, so a concurrent entry of the same person is visible now.
+        if (details := self._unsaved[person["_id"]]) and self._directory.match(details).person:
+            raise _EnteredMeanwhile
+
+    def _check_attendance(
+        self, row: Document, came_at: datetime, left_at: datetime | None, session: ClientSession
+    ) -> None:
+        rules, person_id = rules_of(self._context.settings), row["volunteer_id"]
+        pairs = self._store.attendance.pairs_on(
+            row["activity_id"], [person_id], rules.day(came_at), session
+        )
+        if refusal := check_in_refusal(row, came_at, rules, pairs=pairs[person_id]):
+            raise refusal
+        if left_at:
+            may_check_out({**row, "open": {"at": came_at}}, left_at)

@@ -1,0 +1,129 @@
+"""Read and preview a pasted list of people, for "Enter people" and the paper sheet."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from flask import request
+
+from services.activities.context import Context
+from services.activities.domain.roster_lines import phone_as_shown
+from services.activities.http.entries import MOST
+from services.activities.http.presence_answers import slug_of
+from services.activities.operations.presence.admission import Entered, Person
+from shared.pages import Both, t
+from shared.people.details import PersonDetails
+from shared.people.lists import TooManyPeople, split_people
+from shared.people.matching import differences
+from shared.storage.mongo import Document
+from shared.web.problems import language
+
+_LABELS = {
+    "name": Both("姓名", "name"),
+    "number": Both("编号", "number"),
+    "phone": Both("手机号", "phone"),
+    "sex": Both("性别", "sex"),
+    "birth_date": Both("年龄", "age"),
+    "female": Both("女", "female"),
+    "male": Both("男", "male"),
+}
+
+
+@dataclass(slots=True)
+class PeopleList:
+    """The submitted lines, and the text that was left out."""
+
+    people: list[Person] = field(default_factory=list)
+    ignored: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A line on the page. ``options`` are the values and labels of its radio buttons."""
+
+    index: int
+    text: str
+    entry: Entered
+    understood: str
+    person: str
+    options: list[tuple[str, str]]
+    choice: str
+    problem: str | None
+    reason: str | None
+
+    @property
+    def is_accepted(self) -> bool:
+        return self.entry.word in ("done", "repeated")
+
+
+def read_people(field_name: str) -> PeopleList:
+    """Read the text area and the reviewed rows. Raises TooManyPeople."""
+    pasted = split_people(request.form.get(field_name, ""), limit=MOST, field_name=field_name)
+    people = [Person(line) for line in pasted.lines]
+    for name, text in request.form.items():
+        choice = request.form.get(name.replace("row.", "who.", 1), "")
+        if name.startswith("row.") and choice != "skip" and (text.strip() or choice):
+            chosen_id = None if choice in ("", "new") else choice
+            people.append(Person(text, chosen_id, new=choice == "new"))
+    if len(people) > MOST:
+        raise TooManyPeople(field=field_name, limit=MOST)
+    return PeopleList(people, pasted.ignored)
+
+
+def build_rows(people: Sequence[Person], entries: Sequence[Entered], context: Context) -> list[Row]:
+    """Describe each line. Without ``entries`` the form was refused, and the lines stay as typed."""
+    outcomes = entries or [Entered("unknown")] * len(people)
+    return [
+        _build_row(index, line, entry, context)
+        for index, (line, entry) in enumerate(zip(people, outcomes, strict=True))
+    ]
+
+
+def _build_row(index: int, line: Person, entry: Entered, context: Context) -> Row:
+    details, refusal = entry.details, entry.refusal
+    parts = _describe_details(details) if details else []
+    person = _describe_person(entry.person, None, context) if entry.person else ""
+    new_person = t("登记为新人员", "New person")
+    candidates = list(entry.found)
+    if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
+        candidates = [chosen]
+    options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
+    if entry.person:
+        options.append(("", new_person if entry.is_new else person))
+    elif not entry.found:
+        options.append(("", t("按上面填写的内容登记", "Use the line above")))
+    if line.new or ((candidates or entry.person) and not entry.is_new):
+        options.append(("new", new_person))
+    return Row(
+        index=index,
+        text=", ".join(parts) if details and details.has_identity_number else line.written,
+        entry=entry,
+        understood=" · ".join(parts),
+        person=person,
+        options=[*options, ("skip", t("跳过", "Skip"))],
+        choice="new" if line.new else line.volunteer_id or "",
+        problem=slug_of(refusal) if refusal else None,
+        reason=refusal.text(language()) if refusal else None,
+    )
+
+
+def _describe_details(details: PersonDetails) -> list[str]:
+    """List the details in words that the parser reads back."""
+    parts = [
+        *details.words,
+        details.sex and str(_LABELS[details.sex]),
+        t(f"{details.age}岁", f"age {details.age}") if details.age else None,
+        details.born and t(f"{details.born}出生", f"born {details.born}"),
+        details.phone,
+        details.number,
+    ]
+    return [part for part in parts if part]
+
+
+def _describe_person(person: Document, details: PersonDetails | None, context: Context) -> str:
+    unit = context.store.copies.organisation(person["organisation_id"]) or {}
+    phone = phone_as_shown(person["phone"], whole=False)
+    parts = [person["name"], unit.get("name"), phone, person["number"]]
+    if details and (names := differences(details, person, context.today)):
+        labels = [str(_LABELS[name]) for name in names]
+        parts.append(t(f"{'、'.join(labels)}不一致", f"different {', '.join(labels)}"))
+    return " · ".join(part for part in parts if part)

@@ -1,0 +1,111 @@
+"""Look people up in a service's ``people`` collection, within the caller's scope."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from pymongo.collection import Collection
+
+from shared.copies import spellings, within
+from shared.identity_numbers import redact
+from shared.people.details import HAN, PersonDetails, parse_person
+from shared.people.matching import (
+    MAX_CANDIDATES,
+    Match,
+    PersonNotFound,
+    PersonUnclear,
+    match_person,
+)
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+from shared.storage.names import letters, written
+
+_MAX_SEARCH_WORDS = 4
+
+
+@dataclass(frozen=True, slots=True)
+class Directory:
+    """People as one caller may find them: by name or phone only below ``paths``.
+
+    A whole volunteer number finds anybody. Whether the caller may act on that person is for the
+    operation to check.
+    """
+
+    people: Collection[Document]
+    paths: Sequence[str]
+    today: date
+    include_former: bool = False
+
+    def match(self, details: PersonDetails) -> Match:
+        """Match the details. Similar names are offered as candidates, never matched."""
+        records = self._find({"number": details.number}) if details.number else []
+        if details.phone:
+            records += self._find_in_scope([{"phone": details.phone}])
+        if letters(details.name):
+            pattern = written(details.name)
+            pattern["$regex"] = rf"^\p{{P}}*{pattern['$regex']}[\p{{M}}\p{{P}}]*$"
+            records += self._find_in_scope([{"name": pattern}])
+        if not records:
+            similar = self._find_in_scope(_similar_names(details), MAX_CANDIDATES)
+            return Match(candidates=similar)
+        unique = {record["_id"]: record for record in records}
+        return match_person(details, list(unique.values()), self.today)
+
+    def match_text(self, text: str, field: str) -> Match:
+        """Match the text of a form field. Raises what ``parse_person`` raises, for ``field``."""
+        if text.strip() and (holders := self.holders_of(text)):
+            return Match(holders[0])
+        try:
+            match = self.match(parse_person(text, self.today))
+        except Invalid as error:
+            error.field = field
+            raise
+        return Match(match.person, [row for row in match.candidates if self.is_in_scope(row)])
+
+    def require(self, text: str, field: str) -> Document:
+        """Return the person that a form field names. Raises PersonNotFound, PersonUnclear."""
+        match = self.match_text(text, field)
+        if match.person:
+            return match.person
+        if not match.candidates:
+            raise PersonNotFound(field=field, text=redact(text))
+        listed = ", ".join(f"{row['name']} {row['number']}" for row in match.candidates)
+        raise PersonUnclear(field=field, text=redact(text), candidates=listed)
+
+    def holders_of(self, number: str) -> list[Document]:
+        """Find the holder of a volunteer number, however it is typed."""
+        return self._find({"number": {"$in": [form for form in spellings(number) if form]}})
+
+    def is_in_scope(self, person: Document) -> bool:
+        return str(person["organisation_path"]).startswith(tuple(self.paths))
+
+    def _find_in_scope(self, alternatives: list[Document], limit: int = 0) -> list[Document]:
+        if not (alternatives and self.paths):
+            return []
+        scope = within("organisation_path", self.paths)
+        return self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)
+
+    def _find(self, query: Document, limit: int = 0) -> list[Document]:
+        status = {} if self.include_former else {"status": {"$ne": "left"}}
+        rows = self.people.find(query | status, {"outbox": 0}, limit=limit)
+        return sorted(rows, key=lambda row: (row["name"], row["number"]))
+
+
+def _similar_names(details: PersonDetails) -> list[Document]:
+    """Build conditions for part of a name, its pinyin, or a name next to a remark."""
+    conditions: list[Document] = []
+    for word in details.words[:_MAX_SEARCH_WORDS]:
+        if key := re.sub(r"\d", "", letters(word)):
+            conditions.append({"name": written(key)})
+            if key.isascii():
+                conditions.append({"pinyin": {"$regex": key}})
+    if not (details.has_clean_name and details.sex):  # "王小梅报名", "青禾村王小梅"
+        pieces = [
+            run[start : start + length]
+            for run in re.findall(f"[{HAN}]{{3,}}", details.name)
+            for length in (2, 3, 4)
+            for start in range(len(run) - length + 1)
+        ]
+        conditions += [{"name": {"$in": pieces}}] if pieces else []
+    return conditions

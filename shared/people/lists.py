@@ -1,0 +1,88 @@
+"""Split a pasted list of people into lines: typed, a WeChat 接龙, or rows of a spreadsheet."""
+
+import re
+from dataclasses import dataclass, field
+
+from shared.cells import read_pasted
+from shared.people.details import HAN, LABELS, strip_line_number
+from shared.refusal import Invalid
+
+_TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)
+_FIRST_ENTRY = re.compile(r"\s*(?:[1１]\s*[.．、)）\s](?!\d\d?(?!\d))|①)")
+_EXAMPLE = re.compile(r"(?:示?例如?|格式|e\.g\.?|example)[\s:：]", re.IGNORECASE)
+_LABEL = re.compile(LABELS, re.IGNORECASE)
+_NAMES = re.compile(rf"[{HAN}]{{2,4}}(?:\s*、\s*[{HAN}]{{2,4}})+、?")
+_NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、]?")
+
+
+class TooManyPeople(Invalid):
+    zh = "一次最多{limit}人。"
+    en = "At most {limit} people at once."
+
+
+class EmptyList(Invalid):
+    zh = "请至少写一个人，每行一位。"
+    en = "Write at least one person, one per line."
+
+
+@dataclass(slots=True)
+class PastedList:
+    """One line per person, and the headings and columns left out, for the preview to show."""
+
+    lines: list[str] = field(default_factory=list)
+    ignored: list[str] = field(default_factory=list)
+
+
+def split_people(text: str, *, limit: int, field_name: str) -> PastedList:
+    """Separate the people from the text around them. Raises TooManyPeople."""
+    lines = ["\t".join(row.cells).replace("\n", " ") for row in read_pasted(text)]
+    heading = _heading_range(lines)
+    pasted = PastedList()
+    unused_columns: set[int] = set()
+    for index, line in enumerate(lines):
+        cells = line.split("\t")
+        if index in heading or _TAG.search(line) or _EXAMPLE.match(line.strip()):
+            pasted.ignored.append(line.strip())
+        elif _is_header(cells):
+            # An hours column must not be read as an age.
+            unused_columns = {at for at, cell in enumerate(cells) if not _is_label(cell)}
+            pasted.ignored += [cells[at] for at in sorted(unused_columns) if cells[at]]
+        elif len(cells) > 1 and unused_columns:
+            used = (cell for at, cell in enumerate(cells) if at not in unused_columns)
+            pasted.lines += _people_in("\t".join(used))
+        else:
+            pasted.lines += _people_in(line)
+        if len(pasted.lines) > limit:
+            raise TooManyPeople(field=field_name, limit=limit)
+    return pasted
+
+
+def _heading_range(lines: list[str]) -> range:
+    """Find a 接龙's description: from its tag to its first numbered line."""
+    start = next((at for at, line in enumerate(lines) if _TAG.search(line)), len(lines))
+    end = next((at for at in range(start, len(lines)) if _FIRST_ENTRY.match(lines[at])), start)
+    return range(start, end)
+
+
+def _is_label(cell: str) -> bool:
+    """Return whether a column title names a detail of the person herself."""
+    title = re.sub(
+        r"[(（][^()（）]*[)）]|^(?:您的|本人|志愿者|学员|参加者)|[*:：]", "", cell
+    ).strip()
+    return any(_LABEL.fullmatch(form) for form in (title, "".join(title.split())))
+
+
+def _is_header(cells: list[str]) -> bool:
+    if len(cells) == 1:
+        return all(word == "序号" or _is_label(word) for word in cells[0].split())
+    has_name = any(_is_label(cell) and re.search(r"(?i)姓\s*名|name", cell) for cell in cells)
+    return has_name and not any(cell.isdecimal() for cell in cells)
+
+
+def _people_in(line: str) -> list[str]:
+    content = strip_line_number(line)
+    pieces = re.findall(r"[^\s,、]+", content)
+    # A phone beside a volunteer number describes one person.
+    if _NAMES.fullmatch(content) or (_NUMBERS.fullmatch(content) and len({*map(len, pieces)}) == 1):
+        return pieces
+    return [line.strip()] if content else []

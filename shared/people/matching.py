@@ -1,0 +1,61 @@
+"""The matching rule: a person is matched only if she alone agrees with everything given."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from shared.people.details import PersonDetails, is_age
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+from shared.storage.names import letters
+
+MAX_CANDIDATES = 20
+
+
+class PersonNotFound(Invalid):
+    zh = "没有找到“{text}”，请核对姓名或志愿者编号。"
+    en = "Nobody has this name or number: {text}."
+
+
+class PersonUnclear(Invalid):
+    zh = "无法确定“{text}”是哪一位，请改填其中一个编号：{candidates}。"
+    en = "It is not clear who “{text}” is. Enter one of these numbers: {candidates}."
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """The matched ``person``, or else the ``candidates`` that somebody has to choose from."""
+
+    person: Document | None = None
+    candidates: Sequence[Document] = ()
+
+
+def match_person(details: PersonDetails, records: Sequence[Document], today: date) -> Match:
+    """Pick the only record that agrees; otherwise list the closest first."""
+    agreeing = [record for record in records if not differences(details, record, today)]
+    if len(agreeing) == 1:
+        return Match(agreeing[0])
+    closest = sorted(records, key=lambda record: len(differences(details, record, today)))
+    return Match(candidates=(agreeing or closest)[:MAX_CANDIDATES])
+
+
+def differences(details: PersonDetails, record: Document, today: date) -> list[str]:
+    """Name the given details that the record contradicts or cannot confirm."""
+    agrees = {
+        "name": not details.words or letters(details.name) == letters(record["name"]),
+        "number": details.number in (None, record["number"]),
+        "phone": details.phone in (None, record.get("phone")),
+        "sex": details.sex in (None, record.get("sex")),
+        "birth_date": _birth_agrees(details, record, today),
+    }
+    return [name for name, is_same in agrees.items() if not is_same]
+
+
+def _birth_agrees(details: PersonDetails, record: Document, today: date) -> bool:
+    stored: str = record.get("birth_date", "")
+    if not details.born:
+        return details.age is None or (bool(stored) and is_age(details.age, stored, today))
+    by_name_only = record.get("by_name_only") or not record.get("identified", True)
+    if by_name_only and stored.endswith("-01"):  # estimated from an age, a year or a month
+        return abs(int(stored[:4]) - int(details.born[:4])) <= 1
+    return stored.startswith(details.born)
