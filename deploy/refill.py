@@ -21,6 +21,8 @@ _MESSAGES_AT_ONCE = 20
 _DAY = timedelta(days=1)
 _LOST = {"_id": "lost"}
 """In ``bus_seen``: handlers whose queues the broker lost, until they are filled again."""
+_ADDED_FIELDS = {"activities.keep_volunteer": ("people", "sex")}
+"""Replica fields that earlier releases did not store, by the handler that fills them."""
 _UNDATED = {StarReached.type}
 """Their ids are made of what they say, and tell no time."""
 
@@ -62,8 +64,13 @@ def refill(
 
 
 def without_past(database_of: Callable[[str], Db]) -> list[str]:
-    """Handlers that need the past, and whose workers have never yet seen their queue."""
-    return [handler for handler in NEED_THE_PAST if not _has_run(handler, database_of)]
+    """List the handlers that need a replay: new ones, and those whose replica gained a field."""
+    handlers = [handler for handler in NEED_THE_PAST if not _has_run(handler, database_of)]
+    for handler, (collection, field) in _ADDED_FIELDS.items():
+        replica = database_of(handler.partition(".")[0])[collection]
+        if replica.find_one({field: {"$exists": False}}, {"_id": 1}):
+            handlers.append(handler)
+    return handlers
 
 
 def note_lost(queues: Collection[str], database_of: Callable[[str], Db]) -> None:

@@ -62,7 +62,10 @@ class Copy:
         copy = {name: state[name] for name in self._fields if name in state}
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         merged = {"$mergeObjects": [{"$literal": self._own}, "$$ROOT", {"$literal": copy}]}
-        change = [{"$replaceWith": {"$cond": [newer, merged, "$$ROOT"]}}]
+        # Replaying the stored revision adds the fields that an earlier release did not copy.
+        completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
+        current = {"$cond": [{"$eq": [state["revision"], "$revision"]}, completed, "$$ROOT"]}
+        change = [{"$replaceWith": {"$cond": [newer, merged, current]}}]
         return UpdateOne({"_id": state[self._key]}, change, upsert=True)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document | None:

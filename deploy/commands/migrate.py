@@ -73,9 +73,9 @@ def _tell_the_past(
         console.print(f"bus: the broker had lost its queues, {sent:,} events are sent again")
     for handler in without_past(database_of):
         if dry_run:
-            console.print(f"bus: {handler} is new and gets the past")
+            console.print(f"bus: {handler} gets the past")
         elif sent := refill(connection_to(amqp_uri), [handler], database_of):
-            console.print(f"bus: {handler} is new and gets {sent:,} events of the past")
+            console.print(f"bus: {handler} gets {sent:,} events of the past")
 
 
 def _declare_users(client: MongoClient[Any]) -> None:

@@ -8,6 +8,7 @@ from rich.markup import escape
 from rich.table import Table
 
 from deploy.local.reach import running
+from deploy.verify.names import find_identity_numbers_in_names
 from deploy.verify.reading import open_databases
 from deploy.verify.verifier import INVARIANTS, Evidence, Verdict, verify
 
@@ -28,9 +29,13 @@ def show(verdict: Verdict, console: Console) -> None:
 
 def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Console) -> bool:
     """Check and show; says whether all holds."""
-    verdict = verify(open_databases(mongo_uri), amqp_uri, Evidence(since=since))
+    databases = open_databases(mongo_uri)
+    verdict = verify(databases, amqp_uri, Evidence(since=since))
     show(verdict, console)
-    return verdict.exact
+    exposed = find_identity_numbers_in_names(databases.volunteers)
+    for line in exposed:
+        console.print(f"[red]✗[/] {escape(line)}", soft_wrap=True)
+    return verdict.exact and not exposed
 
 
 @click.command("verify")
@@ -41,6 +46,8 @@ def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Conso
 )
 def command(since: datetime | None) -> None:
     """Read every database and check I1 to I8; the exit code is 1 when one of them fails.
+
+    A name that contains an identity number is reported too, and also gives exit code 1.
 
     Run it while little happens: a check-out that is still on its way to the hour bank is found
     as one without a journal.

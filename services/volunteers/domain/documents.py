@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from services.volunteers.domain.days import NoSuchDay, read_day
+from shared.identity_numbers import check_character as check_character
 from shared.refusal import Invalid
 
 RESIDENT_CARD = "resident_card"
@@ -43,8 +44,6 @@ _BEGINS = {
     RESIDENCE_PERMIT: re.compile(r"8[123]"),
     FOREIGNER_CARD: re.compile(r"9"),
 }
-_WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
-_CHECK_CHARACTERS = "10X98765432"
 
 
 class UnknownDocumentKind(Invalid):
@@ -149,12 +148,6 @@ def compare(document: IdentityDocument, birth_date: date, sex: str) -> None:
         raise BirthDateDiffers(field="birth_date")
     if document.sex() not in (None, sex):
         raise SexDiffers(field="sex")
-
-
-def check_character(seventeen: str) -> str:
-    """ISO 7064 MOD 11-2 over 17 digits: "0" to "9" or "X"."""
-    total = sum(int(digit) * weight for digit, weight in zip(seventeen, _WEIGHTS, strict=True))
-    return _CHECK_CHARACTERS[total % 11]
 
 
 def _check(number: str) -> None:

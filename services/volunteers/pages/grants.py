@@ -7,7 +7,6 @@ from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
-from services.volunteers.domain.numbers import is_number
 from services.volunteers.http.inputs import GrantInput, GrantsArgs
 from services.volunteers.operations.organisations.grant_role import (
     Giving,
@@ -16,8 +15,8 @@ from services.volunteers.operations.organisations.grant_role import (
 )
 from services.volunteers.operations.people.look_at_volunteer import look_at_uses, look_through_list
 from services.volunteers.pages import choosing, words
-from services.volunteers.pages.queries import of_number, query
-from services.volunteers.pages.whom import fitting, one_of
+from services.volunteers.pages.queries import query
+from services.volunteers.pages.whom import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.views import accesses, organisations
 from services.volunteers.views import grants as views
@@ -107,32 +106,24 @@ def _giving(routes: Pages, context: Context) -> None:
                 f"已授予 {name}，15分钟内生效；本人重新登录立即生效。",
                 f"{name} has the role within 15 minutes, or at once when she signs in again.",
             )
+        shown_ids = [candidate["volunteer_id"] for candidate in several]
+        look_through_list(shown_ids, actor=current(), context=context)
         return show(
             "volunteers/grant_new.html",
             title=t("授予角色", "Give a role"),
             status=form.status,
             back=("/office/grants", t("谁管什么", "Who does what")),
             form=form,
-            several=several if len(several) > 1 else [],
+            several=several,
             roles=words.options(words.ROLES, _may_give(current())),
             choice=choosing.organisations(context.store, form, current().paths("coordinator")),
         )
 
     def _give(form: Form, several: list[Document]) -> Document:
         asked = form.load(GivingPage())
-        several += _those(asked.pop("number"), context)
-        giving = Giving(volunteer_id=one_of(several, "number")["volunteer_id"], **asked)
+        volunteer_id = find_volunteer_id(asked.pop("number"), "number", several, context)
+        giving = Giving(volunteer_id=volunteer_id, **asked)
         return grant_role(giving, actor=current(), context=context)
-
-
-def _those(who: str, context: Context) -> list[Document]:
-    """Whom a number or a name means; that they were seen in a list is noted for them."""
-    if is_number(plain := "".join(who.split())):
-        return [{"volunteer_id": of_number(plain, context.store)["_id"]}]
-    found = fitting(who, context.store)
-    seen = [one["volunteer_id"] for one in found]
-    look_through_list(seen, actor=current(), context=context)
-    return found
 
 
 def _taking(routes: Pages, context: Context) -> None:

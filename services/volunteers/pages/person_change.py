@@ -48,7 +48,8 @@ def _details(routes: Pages, context: Context) -> None:
         lock_for_edit(volunteer_id)
         person = _seen(volunteer_id, context)
         form = EditForm(as_typed(person), record=context.store.people.get(volunteer_id))
-        if choosing.carried_out(form, lambda: _change(volunteer_id, form, PersonPage(), context)):
+        schema = PersonPage(partial=() if person["phone"] else ("phone",))
+        if choosing.carried_out(form, lambda: _change(volunteer_id, form, schema, context)):
             return done(f"/office/people/{volunteer_id}", "资料已更改。", "The record was changed.")
         return show(
             "volunteers/person_change.html",

@@ -18,13 +18,6 @@ class AddressUnreadable(Invalid):
     en = "The address asks for something we do not understand. Please search again."
 
 
-class NobodyOfNumber(Invalid):
-    """Raised when a form names a volunteer number that nobody has."""
-
-    zh = "没有这个编号的志愿者，请核对12位编号。"
-    en = "Nobody has this volunteer number. Please compare its 12 digits."
-
-
 def query(schema: Schema, *names: str, **more: Any) -> dict[str, Any]:
     """``names`` of this address and ``more``, without what is empty. Raises AddressUnreadable."""
     typed = {name: request.args.get(name, "").strip() for name in names}
@@ -35,14 +28,6 @@ def query(schema: Schema, *names: str, **more: Any) -> dict[str, Any]:
     except ValidationError:
         raise AddressUnreadable() from None
     return found
-
-
-def of_number(number: str, store: Store) -> Document:
-    """The volunteer with this number. Raises NobodyOfNumber for the field ``number``."""
-    found = store.people.of_number("".join(number.split()))
-    if not found:
-        raise NobodyOfNumber(field="number")
-    return found[0]
 
 
 def by_id(volunteer_id: str, store: Store) -> Document | None:

@@ -13,7 +13,7 @@ from services.volunteers.operations.organisations.found_team import change_team
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
 from services.volunteers.operations.people.look_at_volunteer import look_through_list
 from services.volunteers.pages.queries import query
-from services.volunteers.pages.whom import fitting, one_of
+from services.volunteers.pages.whom import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.views import organisations, people
 from shared.pages import Form, Pages, done, show, t
@@ -109,13 +109,12 @@ def _adding(routes: Pages, tools: Tools) -> None:
             if "volunteer_id" in request.form:
                 who = form.load(MemberPage())["volunteer_id"]
             else:
-                found.extend(fitting(form.load(WhoPage())["who"], tools.context.store))
-                who = one_of(found, "who")["volunteer_id"]
+                who = find_volunteer_id(form.load(WhoPage())["who"], "who", found, tools.context)
             return join_team(team_id, who, **tools.acting())
 
         if form.attempt(join):
             return done(f"/office/teams/{team_id}", "已加入。", "She has joined.")
-        return tools.shown(team_id, form, found if len(found) > 1 else ())
+        return tools.shown(team_id, form, found)
 
 
 def _letting_go(routes: Pages, tools: Tools) -> None:

@@ -1,16 +1,13 @@
-"""Somebody by her number, or by her name where one has it."""
+"""Resolve the volunteer that a coordinator names in a form."""
 
-from typing import Any
-
-from services.volunteers.domain.numbers import is_number
-from services.volunteers.http.inputs import VolunteersArgs
-from services.volunteers.pages.queries import NobodyOfNumber, query
-from services.volunteers.store import Store
+from services.volunteers.context import Context
 from services.volunteers.views import people
+from shared.identity_numbers import redact
+from shared.people.directory import Directory
+from shared.people.matching import PersonNotFound
 from shared.refusal import Invalid
+from shared.storage.mongo import Document
 from shared.web import current
-
-_MOST_SHOWN = 20
 
 
 class SeveralFound(Invalid):
@@ -20,20 +17,18 @@ class SeveralFound(Invalid):
     en = "More than one volunteer fits. Choose below."
 
 
-def fitting(who: str, store: Store) -> list[dict[str, Any]]:
-    """Active volunteers of my scope with this number or name."""
-    plain = "".join(who.split())
-    by = {"number": plain} if is_number(plain) else {"q": who}
-    asked = query(VolunteersArgs(), status="active", **by)
-    del asked["organisation_id"]
-    found = people.search(people.Search(paths=current().paths("coordinator"), **asked), store)
-    return list(found["items"][:_MOST_SHOWN])
+class NoExactMatch(Invalid):
+    zh = "没有完全符合的志愿者。是下面这位吗？"
+    en = "Nobody matches exactly. Do you mean the volunteer below?"
 
 
-def one_of(found: list[dict[str, Any]], field: str) -> dict[str, Any]:
-    """The only one found. Raises NobodyOfNumber, SeveralFound."""
-    if not found:
-        raise NobodyOfNumber(field=field)
-    if len(found) > 1:
-        raise SeveralFound(field=field)
-    return found[0]
+def find_volunteer_id(text: str, field: str, candidates: list[Document], context: Context) -> str:
+    """Return the matching volunteer's id, or fill ``candidates`` for the page and refuse."""
+    paths = current().paths("coordinator")
+    match = Directory(context.store.people.collection, paths, context.today).match_text(text, field)
+    if match.person:
+        return str(match.person["_id"])
+    candidates.extend(map(people.brief, match.candidates))
+    if not candidates:
+        raise PersonNotFound(field=field, text=redact(text))
+    raise SeveralFound(field=field) if len(candidates) > 1 else NoExactMatch(field=field)

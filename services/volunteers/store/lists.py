@@ -2,8 +2,11 @@
 
 from collections.abc import Iterable, Sequence
 
+from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.store.people import COLLECTION
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
+
+_MATCHED_FIELDS = ("name", "number", "sex", "birth_date", "phone", "by_name_only")
 
 
 class Lists:
@@ -16,6 +19,21 @@ class Lists:
         """Which of these people of other systems' lists came in before."""
         wanted = {"imported.key": {"$in": list(keys)}}
         return {row["imported"]["key"] for row in self._people.find(wanted, {"imported": 1})}
+
+    def holders(self, keys: Sequence[str]) -> dict[str, Document]:
+        """Map document indexes and other systems' ids to the people who hold them."""
+        fields = ("identity.indexes", "imported.key")
+        query = {"$or": [{field: {"$in": list(keys)}} for field in fields]}
+        return {
+            key: row
+            for row in self._people.find(query, [*fields, *_MATCHED_FIELDS])
+            for key in (*row["identity"]["indexes"], *row.get("imported", {}).values())
+        }
+
+    def entered_by_name(self, organisation_id: str) -> list[Document]:
+        """List the people of a subtree who were entered on site and still lack a document."""
+        query = {"identity.kind": UNVERIFIED, "status": "active", "ancestors": organisation_id}
+        return list(self._people.find({**query, "by_name_only": True}, _MATCHED_FIELDS))
 
     def phone_counts(self, phones: Iterable[str]) -> dict[str, int]:
         """How many who have not left gave each of these phones."""

@@ -12,6 +12,7 @@ from bson import json_util
 from services.volunteers.domain import numbers
 from services.volunteers.operations.organisations.found_team import NewTeam, found_team
 from services.volunteers.operations.people.import_columns import COLUMNS
+from services.volunteers.operations.people.register_entered import register_entered
 from services.volunteers.operations.people.register_volunteer import (
     Registration,
     register_volunteer,
@@ -45,6 +46,23 @@ def test_people_come_in_once_entered_by_the_coordinator_with_consent(volunteers:
     assert first["created_by"] == first["consents"][0]["entered_by"] == "c" * 24
     assert "wangxiaofang" in first["pinyin"]
     assert [event["type"] for event in first["outbox"]] == ["volunteers.volunteer_registered"]
+
+
+def test_a_known_document_under_another_name_is_refused(volunteers: Office) -> None:
+    volunteers.bring(write_csv(HEAD, [line(2)]))
+    [problem] = volunteers.bring(write_csv(HEAD, [line(2, 姓名="王小雨")]))["problems"]
+    assert "另一个姓名" in str(problem)
+
+
+def test_somebody_entered_by_name_is_not_imported_twice(volunteers: Office, clock: Any) -> None:
+    entered = {"volunteer_id": "0e" * 12, "name": "王小芳", "sex": "female", "phone": None}
+    entered |= {"birth_date": "1981-01-01", "organisation_id": VILLAGE, "entered_by": "c" * 24}
+    register_entered(
+        entered, context=context_of(store=volunteers.store, settings=volunteers.own, clock=clock)
+    )
+    namesake = line(4, 证件号码=card(4, "19600201"), 出生日期="")
+    [problem] = volunteers.bring(write_csv(HEAD, [line(2), namesake]), dry_run="true")["problems"]
+    assert people(volunteers)[0]["number"] in str(problem)
 
 
 def test_no_identity_number_stands_anywhere_in_clear(volunteers: Office) -> None:

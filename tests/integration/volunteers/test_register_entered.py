@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from deploy.verify.names import find_identity_numbers_in_names
 from services.volunteers.consumers import handlers
 from services.volunteers.domain.unverified import UNVERIFIED
 from shared.contracts.catalogue import CONTRACTS
@@ -13,6 +14,7 @@ from shared.messaging.batch import settle
 from shared.messaging.outcomes import Done
 from tests.contracts.examples import EXAMPLES
 from tests.integration.volunteers.conftest import House
+from tests.integration.volunteers.pages.walking import browser_of, form_with
 from tests.unit.volunteers.samples import card
 
 KIND = "activities.person_entered"
@@ -53,3 +55,16 @@ def test_the_document_completes_who_she_is(house: House, told: dict[str, Any]) -
     assert (sent.get_json()["birth_date"], sent.get_json()["sex"]) == ("1962-03-12", "female")
     [event] = [one for one in house.events() if one["data"].get("volunteer_id") == HER][-1:]
     assert event["data"]["identified"] is True
+
+
+@pytest.mark.usefixtures("told")
+def test_an_identity_number_in_a_name_is_found_and_corrected_without_a_phone(house: House) -> None:
+    legacy = {"name": "杨梅 33060319670101118X", "phone": None}
+    house.store.people.collection.update_one({"_id": HER}, {"$set": legacy})
+    [finding] = find_identity_numbers_in_names(house.store.database)
+    assert "3306031967" not in finding
+    form = form_with(browser_of(house, "coordinator").get(finding.split()[-1]), "birth_date")
+    assert "required" not in form["phone"].attrs
+    form["name"] = "杨梅"
+    form.submit(status=303)
+    assert find_identity_numbers_in_names(house.store.database) == []

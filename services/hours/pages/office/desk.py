@@ -8,10 +8,10 @@ from typing import Any
 from flask import Response
 
 from services.hours.context import Context
-from services.hours.domain.refusals import NoSuchVolunteer
 from shared.auth import Identity
 from shared.pages import Both, done
 from shared.pages.filling import asked as asked  # for all pages of the office
+from shared.people.directory import Directory
 from shared.refusal import Refusal
 from shared.web.problems import language
 
@@ -34,11 +34,10 @@ class Desk(Context):
         units = self.units(by, role)
         return units, wanted or (units[0][0] if units else "")
 
-    def numbered(self, number: str, field: str = "number") -> str:
-        """The id of the volunteer with a number. Raises NoSuchVolunteer."""
-        if found := self.store.copies.numbered(number):
-            return str(found["_id"])
-        raise NoSuchVolunteer(field=field)
+    def directory(self, by: Identity) -> Directory:
+        """Return the people whom an organiser can name."""
+        people = self.store.copies.kept["people"].rows
+        return Directory(people, by.paths("organiser"), self.today, include_former=True)
 
 
 def refusal_of(check: Callable[[], object]) -> str | None:

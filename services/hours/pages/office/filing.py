@@ -56,7 +56,8 @@ def pages(desk: Desk) -> Pages:
 
 def _file(form: Form, desk: Desk) -> Any:
     body = form.load(Filing())
-    reason, who = body.pop("reason"), desk.numbered(body.pop("number"))
+    reason = body.pop("reason")
+    who = desk.directory(current()).require(body.pop("number"), "number")["_id"]
     with calling(volunteer_id="number"):
         return file_back_entry(
             Presence(volunteer_id=who, **body), reason, by=current(), context=desk)  # fmt: skip

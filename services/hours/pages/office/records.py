@@ -1,32 +1,43 @@
 """Honours, trainings and evaluations: their lists, and a training of many entered at once."""
 
+from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, abort, redirect, request
-from marshmallow import fields, validate
 
 from services.hours.cases import RECORDS
 from services.hours.cases.records import record_training
-from services.hours.domain.refusals import NoSuchVolunteer
 from services.hours.http.rewards.records import TrainingBody
 from services.hours.pages.office.desk import Desk, calling
 from shared.cases.pages import pages as pages_of
+from shared.identity_numbers import redact
+from shared.ids import id_from
 from shared.pages import Form, Pages, done, show, t
+from shared.people.lists import EmptyList, split_people
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
 from shared.web import allow, current
-from shared.web.schemas import Text
+from shared.web.problems import language
 
 HREF = "/office/records"
 _MOST_PEOPLE = 500
 
 
 class Lesson(TrainingBody):
-    """By the participants' numbers, one to a line."""
-
-    numbers = fields.List(Text(max=40), required=True, validate=validate.Length(1, _MOST_PEOPLE))
+    """A training without its participants, who are pasted as a list."""
 
     class Meta(TrainingBody.Meta):
         exclude = ("volunteer_ids",)
+
+
+@dataclass(slots=True)
+class Preview:
+    """Each line with its participant. The form sends ``digest`` back to confirm them."""
+
+    rows: list[tuple[str, Document]] = field(default_factory=list)
+    ignored: list[str] = field(default_factory=list)
+    digest: str = ""
 
 
 def pages(desk: Desk) -> list[Pages]:
@@ -63,26 +74,41 @@ def _common(desk: Desk) -> Pages:
     @allow("organiser")
     def training() -> Response:
         form = Form({"date": desk.today})
-        if form.sent and form.attempt(lambda: _train(form, desk)):
+        preview = Preview()
+        if form.sent and form.attempt(lambda: _train(form, preview, desk)) and form.result:
             return done(f"{HREF}/trainings", "已登记。", "It is recorded.")
         return show(
             "hours/office/new_trainings.html", title=t("登记培训", "Record a training"), form=form,
-            status=form.status, units=desk.units(current(), "organiser"),
+            status=form.status, units=desk.units(current(), "organiser"), preview=preview,
             back=(f"{HREF}/trainings", t("培训", "Trainings")),
         )  # fmt: skip
 
     return routes
 
 
-def _train(form: Form, desk: Desk) -> Any:
-    body = form.load(Lesson())
-    typed, people = body.pop("numbers"), []
-    for one in typed:
+def _train(form: Form, preview: Preview, desk: Desk) -> list[Document] | None:
+    """Record the training. A list of anything but volunteer numbers is previewed first."""
+    body, directory = form.load(Lesson()), desk.directory(current())
+    pasted = split_people(form.value("numbers"), limit=_MOST_PEOPLE, field_name="numbers")
+    if not pasted.lines:
+        raise EmptyList(field="numbers")
+    rows = []
+    for position, line in enumerate(pasted.lines, 1):
         try:
-            people.append(desk.numbered(one))
-        except NoSuchVolunteer:
-            form.wrong("numbers", t(f"没有编号 {one}。", f"Nobody has the number {one}."))
-    if len(people) < len(typed):
+            person = directory.require(line, "numbers")
+        except Invalid as error:
+            prefix = t(f"第{position}位：", f"Person {position}: ")
+            form.wrong("numbers", prefix + error.text(language()))
+        else:
+            current().must_reach("organiser", person["organisation_path"])
+            rows.append((redact(line), person))
+    if form.errors:
+        return None
+    people = list(dict.fromkeys(person["_id"] for _, person in rows))
+    digest = id_from(*people)
+    needs_preview = pasted.ignored or any(line != person["number"] for line, person in rows)
+    if needs_preview and form.value("confirmed") != digest:
+        preview.rows, preview.ignored, preview.digest = rows, pasted.ignored, digest
         return None
     with calling(volunteer_ids="numbers"):
         return record_training(body, people, by=current(), context=desk)

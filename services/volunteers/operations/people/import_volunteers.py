@@ -3,11 +3,12 @@
 import secrets
 from collections import Counter
 from collections.abc import Sequence
+from contextlib import suppress
 
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.domain import numbers, teams
+from services.volunteers.domain import documents, numbers, teams
 from services.volunteers.domain.organisations import OrganisationClosed
 from services.volunteers.domain.unverified import listed_person
 from services.volunteers.domain.volunteers import PhoneOverused
@@ -20,13 +21,29 @@ from services.volunteers.store.phones import PhoneUnreadable, read_phone
 from shared.ids import id_from, new_id
 from shared.imports.importer import Entry, Given
 from shared.imports.working import run_next
+from shared.people.details import PersonDetails
+from shared.people.matching import differences
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
+from shared.storage.names import letters
 
 
 class NoSuchTeam(Invalid):
     zh = "所选组织内没有这支队伍，或有多支同名队伍。"
     en = "There is no such team within the chosen organisation, or more than one."
+
+
+class RegisteredToAnother(Invalid):
+    zh = "此证件号码或原系统编号已登记在另一个姓名下，请核对。"
+    en = "This document number or id is already registered under another name. Please check it."
+
+
+class AlreadyEnteredByName(Invalid):
+    zh = "可能是按姓名登记的 {number}。是同一人，请在其资料中补录证件；不是，请用“代为登记”。"
+    en = (
+        "This may be volunteer {number}, who was entered by name. If so, add the document to that "
+        "record; otherwise use “Register somebody”."
+    )
 
 
 def import_volunteers(*, context: Context) -> None:
@@ -48,11 +65,15 @@ class ImportVolunteers:
         self._asked: dict[str, list[Sequence[str]]] = {}
         self._organisations: dict[str, Document] = {}
         self._areas: dict[str, str | None] = {}
+        self._batch: Sequence[Given] = ()
+        self._holders: dict[str, Document] = {}
+        self._entered_by_name: dict[str, list[Document]] | None = None
 
     def look_up(self, rows: Sequence[Given]) -> None:
         """How many registered people give the phones of these rows."""
         phones = {phone for row in rows if (phone := self._phone(row.values["phone"]))}
         self._phones |= self._store.lists.phone_counts(phones)
+        self._batch = rows
 
     def entry(self, rows: Sequence[Given], job: Document) -> Entry:
         """One volunteer. Raises what registration raises, and NobodyKnown."""
@@ -81,6 +102,7 @@ class ImportVolunteers:
         if listed:
             keys.append(id_from("listed person", listed))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
+        self._check_person(person, keys, job)
         self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
         return Entry(keys, person)
@@ -105,6 +127,44 @@ class ImportVolunteers:
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return self._store.vault.open_file(data, job_id)
+
+    def _check_person(self, person: Document, keys: Sequence[str], job: Document) -> None:
+        """Refuse a row that would be skipped as somebody else, or would duplicate a record."""
+        self._load_holders(job)
+        name, today = (person["name"],), self._context.today
+        holders = [self._holders[key] for key in keys if key in self._holders]
+        if any(differences(PersonDetails(name), holder, today) for holder in holders):
+            raise RegisteredToAnother(field="name")
+        details = PersonDetails(name, sex=person["sex"], born=person["birth_date"])
+        for namesake in [] if holders else self._namesakes(person["name"], job):
+            if not differences(details, namesake, today):
+                raise AlreadyEnteredByName(field="name", number=namesake["number"])
+
+    def _load_holders(self, job: Document) -> None:
+        """Read who holds the documents and ids of the current batch, in one query."""
+        keys: list[str] = []
+        for _, values in self._batch:
+            with suppress(Invalid):  # reported when the row itself is read
+                document = documents.read_document(
+                    values["identity_kind"] or documents.RESIDENT_CARD,
+                    values["identity_number"] or "",
+                    values["identity_country"] or "",
+                )
+                keys += self._store.vault.indexes(document)
+            if values["source"] and values["external_id"]:
+                listed = listed_person(
+                    job["organisation_id"], values["source"], values["external_id"]
+                )
+                keys.append(id_from("listed person", listed))
+        if self._batch:
+            self._holders, self._batch = self._store.lists.holders(keys), ()
+
+    def _namesakes(self, name: str, job: Document) -> list[Document]:
+        if self._entered_by_name is None:
+            self._entered_by_name = {}
+            for person in self._store.lists.entered_by_name(job["organisation_id"]):
+                self._entered_by_name.setdefault(letters(person["name"]), []).append(person)
+        return self._entered_by_name.get(letters(name), [])
 
     def _area(self, organisation_id: str) -> str | None:
         if organisation_id not in self._areas:

@@ -64,10 +64,10 @@ def _birth_date(meant: Sequence[date] | None, told: date | None, today: date) ->
 
 
 def _guardian(values: Mapping[str, Any]) -> dict[str, Any] | None:
-    if not values["guardian_name"]:
+    if not (values["guardian_name"] or values["guardian_phone"]):
         return None
     return {
-        "name": values["guardian_name"],
+        "name": values["guardian_name"] or "",
         "relation": values["guardian_relation"] or "other",
         "phone": values["guardian_phone"] or "",
         "accompanies": values["guardian_accompanies"],

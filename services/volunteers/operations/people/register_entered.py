@@ -14,6 +14,7 @@ from services.volunteers.domain.unverified import listed_person, unverified
 from services.volunteers.operations.people.register_volunteer import beginning_of, insert
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import said
+from shared.identity_numbers import redact
 
 _SOURCE = "on site"
 
@@ -29,7 +30,8 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     person = {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
-        **{name: data[name] for name in ("name", "sex", "birth_date", "phone")},
+        "name": redact(data["name"]),  # an event of an earlier release may still be queued
+        **{name: data[name] for name in ("sex", "birth_date", "phone")},
         "identity": context.store.vault.seal(document, person_id),
         "residence_code": None,
         **said(FIELDS, {}),

@@ -51,11 +51,27 @@ def test_a_training_of_many_is_recorded_at_once(counter: Counter) -> None:
     page = counter.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
     typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
     page = sent(form_of(page, "numbers"), **typed, numbers="Vaaa\nV999\n")
-    assert "Nobody has the number V999" in page.html.select_one("#e-numbers").text
+    assert (
+        "Person 2: Nobody has this name or number: V999" in page.html.select_one("#e-numbers").text
+    )
     assert form_of(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = sent(form_of(page, "numbers"), numbers="Vaaa\nV333")
     assert told(page) == "It is recorded."
     assert len(page.html.select("ul.rows > li")) == 2
+
+
+def test_participants_pasted_by_name_are_previewed(counter: Counter) -> None:
+    people = counter.bank.store.copies.kept["people"].rows
+    people.update_one({"number": "Vaaa"}, {"$set": {"name": "钱桂花"}})
+    browser = counter.open(FILER, ORGANISERS)
+    page = browser.get(f"{RECORDS}/new/trainings")
+    typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
+    page = sent(form_of(page, "numbers"), **typed, numbers="1. 桂花")
+    assert "钱桂花 Vaaa" in page.html.select_one("#e-numbers").text
+    page = sent(form_of(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
+    assert "Nothing is saved yet" in page.text
+    assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
+    assert told(sent(form_of(page, "numbers"))) == "It is recorded."
 
 
 def test_an_evaluation_says_who_said_so(counter: Counter) -> None:

@@ -23,7 +23,8 @@ def test_a_team_is_founded_and_filled(house: House) -> None:
     address = team_of(house, browser)
     form = form_with(browser.get(address), "who")
     form["who"] = "小芳"
-    page = form.submit().follow()
+    page = form.submit(status=422)  # part of a name is offered, not taken
+    page = form_with(page, "volunteer_id").submit().follow()
     assert "王小芳" in page.text
     page = form_to(page, f"{address}/leaders").submit().follow()
     assert "不再任队长" in page.text
@@ -167,7 +168,7 @@ def test_a_role_is_given_and_taken_back(house: House) -> None:
     ("as_", "role", "whom", "says"),
     [
         ("coordinator", "organiser", "coordinator", "不能给自己授予角色"),
-        ("administrator", "administrator", "nobody", "没有这个编号"),
+        ("administrator", "administrator", "nobody", "没有找到"),
     ],
 )
 def test_what_is_refused_is_said(
