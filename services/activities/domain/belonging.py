@@ -44,7 +44,7 @@ def held_at(place: Record, fields: Record, before: Record) -> dict[str, Any]:
     if place["address"] and found.get("address", "") in ("", before.get("address", "")):
         found["address"] = place["address"]
     if on_earth := place["place"]:
-        if not found.get("point") or found["point"] == _degrees(before.get("point")):
+        if not found.get("point") or found["point"] == in_degrees(before.get("point")):
             found["point"] = {name: on_earth[name] for name in ("latitude", "longitude")}
         check_in = found.get("check_in") or {"location": False, "radius": None}
         if check_in["radius"] in (None, before.get("check_in", {}).get("radius")):
@@ -52,7 +52,7 @@ def held_at(place: Record, fields: Record, before: Record) -> dict[str, Any]:
     return found
 
 
-def _degrees(point: Record | None) -> dict[str, float] | None:
+def in_degrees(point: Record | None) -> dict[str, float] | None:
     if not point:
         return None
     longitude, latitude = point["coordinates"]

@@ -58,11 +58,14 @@ def merge(old: Record, changes: Record, new_id: Callable[[], str]) -> dict[str, 
 
 
 def _kept(shift: Record, before: Mapping[str, Record]) -> Record:
-    """The shift as it was sent; a role that does not say what it gives, gives what it gave."""
+    """Return the shift as sent, with its stored origins and, unless sent, what its roles give."""
     was = before.get(shift.get("shift_id", ""), {"roles": ()})
-    gave = {role["role_id"]: giving.gives(role) for role in was["roles"]}
-    roles = [{"gives": gave.get(role.get("role_id")), **role} for role in shift["roles"]]
-    return {**shift, "roles": roles}
+    stored = {
+        role["role_id"]: {"gives": giving.gives(role), "origin": role.get("origin")}
+        for role in was["roles"]
+    }
+    roles = [{**stored.get(role.get("role_id"), {}), **role} for role in shift["roles"]]
+    return {"origin": was.get("origin"), **shift, "roles": roles}
 
 
 def _check_known(shift: Record, before: Mapping[str, Record], field: str) -> None:

@@ -78,9 +78,10 @@ def _shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
         "start": shift["start"],
         "end": shift["end"],
         "cancelled": shift.get("cancelled"),
-        **{name: shift[name] for name in ("cancelled_at",) if shift.get(name)},
+        **{name: shift[name] for name in ("cancelled_at", "origin") if shift.get(name)},
         "roles": [
             {"role_id": role.get("role_id") or new_id(), **plain_role(role)}
+            | ({"origin": role["origin"]} if role.get("origin") else {})
             for role in shift["roles"]
         ],
     }

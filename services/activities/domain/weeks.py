@@ -20,17 +20,18 @@ class NothingToRepeat(Conflict):
 
 def later(moment: datetime, weeks: int, zone: tzinfo) -> datetime:
     """So many weeks on, at the same time by the clock on the wall of ``zone``."""
-    return _moved(moment, timedelta(weeks=weeks), zone)
+    return moved(moment, timedelta(weeks=weeks), zone)
 
 
-def _moved(moment: datetime, by: timedelta, zone: tzinfo) -> datetime:
-    moved = moment.astimezone(zone).replace(tzinfo=None) + by
-    return moved.replace(tzinfo=zone).astimezone(moment.tzinfo)
+def moved(moment: datetime, by: timedelta, zone: tzinfo) -> datetime:
+    """Add ``by`` to the local wall-clock time."""
+    local = moment.astimezone(zone).replace(tzinfo=None) + by
+    return local.replace(tzinfo=zone).astimezone(moment.tzinfo)
 
 
 def all_moved(shifts: Sequence[Record], by: timedelta, zone: tzinfo) -> list[dict[str, Any]]:
     """The same shifts with all their times moved alike."""
-    return [{**one, **{n: _moved(one[n], by, zone) for n in ("start", "end")}} for one in shifts]
+    return [{**one, **{n: moved(one[n], by, zone) for n in ("start", "end")}} for one in shifts]
 
 
 def monday_of(moment: datetime, zone: tzinfo) -> date:

@@ -40,12 +40,16 @@ class RepeatInput(Input):
 
 
 class WeekAnswer(Schema):
-    """``status``: done, repeated (it stood there already) or refused; then ``reason`` says why."""
+    """``status``: done, repeated (it stood there already) or refused; then ``reason`` says why.
+
+    ``kept``: the fields in which a series edit left this week's exception alone.
+    """
 
     starts_at = Instant(required=True)
     status = fields.String(required=True)
     activity_id = fields.String(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
+    kept = fields.List(fields.String())
 
 
 class WeeksAnswer(Schema):
@@ -98,6 +102,7 @@ def _answer(weeks: Sequence[Repeated]) -> Plain:
                 "status": one.status,
                 "activity_id": one.activity and one.activity["_id"],
                 "reason": one.refusal and one.refusal.text(language()),
+                "kept": one.kept,
             }
             for one in weeks
         ]

@@ -37,6 +37,9 @@ search             [str], the title in lower case without spaces, and in pinyin
 created_by, created_at, published_at, ended_at
 copied_from        str | None
 series             str, the first activity of the series it is a week of; see store/series.py
+exceptions         [str], what was edited in this week alone; repeated shifts and roles also have an
+                   ``origin``; absent in older records; see domain/series_edits.py
+before_series_edit the fields as they were before the last series edit, for a retry of that command
 drafted_under      str, the command that made it as one of several; absent in others
 revision           int, grows with every change; the ETag
 outbox             events not yet published; never state

@@ -8,7 +8,14 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import changing, drafting, facts, lifecycle, taking_back
+from services.activities.domain import (
+    changing,
+    drafting,
+    facts,
+    lifecycle,
+    series_edits,
+    taking_back,
+)
 from services.activities.operations.publishing.draft_activity import (
     as_point,
     at_place,
@@ -20,6 +27,7 @@ from services.activities.store import Store
 from services.activities.store.titles import searchable
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
+from shared.contracts.activity_fields import BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
@@ -44,32 +52,45 @@ def change_activity(message: ChangeActivity, *, context: Context) -> Document:
 
     Raises Changed, NoSuchActivity, OutOfScope, WrongStatus and the refusals of changing.
     """
+    return context.store.transaction(lambda session: apply_change(message, context, session))
 
-    def work(session: ClientSession) -> Document:
-        old = in_scope(message.activity_id, message.by, context.store, session)
-        if is_repeat(old):
-            return old
-        if old["revision"] != message.revision:
-            raise Changed()
-        lifecycle.check_status(old, "draft", "published")
-        new = merged(old, message, context.store)
-        new |= changing.window_follows(old, new, context.clock())
-        drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
-        if old["status"] == "draft":
-            changes, events = _difference(old, new), NOTHING
-        else:
-            changes, events = _public_change(old, new, context.store, context.clock(), session)
-        if not changes:
-            return old
-        if old["status"] == "published":
-            changes |= taking_back.remember(
-                old, changes, context.clock(), context.settings.take_back_minutes
-            )
-        if not context.store.activities.save(old, changes, events, session):
-            raise Changed()
-        return {**old, **changes, "revision": old["revision"] + 1}
 
-    return context.store.transaction(work)
+def apply_change(
+    message: ChangeActivity, context: Context, session: ClientSession, *, whole_series: bool = False
+) -> Document:
+    """Change an activity in an open transaction. Refusals are raised before any write."""
+    now, settings = context.clock(), context.settings
+    old = in_scope(message.activity_id, message.by, context.store, session)
+    if is_repeat(old):
+        return old
+    new = checked_change(old, message, context)
+    if "exceptions" in old:
+        new["exceptions"] = series_edits.exceptions_after(old, new, whole_series=whole_series)
+    if old["status"] == "draft":
+        changes, events = _difference(old, new), NOTHING
+    else:
+        changes, events = _public_change(old, new, context.store, now, session)
+    if not changes:
+        return old
+    if old["status"] == "published":
+        changes |= taking_back.remember(old, changes, now, settings.take_back_minutes)
+    if whole_series:
+        edited = changes.keys() & old.keys() & {*BY_NAME, "starts_at"}
+        changes["before_series_edit"] = {name: old[name] for name in edited}
+    if not context.store.activities.save(old, changes, events, session):
+        raise Changed()
+    return {**old, **changes, "revision": old["revision"] + 1}
+
+
+def checked_change(old: Document, message: ChangeActivity, context: Context) -> Document:
+    """Return the activity as it would be saved. Raises Changed, WrongStatus and field refusals."""
+    if old["revision"] != message.revision:
+        raise Changed()
+    lifecycle.check_status(old, "draft", "published")
+    new = merged(old, message, context.store)
+    new |= changing.window_follows(old, new, context.clock())
+    drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
+    return new
 
 
 def merged(old: Document, message: ChangeActivity, store: Store) -> Document:

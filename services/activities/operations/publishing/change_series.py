@@ -2,15 +2,17 @@
 
 from collections.abc import Callable
 
+from pymongo.client_session import ClientSession
+
 from services.activities.context import Context
-from services.activities.domain import carrying
+from services.activities.domain import series_edits
 from services.activities.operations.publishing.cancel_activity import (
     CancelActivity,
     cancel_activity,
 )
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
-    change_activity,
+    apply_change,
 )
 from services.activities.operations.publishing.publish_activity import in_scope
 from services.activities.operations.publishing.repeat_weekly import Repeated
@@ -23,22 +25,31 @@ _AHEAD = ("draft", "published")
 
 
 def change_series(message: ChangeActivity, *, context: Context) -> list[Repeated]:
-    """The activity and the later weeks, changed alike. Raises what change_activity raises for the
-    first; what hinders one of the others stands in its outcome."""
-    old = in_scope(message.activity_id, message.by, context.store)
-    later = following(old, context.store)
-    if is_repeat(old) and old.get("before"):  # the first try died on its way through the weeks
-        old = {**old, **old["before"]["fields"]}
-    new = change_activity(message, context=context)
-    if new["revision"] == message.revision:
-        return [Repeated(new["starts_at"], "done", new)]
+    """Change the activity and its later weeks in one transaction; return an outcome for each.
 
-    def change(other: Document) -> Document:
-        fields = carrying.carried(message.fields, old, new, other, context.zone)
-        wanted = ChangeActivity(other["_id"], other["revision"], fields, message.by)
-        return change_activity(wanted, context=context)
+    Raises what change_activity raises for the first. A later week's refusal is in its outcome.
+    """
 
-    return [Repeated(new["starts_at"], "done", new), *(_each(later, change))]
+    def work(session: ClientSession) -> list[Repeated]:
+        old = in_scope(message.activity_id, message.by, context.store, session)
+        if is_repeat(old):
+            old = {**old, **old.get("before_series_edit", {})}
+        new = apply_change(message, context, session, whole_series=True)
+        outcomes = [Repeated(new["starts_at"], "done", new)]
+        if new["revision"] == message.revision:
+            return outcomes
+        for later in following(old, context.store):
+            week = context.store.activities.get(later["_id"], session) or later
+            edit = series_edits.carry_over(message.fields, old, new, week, context.zone)
+            change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
+            try:
+                changed = apply_change(change, context, session, whole_series=True)
+                outcomes.append(Repeated(changed["starts_at"], "done", changed, kept=edit.kept))
+            except Refusal as refusal:
+                outcomes.append(Repeated(week["starts_at"], "refused", week, refusal))
+        return outcomes
+
+    return context.store.transaction(work)
 
 
 def cancel_series(message: CancelActivity, *, context: Context) -> list[Repeated]:

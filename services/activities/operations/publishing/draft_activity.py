@@ -120,7 +120,7 @@ def composed(message: DraftActivity, context: Context) -> Document:
     if message.key:
         activity["drafted_under"] = command_key.get()
     if message.series:
-        activity["series"] = message.series
+        activity |= {"series": message.series, "exceptions": []}
     return activity
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain import drafting, weeks
+from services.activities.domain import drafting, series_edits, weeks
 from services.activities.operations.publishing.draft_activity import DraftActivity, draft_activity
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
@@ -35,12 +35,14 @@ class RepeatWeekly:
 @dataclass(frozen=True, slots=True)
 class Repeated:
     """What became of one week. ``status``: done | repeated (it stands there already) | refused;
-    ``activity`` is None where not even a draft was made."""
+    ``activity`` is None where not even a draft was made; ``kept`` names the fields in which a
+    series edit left the week's exception alone."""
 
     starts_at: Any
     status: str
     activity: Document | None = None
     refusal: Refusal | None = None
+    kept: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +119,7 @@ def _repeated(old: Document, week: Week, message: RepeatWeekly, context: Context
 
 def _drafted(old: Document, week: Week, by: Identity, context: Context) -> Document:
     fields = drafting.as_copy(old)
-    fields["shifts"] = weeks.shifts_later(old["shifts"], week.number, context.zone)
+    fields["shifts"] = series_edits.repeated_shifts(old, week.number, context.zone)
     fields |= weeks.window_later(old, week.number, context.zone)
     series = context.store.series.first(old)
     return draft_activity(DraftActivity(fields, by, old, week.key, series), context=context)

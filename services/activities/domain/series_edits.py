@@ -1,0 +1,259 @@
+"""Carry an edit of one week over to a later week of its series: a three-way merge.
+
+A repeated shift or role stores the id of the first of its line as ``origin``. A repeated week lists
+what was edited in it alone as ``exceptions``. Weeks from earlier releases have neither: their
+shifts are matched by weekday and time, and every difference counts as an exception.
+"""
+
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, time, timedelta, tzinfo
+from typing import Any
+
+from services.activities.domain import weeks
+from services.activities.domain.belonging import in_degrees
+from services.activities.domain.drafting import plain_role
+from services.activities.domain.giving import gives
+from shared.contracts.activity_fields import BY_NAME, whole
+
+Record = Mapping[str, Any]
+_LOCATION = ("address", "point", "place_id")  # merged together, or they would name two places
+_WINDOW = ("opens_at", "closes_at")
+_SETS = ("qualifications", "belongs_to")  # additions and removals are carried item by item
+_NESTED = ("check_in", "course")
+
+
+@dataclass(frozen=True, slots=True)
+class WeekEdit:
+    """The fields to change in a week, and the names of those where it keeps an exception."""
+
+    fields: dict[str, Any]
+    kept: tuple[str, ...]
+
+
+def carry_over(sent: Record, old: Record, new: Record, week: Record, zone: tzinfo) -> WeekEdit:
+    """Return the edit of ``week`` that corresponds to the edit from ``old`` to ``new``.
+
+    Only a sign-up window that was ``sent`` is carried; otherwise each week's follows its shifts.
+    """
+    window = {name: sent.get(name, old[name]) for name in _WINDOW}
+    merge = _Merge(whole(old), whole(new) | window, whole(week), zone)
+    fields = merge.fields()
+    return WeekEdit(fields, tuple(sorted(merge.kept)))
+
+
+def repeated_shifts(activity: Record, number: int, zone: tzinfo) -> list[Record]:
+    """Return the shifts for ``number`` weeks later, linked to their originals."""
+    return [_copy(shift, timedelta(weeks=number), zone) for shift in _held(activity)]
+
+
+def exceptions_after(old: Record, new: Record, *, whole_series: bool) -> list[str]:
+    """Return a week's exceptions after an edit of that week alone, or of its series."""
+    before, after = _values(old), _values(new)
+    edited = {key for key in before | after if before.get(key) != after.get(key)}
+    exceptions = set(old["exceptions"])
+    return sorted(exceptions - edited if whole_series else exceptions | edited)
+
+
+class _Merge:
+    """One week's merge. ``kept`` collects the fields where the edit gave way to an exception."""
+
+    def __init__(self, old: Record, new: Record, week: Record, zone: tzinfo) -> None:
+        self.old, self.new, self.week, self.zone = old, new, week, zone
+        self.kept: set[str] = set()
+        self.counterparts = self._match_shifts()
+        self.distance = self._distance()
+
+    def fields(self) -> dict[str, Any]:
+        edited = [name for name in BY_NAME if self.old[name] != self.new[name]]
+        fields = {name: self._field(name) for name in edited if name not in _LOCATION}
+        if set(edited) & set(_LOCATION):
+            fields |= self._location()
+        return fields
+
+    def _choose(self, field: str, key: str, old: Any, new: Any, own: Any) -> Any:
+        """Return the new value if it was edited and the week's own is no exception."""
+        if new in (old, own):
+            return own
+        if own != old and key in self.week.get("exceptions", [key]):
+            self.kept.add(field)
+            return own
+        return new
+
+    def _field(self, name: str) -> Any:
+        old, new, own = self.old[name], self.new[name], self.week[name]
+        if name == "shifts":
+            return self._shifts()
+        if name in _SETS:
+            staying = [item for item in own if item in new or item not in old]
+            return staying + [item for item in new if item not in old and item not in own]
+        if name in _NESTED and old and new and own:
+            return {
+                key: self._choose(name, f"{name}.{key}", old.get(key), new[key], own.get(key))
+                for key in new
+            }
+        if name in _WINDOW:
+            old, new = (at and weeks.moved(at, self.distance, self.zone) for at in (old, new))
+        return self._choose(name, name, old, new, own)
+
+    def _location(self) -> dict[str, Any]:
+        old, new, own = map(_location, (self.old, self.new, self.week))
+        chosen = self._choose("address", "location", old, new, own)
+        return {**chosen, "point": in_degrees(chosen["point"])}
+
+    def _match_shifts(self) -> dict[str, Record]:
+        def slot_and_roles(shift: Record) -> Hashable:
+            return self._slot(shift), frozenset(role["name"] for role in shift["roles"])
+
+        sources, targets = self.old["shifts"], self.week["shifts"]
+        if len(sources) == len(targets) == 1 and "exceptions" not in self.week:
+            return {sources[0]["shift_id"]: targets[0]}
+        return _match(sources, targets, _origin, slot_and_roles, self._slot)
+
+    def _distance(self) -> timedelta:
+        """Return the days between the two weeks: whole weeks, unless every shift was moved."""
+        distances = [
+            self._days(shift["start"], self.counterparts[shift["shift_id"]]["start"])
+            for shift in self.old["shifts"]
+            if shift["shift_id"] in self.counterparts
+        ]
+        first, later = (
+            weeks.monday_of(activity["starts_at"], self.zone) for activity in (self.old, self.week)
+        )
+        return min(distances, key=lambda days: days.days % 7 != 0, default=later - first)
+
+    def _shifts(self) -> list[Record]:
+        edited = {shift["shift_id"]: shift for shift in _held(self.new)}
+        merged = {shift["shift_id"]: shift for shift in _held(self.week)}
+        for old in _held(self.old):
+            new, own = edited.pop(old["shift_id"], None), self.counterparts.get(old["shift_id"])
+            if new == old:
+                continue
+            if own is None or own["cancelled"] is not None:
+                if new or "exceptions" not in self.week:
+                    self.kept.add("shifts")
+            elif new:
+                roles = self._roles(old["roles"], new["roles"], own["roles"])
+                merged[_id(own)] = {**own, **self._times(old, new, own), "roles": roles}
+            elif self._choose("shifts", _id(own), self._slot(old), None, self._slot(own)) is None:
+                del merged[_id(own)]
+        return [*merged.values(), *self._added_shifts([*edited.values()])]
+
+    def _added_shifts(self, added: Sequence[Record]) -> list[Record]:
+        """Copy new shifts, except where the week already has an extra one at that time."""
+        extra = [shift for shift in self.week["shifts"] if shift not in self.counterparts.values()]
+        taken = {(shift["start"], shift["end"]) for shift in extra}
+        copies = [_copy(shift, self.distance, self.zone) for shift in added]
+        fresh = [shift for shift in copies if (shift["start"], shift["end"]) not in taken]
+        if len(fresh) < len(copies):
+            self.kept.add("shifts")
+        return fresh
+
+    def _times(self, old: Record, new: Record, own: Record) -> dict[str, datetime]:
+        """Return the edited ends of a shift: moved by as many days, at the new time of day."""
+        edited = [name for name in ("start", "end") if old[name] != new[name]]
+        slots = [self._slot(shift) for shift in (old, new, own)]
+        if slots[2] != slots[0] and self._choose("shifts", _id(own), *slots) == slots[2]:
+            return {}
+        times = {}
+        for name in edited:
+            before, after, here = (shift[name].astimezone(self.zone) for shift in (old, new, own))
+            day = here.date() + (after.date() - before.date())
+            clock = here.time() if after.time() == before.time() else after.time()
+            times[name] = datetime.combine(day, clock, self.zone).astimezone(own[name].tzinfo)
+        return times
+
+    def _roles(
+        self, before: Sequence[Record], after: Sequence[Record], here: Sequence[Record]
+    ) -> list[Record]:
+        counterparts = _match(before, here, _origin, lambda role: role["name"])
+        edited, merged = ({_id(role): role for role in roles} for roles in (after, here))
+        for old in before:
+            new, own = edited.pop(_id(old), None), counterparts.get(_id(old))
+            if new and own:
+                merged[_id(own)] = self._role(old, new, own)
+            elif own:
+                del merged[_id(own)]
+            elif new and new != old:
+                self.kept.add("shifts")
+        names = {role["name"] for role in merged.values()}
+        added = [_copy_role(role) for role in edited.values() if role["name"] not in names]
+        roles = [*merged.values(), *added]
+        if len(added) < len(edited) or not roles:
+            self.kept.add("shifts")
+        return roles or list(here)
+
+    def _role(self, old: Record, new: Record, own: Record) -> Record:
+        before, after, here = map(_role_values, (old, new, own))
+        return dict(own) | {
+            name: self._choose("shifts", f"{_id(own)}.{name}", before[name], value, here[name])
+            for name, value in after.items()
+        }
+
+    def _slot(self, shift: Record) -> tuple[int, time, time]:
+        start, end = shift["start"].astimezone(self.zone), shift["end"].astimezone(self.zone)
+        return start.weekday(), start.time(), end.time()
+
+    def _days(self, first: datetime, second: datetime) -> timedelta:
+        return second.astimezone(self.zone).date() - first.astimezone(self.zone).date()
+
+
+def _match(
+    sources: Sequence[Record], targets: Sequence[Record], *keys: Callable[[Record], Hashable]
+) -> dict[str, Record]:
+    """Pair shifts or roles by each key in turn, where it is unambiguous; targets by source id."""
+    pairs: dict[str, Record] = {}
+    for key in keys:
+        paired = {*pairs, *map(_id, pairs.values())}
+        groups: dict[Hashable, tuple[list[Record], list[Record]]] = {}
+        for side, parts in enumerate((sources, targets)):
+            for part in parts:
+                if _id(part) not in paired:
+                    groups.setdefault(key(part), ([], []))[side].append(part)
+        for left, right in groups.values():
+            if len(left) == len(right) == 1:
+                pairs[_id(left[0])] = right[0]
+    return pairs
+
+
+def _values(activity: Record) -> dict[str, Any]:
+    """Return everything that can be an exception, by its key."""
+    fields = whole(activity)
+    values = {name: fields[name] for name in BY_NAME if name not in ("shifts", *_LOCATION)}
+    values["location"] = _location(fields)
+    for name in _NESTED:
+        values |= {f"{name}.{key}": value for key, value in (fields[name] or {}).items()}
+    for shift in activity["shifts"]:
+        values[_id(shift)] = shift["start"], shift["end"]
+        for role in shift["roles"]:
+            values |= {f"{_id(role)}.{name}": value for name, value in _role_values(role).items()}
+    return values
+
+
+def _role_values(role: Record) -> dict[str, Any]:
+    return {"minimum": None, **plain_role(role), "gives": gives(role)}
+
+
+def _location(activity: Record) -> dict[str, Any]:
+    return {name: activity[name] for name in _LOCATION}
+
+
+def _copy(shift: Record, distance: timedelta, zone: tzinfo) -> Record:
+    times = {name: weeks.moved(shift[name], distance, zone) for name in ("start", "end")}
+    return {**times, "origin": _origin(shift), "roles": [*map(_copy_role, shift["roles"])]}
+
+
+def _copy_role(role: Record) -> Record:
+    return {**plain_role(role), "origin": _origin(role)}
+
+
+def _held(activity: Record) -> list[Record]:
+    return [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+
+
+def _id(shift_or_role: Record) -> str:
+    return str(shift_or_role.get("shift_id") or shift_or_role["role_id"])
+
+
+def _origin(shift_or_role: Record) -> str:
+    return str(shift_or_role.get("origin") or _id(shift_or_role))
