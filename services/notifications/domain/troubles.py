@@ -31,8 +31,16 @@ class CertificateUnknown(NotTaken):
 class PasswordWrong(NotTaken):
     zh = "没有发出去：用户名或密码不对。QQ、163 等邮箱要填“授权码”，不是登录密码。"
     en = (
-        "It was not sent: user or password are wrong. Some providers want a code made for "
-        "programs, not the password one signs in with."
+        "It was not sent: the user name or password is wrong. QQ, 163 and other providers need "
+        "an authorisation code (授权码) from the mailbox settings, not your sign-in password."
+    )
+
+
+class QuotaReached(NotTaken):
+    zh = "没有发出去：已达到邮箱服务商的发信上限，请稍后再试。待发的通知会自动重发。（{reason}）"
+    en = (
+        "It was not sent: the provider's sending limit is reached. Try again later; "
+        "waiting notices are retried automatically. ({reason})"
     )
 
 
@@ -59,6 +67,17 @@ class SignatureWrong(NotTaken):
 class TemplateWrong(NotTaken):
     zh = "没有发出去：正文模板编号不对、尚未审核通过，或变量个数不符。"
     en = "It was not sent: this text is not there, not approved, or has other variables."
+
+
+class PhoneLimitReached(NotTaken):
+    zh = "没有发出去：发往这个手机号的短信过于频繁，请稍后单独测试这个模板。（{reason}）"
+    en = "It was not sent: too many SMS to this phone. Test this template alone later. ({reason})"
+
+
+class TemplateTestFailed(NotTaken):
+    """At least one SMS template failed; ``results`` has a translated sentence for each."""
+
+    zh = en = "{results}"
 
 
 class RobotUnknown(NotTaken):

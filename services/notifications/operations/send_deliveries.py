@@ -1,6 +1,6 @@
 """Send what is due by one channel: e-mails, SMS, words for a group."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 
 from services.notifications.context import Context
@@ -38,6 +38,8 @@ class Mailing:
     rest: Rest
     channel: Channel = EMAIL
     language: str | None = None
+    code_rest: Rest = field(default_factory=Rest)
+    """The back-off for password codes; ``rest`` is that for notices."""
 
     @property
     def deliveries(self) -> Deliveries:
@@ -46,24 +48,40 @@ class Mailing:
 
 
 def send_deliveries(mailing: Mailing) -> None:
-    """Send what is due over one connection. While the server is down nothing else waits."""
-    deliveries, channel, now = mailing.deliveries, mailing.channel, mailing.context.clock()
-    if mailing.rest.lasts(now) or not deliveries.any_due(now):
+    """Send due password codes, then due notices.
+
+    The two queues back off separately, so a refused SMS template holds up only its own messages.
+    """
+    _send_queue(mailing, mailing.code_rest, codes=True)
+    _send_queue(mailing, mailing.rest, codes=False)
+
+
+def _is_ready(mailing: Mailing, rest: Rest, *, codes: bool) -> bool:
+    now = mailing.context.clock()
+    return not rest.lasts(now) and mailing.deliveries.any_due(now, codes=codes)
+
+
+def _send_queue(mailing: Mailing, rest: Rest, *, codes: bool) -> None:
+    """Send one queue over one connection. Notices yield to a new code after each batch."""
+    if not _is_ready(mailing, rest, codes=codes):
         return
+    channel = mailing.channel
     try:
         with mailing.post.line() as line:
             for _ in range(channel.rounds):
                 now = mailing.context.clock()
-                claimed = deliveries.claim(now, now + LEASE, channel.at_once)
+                claimed = mailing.deliveries.claim(now, now + LEASE, channel.at_once, codes=codes)
                 if not claimed:
                     break
                 _send_all(claimed, line, mailing)
-    except ServerDown as trouble:
-        mailing.rest.begin(mailing.context.clock())
-        until = str(mailing.rest.until)
-        logger().warning("mail_server_down", by=channel.name, reason=str(trouble), until=until)
+                if not codes and _is_ready(mailing, mailing.code_rest, codes=True):
+                    break
+    except ServerDown as error:
+        rest.begin(mailing.context.clock())
+        until = str(rest.until)
+        logger().warning("mail_server_down", by=channel.name, reason=str(error), until=until)
     else:
-        mailing.rest.end()
+        rest.end()
 
 
 def _send_all(claimed: list[Delivery], line: Line, mailing: Mailing) -> None:

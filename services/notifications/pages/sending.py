@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 
 from services.notifications.context import Context
 from services.notifications.domain.channels import CHANNELS, EMAIL, GROUP, SMS, Channel
@@ -51,7 +51,8 @@ def pages(context: Context) -> Pages:
         """To my own address, or to the group, now."""
         _must_be_of_all()
         form, me = Form(), current().volunteer_id
-        if form.attempt(lambda: send_test(_CHANNELS[by], me, language(), context=context)):
+        channel, only = _CHANNELS[by], request.form.get("only", "")
+        if form.attempt(lambda: send_test(channel, me, language(), context=context, only=only)):
             to = form.result or t("企业微信群", "the WeCom group")
             return done(HERE, f"已发往 {to}，请查收。", f"Sent to {to}. Please look.")
         return _shown(form, context)
@@ -108,6 +109,9 @@ def _way(channel: Channel, sent: Form, context: Context) -> dict[str, Any]:
     return {
         "outside": outside,
         "on": bool(outside or said),
+        "has_code_template": bool(
+            getattr(outside, "code_template", said and said.get("code_template"))
+        ),
         "chosen": bool(said),
         "kept": bool(said and said.get("user", True)),
         "form": form,

@@ -43,7 +43,8 @@ class Robot:
                 timeout=self._group.timeout_seconds,
                 allow_redirects=False,
             )
-            code = answer.json()["errcode"] if answer.ok else f"HTTP {answer.status_code}"
+            status = answer.status_code
+            code = answer.json()["errcode"] if status == 200 else f"HTTP {status}"
         except requests.RequestException as trouble:
             raise ServerDown(type(trouble).__name__, GroupAway) from None
         except (KeyError, TypeError) as trouble:

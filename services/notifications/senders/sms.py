@@ -8,6 +8,8 @@ import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import requests
+
 from services.notifications.domain.deliveries import Letter
 from services.notifications.domain.refusals import NotTaken
 from services.notifications.domain.troubles import (
@@ -68,6 +70,8 @@ class Texting:
         profile = HttpProfile(scheme or "https", host, reqTimeout=sms.timeout_seconds)
         credential = Credential(sms.secret_id, sms.secret_key)
         self._client = SmsClient(credential, _REGION, ClientProfile(httpProfile=profile))
+        # The library has no option for this, and would repost phone and code to the new address.
+        self._client.request.conn._session.hooks["response"].append(_refuse_redirect)
         self._sms = sms
 
     @contextmanager
@@ -93,11 +97,21 @@ class Texting:
             (status,) = answer["Response"]["SendStatusSet"]
             code = str(status["Code"])
         except TencentCloudSDKException as trouble:
+            if isinstance(trouble.__context__, ServerDown):  # the library wraps every exception
+                raise trouble.__context__ from None
             code = str(trouble.get_code())
+        except requests.RequestException as error:  # while the response body is read
+            raise ServerDown(type(error).__name__, NoAnswer) from error
         except (ValueError, KeyError, TypeError) as trouble:
             raise ServerDown("an answer that is none of theirs") from trouble
         if code != _TAKEN:
             raise _fault(code)
+
+
+def _refuse_redirect(response: requests.Response, **_: object) -> None:
+    if response.is_redirect:
+        response.close()
+        raise ServerDown(f"HTTP {response.status_code}: redirects are not followed")
 
 
 def _fault(code: str) -> Exception:

@@ -27,6 +27,11 @@ COLLECTION = "deliveries"
 INDEXES = [
     IndexModel([("due_at", ASCENDING)], name="due", partialFilterExpression={"state": "waiting"}),
     IndexModel(
+        [("due_at", ASCENDING), ("until", ASCENDING)],
+        name="due_codes",
+        partialFilterExpression={"state": "waiting", "until": {"$exists": True}},
+    ),
+    IndexModel(
         [("settled_at", ASCENDING)],
         name="age",
         partialFilterExpression={"settled_at": {"$exists": True}},
@@ -50,20 +55,25 @@ class Deliveries:
         """A delivery for each message, due at once; one already there stays as it is."""
         insert_new(self._deliveries, [_document(one, self._channel) for one in messages])
 
-    def any_due(self, now: datetime) -> bool:
-        return self._deliveries.find_one(_due(now), {"_id": 1}) is not None
+    def any_due(self, now: datetime, *, codes: bool = False) -> bool:
+        """Check for due notices or, with ``codes``, for due password codes."""
+        return self._deliveries.find_one(_due(now, codes), {"_id": 1}) is not None
 
-    def claim(self, now: datetime, until: datetime, most: int) -> list[Delivery]:
-        """Take up to ``most`` that are due, the longest due first; they are ours ``until`` then."""
+    def claim(
+        self, now: datetime, until: datetime, most: int, *, codes: bool = False
+    ) -> list[Delivery]:
+        """Lease up to ``most`` due notices (or password ``codes``), the oldest first."""
         claim = new_id()
         ids = [
             row["_id"]
-            for row in self._deliveries.find(_due(now), {"_id": 1}, limit=most).sort("due_at")
+            for row in self._deliveries.find(_due(now, codes), {"_id": 1}, limit=most).sort(
+                "due_at"
+            )
         ]
         if not ids:
             return []
         self._deliveries.update_many(
-            {"_id": {"$in": ids}, **_due(now)}, {"$set": {"claim": claim, "due_at": until}}
+            {"_id": {"$in": ids}, **_due(now, codes)}, {"$set": {"claim": claim, "due_at": until}}
         )
         mine = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
         return [_delivery(row, claim, self._channel) for row in mine]
@@ -99,8 +109,8 @@ class Deliveries:
         return delete_slowly(self._deliveries, {"settled_at": {"$lt": before}})
 
 
-def _due(now: datetime) -> Document:
-    return {"state": "waiting", "due_at": {"$lte": now}}
+def _due(now: datetime, codes: bool) -> Document:
+    return {"state": "waiting", "due_at": {"$lte": now}, "until": {"$exists": codes}}
 
 
 def _document(message: Message, channel: Channel) -> Document:

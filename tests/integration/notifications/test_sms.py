@@ -8,16 +8,18 @@ import pytest
 from structlog.testing import capture_logs
 
 from services.notifications.domain.channels import EMAIL, SMS
-from services.notifications.domain.deliveries import Rest
+from services.notifications.domain.deliveries import Letter, Rest
 from services.notifications.operations.send_deliveries import Mailing, send_deliveries
+from services.notifications.senders import ServerDown
+from services.notifications.senders.group import Robot
 from services.notifications.senders.sms import Texting
-from services.notifications.settings import Sms
+from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, volunteers
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.integration.notifications.conftest import URL, free_port
-from tests.integration.notifications.vendors import Vendors, vendors
+from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 from tests.unit.notifications.events import event
 
 PHONE = "+8613800138000"
@@ -207,3 +209,51 @@ def test_the_newest_phone_holds_in_whatever_order_it_is_heard(store: Store, know
     know("v1", phone="+8613800138009", revision=3)
     know("v1", phone=PHONE, revision=2)
     assert store.phones.of("v1") == "+8613800138009"
+
+
+def request_code(tell, clock):
+    until = (clock.now + timedelta(minutes=10)).isoformat()
+    requested = event(
+        volunteers.PasswordCodeRequested, event_id="c" * 24, at=clock.now, until=until
+    )
+    tell(requested, by=(SMS,), name="notifications.send_code")
+
+
+@pytest.mark.parametrize(
+    ("refused", "delivered"), [("1110", ["2220"]), ("2220", ["1110", "1110", "1110"])]
+)
+def test_a_refused_template_does_not_hold_up_the_other(
+    texting, vendor, know, cancel, tell, clock, refused, delivered
+):
+    know("v1", phone=PHONE)
+    vendor.answers[refused] = "FailedOperation.TemplateIncorrectOrUnapproved"
+    steps = {"1110": lambda: cancel("v1", "v1", "v1"), "2220": lambda: request_code(tell, clock)}
+    for template in (refused, delivered[0]):
+        steps[template]()
+        send_deliveries(texting)
+    assert [text["TemplateId"] for text in vendor.texts] == delivered
+    assert vendor.asked == len(delivered) + 1
+    vendor.answers.clear()
+    clock.advance(minutes=1)
+    send_deliveries(texting)
+    assert len(vendor.texts) == 4
+
+
+def test_a_code_overtakes_a_backlog_of_notices(texting, vendor, know, cancel, tell, clock):
+    know("v1", phone=PHONE)
+    cancel(*["v1"] * 25)
+    clock.advance(seconds=1)
+    request_code(tell, clock)
+    send_deliveries(texting)
+    assert [text["TemplateId"] for text in vendor.texts] == ["2220"] + ["1110"] * 25
+
+
+@pytest.mark.parametrize("status", [302, 307, 308])
+def test_no_sender_follows_a_redirect_or_counts_it_as_sent(vendor, clock, status):
+    robot = Robot(Group(ROBOT_KEY, f"{vendor.address}/cgi-bin/webhook/send", "zh"))
+    with vendors() as elsewhere:
+        vendor.failing, vendor.location = status, elsewhere.address
+        for sender in (Texting(account(vendor.address)), robot):
+            with pytest.raises(ServerDown, match=f"HTTP {status}"):
+                sender.send(Letter("d1", PHONE, "title", "body", clock.now))
+        assert elsewhere.asked == 0

@@ -15,7 +15,7 @@ _SIGNED = re.compile(r"TC3-HMAC-SHA256 Credential=our-id/\S+/sms/tc3_request, .*
 
 @dataclass
 class Vendors:
-    """``answers`` says by phone, or for the "group", what is answered instead of "taken";
+    """``answers`` maps a phone, a template or "group" to the error returned for it;
     ``failing``: the HTTP status of everything."""
 
     port: int
@@ -24,6 +24,7 @@ class Vendors:
     answers: dict[str, Any] = field(default_factory=dict)
     failing: int = 0
     asked: int = 0
+    location: str = ""
 
     @property
     def address(self) -> str:
@@ -34,7 +35,7 @@ class Vendors:
         if not _SIGNED.match(headers["Authorization"]) or headers["X-TC-Action"] != "SendSms":
             return _error("AuthFailure.SignatureFailure")
         (phone,) = body["PhoneNumberSet"]
-        code = self.answers.get(phone, "Ok")
+        code = self.answers.get(body["TemplateId"]) or self.answers.get(phone, "Ok")
         if code.startswith("AuthFailure"):
             return _error(code)
         if code == "Ok":
@@ -72,6 +73,8 @@ def vendors() -> Iterator[Vendors]:
             told = found.post(body, self.path) if "key=" in self.path else None
             answer = json.dumps(told or found.text(body, self.headers)).encode()
             self.send_response(found.failing or 200)
+            if found.location:
+                self.send_header("Location", found.location)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(answer)))
             self.end_headers()

@@ -119,7 +119,7 @@ def test_sms_are_set_up_tried_and_turned_off(
     )
     assert "our-secret" not in page.text + str(kept.database["sending"].find_one())
     assert "已发往 +8613800138000" in tried(page, "sms")
-    assert [text["TemplateId"] for text in vendor.texts] == ["1111"]
+    assert [text["TemplateId"] for text in vendor.texts] == ["1111", "2220"]
     for code, said in {
         "AuthFailure.SecretIdNotFound": "SecretId 或 SecretKey 不对",
         "FailedOperation.SignatureIncorrectOrUnapproved": "短信签名不对",
@@ -134,6 +134,24 @@ def test_sms_are_set_up_tried_and_turned_off(
     row = kept.database["sending"].find_one()
     assert row
     assert row.keys() == {"_id", "revision", "commands", "outbox"}, "its secrets are gone"
+
+
+def test_the_sms_test_reports_each_template(open_page, vendor, know):
+    know(ME, phone="+8613800138000")
+    page = typed(open_page(sms_address=vendor.address), "sms", **TEXTS, **KEYS)
+    vendor.answers = {"1110": "FailedOperation.TemplateIncorrectOrUnapproved"}
+    result = tried(page, "sms")
+    assert "【通知模板】没有发出去：正文模板编号不对" in result
+    assert "【验证码模板】已发送" in result
+    vendor.answers = {"2220": "LimitExceeded.PhoneNumberThirtySecondLimit"}
+    assert "已发送。 【验证码模板】没有发出去：发往这个手机号" in tried(page, "sms")
+    vendor.answers, vendor.texts = {}, []
+    next(form for form in page.forms.values() if "只测验证码" in form.text).submit(status=303)
+    assert [text["TemplateParamSet"] for text in vendor.texts] == [["000000"]]
+    page = typed(page, "sms", code_template="")
+    assert "只测验证码" not in page.text
+    tried(page, "sms")
+    assert [text["TemplateId"] for text in vendor.texts] == ["2220", "1110"]
 
 
 def test_a_group_hears_of_its_robot_by_the_address_that_was_copied(
