@@ -1,7 +1,6 @@
 """E-mail over SMTP."""
 
 import smtplib
-import socket
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -10,33 +9,12 @@ from email.message import EmailMessage
 from email.utils import format_datetime
 
 from services.notifications.domain.deliveries import Letter
-from services.notifications.domain.refusals import NotTaken
 from services.notifications.domain.troubles import (
-    CertificateUnknown,
-    HostUnknown,
-    NoAnswer,
     PasswordWrong,
-    PortClosed,
-    SenderRefused,
-    WrongSecurity,
 )
-from services.notifications.senders import NotNow, Refused, ServerDown
+from services.notifications.senders import Refused, ServerDown
+from services.notifications.senders.mail_errors import message_error, server_error
 from services.notifications.settings import Mail
-
-_SERVICE_CLOSING = 421
-# The first that fits; what stands below others is a wider kind of them.
-_WHY: tuple[tuple[type[Exception], type[NotTaken]], ...] = (
-    (smtplib.SMTPAuthenticationError, PasswordWrong),
-    (smtplib.SMTPSenderRefused, SenderRefused),
-    (smtplib.SMTPNotSupportedError, WrongSecurity),
-    (smtplib.SMTPServerDisconnected, NoAnswer),
-    (socket.gaierror, HostUnknown),
-    (ConnectionRefusedError, PortClosed),
-    (ssl.SSLCertVerificationError, CertificateUnknown),
-    (ssl.SSLError, WrongSecurity),
-    (smtplib.SMTPException, NotTaken),
-    (OSError, NoAnswer),
-)
 
 
 class MailLine:
@@ -53,14 +31,14 @@ class MailLine:
             self._smtp.send_message(message)
         except smtplib.SMTPRecipientsRefused as trouble:
             ((code, reason),) = trouble.recipients.values()
-            raise _fault(code, reason) from trouble
+            raise message_error(code, reason) from trouble
         except smtplib.SMTPDataError as trouble:
-            raise _fault(trouble.smtp_code, trouble.smtp_error) from trouble
+            raise message_error(trouble.smtp_code, trouble.smtp_error) from trouble
         except smtplib.SMTPNotSupportedError as trouble:
             raise Refused(str(trouble)) from trouble
         except (smtplib.SMTPException, OSError) as trouble:
             # A refused sender is here too: all our mail has the same, so it is our settings' fault.
-            raise _down(trouble) from trouble
+            raise server_error(trouble) from trouble
 
 
 class Post:
@@ -76,7 +54,7 @@ class Post:
         try:
             smtp = self._connect()
         except (smtplib.SMTPException, OSError) as trouble:
-            raise _down(trouble) from trouble
+            raise server_error(trouble) from trouble
         try:
             yield MailLine(smtp, self._sender)
         finally:
@@ -95,24 +73,26 @@ class Post:
             if mail.security == "starttls":
                 smtp.starttls(context=known)
             if mail.user:
-                smtp.login(mail.user, mail.password)
+                _log_in(smtp, mail)
         except BaseException:
             smtp.close()
             raise
         return smtp
 
 
-def _down(trouble: Exception) -> ServerDown:
-    return ServerDown(str(trouble), next(why for kind, why in _WHY if isinstance(trouble, kind)))
+def _log_in(smtp: smtplib.SMTP, mail: Mail) -> None:
+    """Authenticate, treating a hang-up as a rejected password.
 
-
-def _fault(code: int, reason: bytes | str) -> Exception:
-    """Whose fault an answer of the server is."""
-    words = reason.decode("utf-8", "replace") if isinstance(reason, bytes) else reason
-    text = f"{code} {words}"[:300]
-    if code == _SERVICE_CLOSING:
-        return ServerDown(text)
-    return Refused(text) if code >= 500 else NotNow(text)
+    QQ closes the connection after its 535 reply. smtplib then tries the next mechanism and
+    reports only the closed connection.
+    """
+    smtp.ehlo_or_helo_if_needed()
+    try:
+        smtp.login(mail.user, mail.password)
+    except smtplib.SMTPServerDisconnected as error:
+        if isinstance(error.__context__, TimeoutError):
+            raise
+        raise ServerDown("the server hung up during authentication", PasswordWrong) from error
 
 
 def _message(letter: Letter, sender: Address) -> EmailMessage:
