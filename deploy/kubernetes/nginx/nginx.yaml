@@ -14,7 +14,7 @@ spec:
         - name: nginx
           image: nginxinc/nginx-unprivileged:1.28
           ports: [{name: http, containerPort: 8080}]
-          readinessProbe: {httpGet: {path: /volunteers/healthz, port: http}}
+          readinessProbe: {httpGet: {path: /healthz, port: http}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

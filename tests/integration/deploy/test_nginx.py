@@ -113,6 +113,11 @@ def test_a_request_keeps_its_name_and_one_without_gets_one(front: str) -> None:
     assert re.fullmatch(r"[0-9a-f]{32}", unnamed["X-Request-Id"])
 
 
+def test_nginx_is_healthy_while_services_are_down(front: str) -> None:
+    assert get(f"{front}/volunteers/healthz").status_code == 503
+    assert get(f"{front}/healthz").status_code == 204
+
+
 def test_nobody_says_for_himself_where_he_comes_from(front: str) -> None:
     forged = {"X-Forwarded-For": "8.8.8.8", "X-Forwarded-Proto": "https"}
     answer = get(f"{front}/hours/healthz", headers=forged).json()
