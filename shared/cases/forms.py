@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 from marshmallow import Schema
 
 from shared.auth import Identity
@@ -68,6 +68,10 @@ def filing(form: Form, kind: Kind, here: OfficeForm, context: Any) -> Any:
 def _typed(form: Form, kind: Kind, schema: Schema, context: Any) -> dict[str, Any] | None:
     """What was typed, with the people it names; None: it is not clear whom."""
     typed = form.load(schema)
+    for field in kind.asked:
+        is_new = typed.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
+        if is_new and request.form.get(field.name) == "":
+            raise field.missing(field=field.name)
     for one in (one for one in kind.asked if one.kind == "person" and typed.get(one.kept)):
         said = typed[one.kept].strip()
         people = context.store.copies.named(said, current().paths(kind.files))

@@ -33,7 +33,7 @@ class Field(fields.Field):
     choose: Callable[[Identity, Any], Sequence[tuple[str, str]]] | None = None
     key: str = ""
     qualifies: str = ""
-    """Name of the field that this one explains. Forms require it whenever that one is filled in."""
+    """Name of the field that this one explains. Forms require it when that one gets a new value."""
 
     @property
     def kept(self) -> str:

@@ -32,7 +32,7 @@ _REMOVED = (
 def pages(path: str, kind: Kind, context: Context) -> Pages:
     """``path``: of the kind's own pages under /desk."""
     routes = Pages(f"asked_{path}", __name__, url_prefix=f"/desk/{path}")
-    optional = [one for one in kind.asked if not one.needed and not one.filled]
+    optional = [one for one in kind.asked if not (one.needed or one.filled or one.qualifies)]
 
     @routes.route("/asked", methods=["GET", "POST"])
     @allow("organiser")

@@ -83,7 +83,7 @@ def test_a_form_asks_them_and_a_page_says_them(app: Flask, visitor: Any, ask: As
     mine = visitor(app, HER, [("organiser", PATH)])
     form = mine.get("/desk/places/new").forms[0]
     labels = {one.text.split(" 选填")[0]: one["for"][2:] for one in form.html.select("label[for]")}
-    for name, value in PLACE.items():
+    for name, value in {**PLACE, "map": "wgs84"}.items():
         form[name] = value
     for name, value in SAID.items():
         form[labels[name]] = value
@@ -172,7 +172,7 @@ def test_what_only_the_village_asks_comes_after_filing(
     add(hers.get("/desk/places/asked"), "面积", "measure")
     form = above.get("/desk/places/new").forms[0]
     assert "面积" not in form.text
-    for name, value in PLACE.items():
+    for name, value in {**PLACE, "map": "wgs84"}.items():
         form[name] = value
     page = form.submit().follow()
     assert page.request.path.endswith("/change")

@@ -58,3 +58,20 @@ def test_it_says_what_was_held_there_whoever_held_it(
 
 def test_a_place_that_is_not_there(app: Flask, visitor: Any) -> None:
     assert visitor(app).get("/places/nowhere", expect_errors=True).status_code == 404
+
+
+def test_the_form_asks_for_the_map_and_the_place_is_converted(
+    app: Flask, visitor: Any, ask: Ask
+) -> None:
+    baidu = {**PLACE, "point": "116.416627,39.922700"}
+    key = ask("POST", "places", PLACE).json["place_id"]
+    page = visitor(app, HER, [("coordinator", PATH)]).get(f"/desk/places/{key}/change")
+    [form] = {form for form in page.forms.values() if "point" in form.fields}
+    form["point"] = baidu["point"]
+    assert form.submit(status=422).html.find(id="e-map")
+    form["map"] = "bd09"
+    form.submit(status=303)
+    del baidu["organisation_id"]
+    assert ask("PUT", f"places/{key}", baidu).json["map"] == "bd09"
+    link = visitor(app).get(f"/places/{key}").html.select_one("a[href^=geo]")["href"]
+    assert [round(float(degrees), 5) for degrees in link[4:].split(",")] == [39.915, 116.404]
