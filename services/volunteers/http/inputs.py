@@ -166,7 +166,7 @@ class NewTeamInput(Input):
 class TeamInput(Input):
     name = Text(max=100)
     leader_ids = fields.List(Id(), validate=_MOST_WORDS)
-    status = fields.String(validate=validate.OneOf(("dissolved",)))
+    status = fields.String(validate=validate.OneOf(("dissolved", "active")))
 
 
 class GrantsArgs(CursorArgs):

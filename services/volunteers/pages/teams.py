@@ -1,4 +1,4 @@
-"""Teams: found, rename, dissolve."""
+"""Teams: found, rename, dissolve, restore."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -41,7 +41,7 @@ def _listing(routes: Pages, store: Store) -> None:
     @allow("coordinator")
     def every() -> Response:
         """Teams of an organisation of my scope and all below it; of all of it at first."""
-        args = query(TeamsArgs(), "organisation_id", "cursor")
+        args = query(TeamsArgs(), "organisation_id", "cursor", "status")
         mine = current().paths("coordinator")
         if args["organisation_id"]:
             path = store.organisations.get(args["organisation_id"])["path"]
@@ -49,7 +49,11 @@ def _listing(routes: Pages, store: Store) -> None:
         found = views.teams(store, paths=mine, **args)
         form = Form(request.args.to_dict())
         names = organisations.named(store, [one["organisation_id"] for one in found["items"]])
-        more = {"organisation_id": args["organisation_id"] or "", "cursor": found["next_cursor"]}
+        more = {
+            "status": args["status"],
+            "organisation_id": args["organisation_id"] or "",
+            "cursor": found["next_cursor"],
+        }
         return show(
             "volunteers/teams.html",
             title=t("志愿服务队", "Teams"),
@@ -57,6 +61,7 @@ def _listing(routes: Pages, store: Store) -> None:
             form=form,
             found=found,
             names=names,
+            dissolved=args["status"] == "dissolved",
             choice=choosing.organisations(store, form, mine),
             following="?" + urlencode(more) if found["next_cursor"] else "",
         )
@@ -116,3 +121,10 @@ def _changing(routes: Pages, context: Context) -> None:
         """The team ends; its record stays."""
         change(team_id, {"status": "dissolved"})
         return done("/office/teams", "队伍已解散。", "The team was dissolved.")
+
+    @routes.post("/<string:team_id>/restore")
+    @allow("coordinator")
+    def restore(team_id: str) -> Response:
+        """Reactivate a dissolved team with its members."""
+        change(team_id, {"status": "active"})
+        return done(f"/office/teams/{team_id}", "队伍已恢复。", "The team is restored.")

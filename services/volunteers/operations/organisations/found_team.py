@@ -67,7 +67,7 @@ def found_team(asked: NewTeam, *, actor: Identity, context: Context) -> Document
 def change_team(
     team_id: str, typed: Mapping[str, Any], *, actor: Identity, context: Context
 ) -> Document:
-    """The team after the change; ``typed`` holds name, leader_ids or status ("dissolved").
+    """The team after the change; ``typed`` holds name, leader_ids or status.
 
     New leaders become members. A dissolved team stays in the records of its members. Raises
     OutOfScope, TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
@@ -80,7 +80,10 @@ def change_team(
         if is_repeat(team):
             return team
         if team["status"] != "active":
-            raise teams.TeamDissolved()
+            if typed.get("status") != "active":
+                raise teams.TeamDissolved()
+            # A team is restored only where one could be founded.
+            context.store.organisations.chosen(team["organisation_id"], session, field="status")
         wanted = dict(typed)
         if "leader_ids" in typed:
             wanted["leader_ids"] = teams.check_leaders(typed["leader_ids"])

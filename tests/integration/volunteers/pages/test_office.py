@@ -77,7 +77,10 @@ def test_a_team_is_renamed_and_dissolved(house: House) -> None:
     assert "<b>法律" not in page.text
     page = form_to(page, f"{address}/dissolve").submit().follow()
     assert "队伍已解散" in page.text
-    assert "已解散" in browser.get(address).text
+    page = browser.get("/office/teams?status=dissolved").click(href=address)
+    assert "已解散" in page.text
+    form_to(page, f"{address}/restore").submit().follow()
+    assert address in browser.get("/office/teams").text
 
 
 def test_a_team_name_that_is_taken_stands_beside_the_field(house: House) -> None:
