@@ -7,6 +7,7 @@ certifies (民发〔2015〕149号). Journals stay as they are: who recorded an h
 
 from typing import Any
 
+from services.hours.domain.notice.custody import last_of
 from services.hours.domain.notice.custody_refusals import (
     HasSuccessor,
     InACircle,
@@ -17,7 +18,7 @@ from services.hours.domain.notice.custody_refusals import (
     TransferAsked,
     TransferDecided,
 )
-from services.hours.operations.certificates.issuer_of import last_of
+from shared.auth import Identity
 from shared.cases import HERSELF, Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.contracts.hours_people import TransferDecided as Told
@@ -28,7 +29,7 @@ def _ask(case: Case) -> Record | None:
     """Raises ToItself, NoSuchOrganisation, ReceiverClosed, TransferAsked, NotActive."""
     copies, who = case.context.store.copies, case.by.volunteer_id
     start, end = case.record["from_id"], case.record["to_id"]
-    if start == end:
+    if start == end and case.context.store.cases.keeper(who, start) == start:
         raise ToItself(field="to_organisation_id")
     copies.known_organisation(start, field="from_organisation_id")
     receiver = copies.known_organisation(end, field="to_organisation_id")
@@ -121,6 +122,11 @@ def _succeed(case: Case) -> None:
     case.record["decision"] |= {"by": case.by.volunteer_id, "at": case.at}
 
 
+def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
+    predecessor = context.store.copies.known_organisation(record["from_id"])
+    by.must_reach("administrator", predecessor["path"])
+
+
 SUCCESSIONS = Kind(
     "succession",
     ("机构合并承接", "Successions"),
@@ -129,15 +135,28 @@ SUCCESSIONS = Kind(
         *_WAY,
         Field(name="reason", zh="理由", en="reason", least=2, most=500, key="decision.reason"),
     ),
-    states={"accepted": ("已承接", "Taken over")},
-    steps=(),
+    states={"accepted": ("已承接", "Taken over"), "revoked": ("已撤销", "Revoked")},
+    steps=(
+        Step(
+            "revoke",
+            "撤销",
+            "Revoke",
+            to="revoked",
+            role="administrator",
+            never={},
+            may=_must_reach_predecessor,
+            asks=(
+                Field(name="reason", zh="撤销原因", en="reason for revoking", least=2, most=500),
+            ),
+        ),
+    ),
     files="administrator",
     begin=_succeed,
     alike={"kind": "succession"},
     place="to",
     about=(
-        "组织合并或撤销后，由承接的组织保存记录并出具证明（民发〔2015〕149号）。登记后不能撤销，请核对。",
-        "After a merger the successor certifies the records. It cannot be taken back: look twice.",
+        "组织合并或撤销后，由承接的组织保存记录并出具证明（民发〔2015〕149号）。登记有误的可以撤销。",
+        "After a merger the successor certifies the records. A wrong entry can be revoked.",
     ),
     waits=False,
 )

@@ -7,7 +7,7 @@ from marshmallow import Schema, fields
 
 from services.hours.cases.transfers import SUCCESSIONS, TRANSFERS
 from services.hours.context import Context
-from shared.cases.routes import add_filing, routes
+from shared.cases.routes import add_filing, add_step, routes
 from shared.web.schemas import Instant
 
 _MOST = 200
@@ -19,7 +19,9 @@ class Custody(Schema):
     volunteer_id = fields.String()
     from_organisation_id = fields.String(attribute="from_id")
     to_organisation_id = fields.String(attribute="to_id")
-    status = fields.String(metadata={"description": "asked, accepted, declined or withdrawn"})
+    status = fields.String(
+        metadata={"description": "asked, accepted, declined, withdrawn or revoked"}
+    )
     at = Instant()
 
 
@@ -27,5 +29,6 @@ def blueprints(context: Context) -> list[Blueprint]:
     """Those under /api/v1/transfers and /api/v1/successions."""
     successions = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
     add_filing(successions, SUCCESSIONS, context, Custody())
+    add_step(successions, SUCCESSIONS, context, "revoke", Custody())
     more: dict[str, Any] = {"answer": Custody(), "lines": _MOST, "key": "transfer_id"}
     return [routes(TRANSFERS, context, "transfers", **more), successions]

@@ -57,7 +57,17 @@ def _shown(form: Form, context: Context) -> Response:
     me, wanted = by.volunteer_id, request.values.get("q", "").strip()[:100]
     rows = hers(TRANSFERS, None, _MOST, by=by, context=context)["items"]
     recorded = {row["_id"]: row["minutes"] for row in store.served_by.organisations(me)}
-    ids = {*recorded, *(row[end] for row in rows for end in ("from_id", "to_id"))}
+    keepers = {key: store.cases.keeper(me, key) for key in recorded}
+    # Records of a merged organisation cannot return to it, and a pending request comes first.
+    blocked = {
+        *store.cases.successors(),
+        *(row["from_id"] for row in rows if row["status"] == "asked"),
+    }
+    ids = {
+        *recorded,
+        *keepers.values(),
+        *(row[end] for row in rows for end in ("from_id", "to_id")),
+    }
     names = {one["_id"]: one["name"] for one in store.copies.organisations(ids).values()}
     found = store.copies.organisations_named(wanted, _MOST_FOUND) if wanted else []
     return show(
@@ -68,6 +78,11 @@ def _shown(form: Form, context: Context) -> Response:
         form=form,
         wanted=wanted,
         sources=[(key, f"{names.get(key, key)} · {minutes(recorded[key])}") for key in recorded],
+        elsewhere=[
+            (key, names.get(key, key), names.get(keeper, keeper))
+            for key, keeper in keepers.items()
+            if keeper != key and key not in blocked
+        ],
         receivers=[(one["_id"], one["name"]) for one in found],
         items=[_line(row, names) for row in rows],
     )

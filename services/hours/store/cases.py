@@ -19,9 +19,10 @@ from collections.abc import Sequence
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.hours.domain.notice.custody import keeper_of
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
-from shared.storage.rows import LATEST, indexes_by, one_standing
+from shared.storage.rows import indexes_by, one_standing
 
 STARS, CUSTODY, OBJECTIONS, FREEZES = "star_applications", "custody", "objections", "freezes"
 INDEXES: Indexes = {
@@ -32,7 +33,7 @@ INDEXES: Indexes = {
             [("from_id", ASCENDING)],
             name="one_successor",
             unique=True,
-            partialFilterExpression={"kind": "succession"},
+            partialFilterExpression={"kind": "succession", "status": "accepted"},
         ),
         IndexModel(
             [("volunteer_id", ASCENDING), ("from_id", ASCENDING)],
@@ -75,14 +76,15 @@ class Cases:
 
     def successors(self, session: ClientSession | None = None) -> dict[str, str]:
         """Who took over from whom: there are few, and none twice."""
-        found = self._custody.find({"kind": "succession"}, session=session)
+        found = self._custody.find({"kind": "succession", "status": "accepted"}, session=session)
         return {row["from_id"]: row["to_id"] for row in found}
 
     def keeper(self, volunteer_id: str, from_id: str) -> str:
-        """The organisation this volunteer took her record of ``from_id`` to, or itself."""
-        query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "accepted"}
-        row = self._custody.find_one(query, {"to_id": 1}, sort=LATEST)
-        return str(row["to_id"]) if row else from_id
+        """Return who keeps what ``from_id`` recorded of this volunteer; two round trips."""
+        query = {"volunteer_id": volunteer_id, "status": "accepted"}
+        rows = self._custody.find(query).sort(["decision.at", "at", "_id"])
+        transfers = [(row["from_id"], row["to_id"]) for row in rows]
+        return keeper_of(from_id, transfers, self.successors())
 
     def against(self, journal_ids: Sequence[str]) -> list[Document]:
         """What was said against these credits, the oldest first."""

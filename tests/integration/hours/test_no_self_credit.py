@@ -77,6 +77,7 @@ NO_GAIN = {
     "asking for a transfer": "moves who certifies, no minutes",
     "withdrawing a transfer": "takes back what she asked for",
     "naming a successor": "moves who certifies, no minutes",
+    "revoking a succession": "moves who certifies, no minutes",
     "saying a day": "moves the ends of public notice, no minutes",
     "taking a day back": "moves the ends of public notice, no minutes",
 }

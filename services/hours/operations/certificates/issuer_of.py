@@ -14,7 +14,7 @@ def issuer_of(organisation_id: str, volunteer_id: str, *, store: Store) -> Docum
     Raises IssuerOnItsWay while our copy has not arrived.
     """
     keeper = store.cases.keeper(volunteer_id, organisation_id)
-    recorder = store.copies.organisation(last_of(keeper, store.cases.successors()))
+    recorder = store.copies.organisation(keeper)
     if recorder is None:
         raise IssuerOnItsWay
     above = upwards(recorder["path"])
@@ -46,10 +46,3 @@ def prepared(organisation: Document, *, store: Store) -> Issuer:
 def upwards(path: str) -> list[str]:
     """The ids of an organisation and of those above it, the nearest first: "/a/b/" is b, a."""
     return path.strip("/").split("/")[::-1]
-
-
-def last_of(organisation_id: str, successors: dict[str, str]) -> str:
-    """The organisation at the end of a line of successors."""
-    while organisation_id in successors:
-        organisation_id = successors[organisation_id]
-    return organisation_id

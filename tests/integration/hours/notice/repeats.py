@@ -79,10 +79,16 @@ def name_successor(bank: Bank) -> Call:
     return Call("/successions", {**FROM_TO, "reason": "合并"}, SCOPE, "administrator")
 
 
+def revoke_succession(bank: Bank) -> Call:
+    key = prepare(bank)["succession"]
+    return Call(f"/successions/{key}/revoke", {"reason": "选错了"}, SCOPE, "administrator")
+
+
 COMMANDS: Commands = {
     "POST /transfers": ("mark", [ask_for_transfer]),
     "POST /transfers/<transfer_id>/withdraw": ("mark", [withdraw_transfer]),
     "POST /transfers/<transfer_id>/decide": ("mark", [decide_transfer]),
+    "POST /successions/<key>/revoke": ("mark", [revoke_succession]),
     "POST /successions": ("id", [name_successor]),
     "POST /hours/volunteers/<volunteer_id>/freeze": ("mark", [freeze_wallet]),
     "POST /hours/volunteers/<volunteer_id>/unfreeze": ("mark", [unfreeze_wallet]),

@@ -1,11 +1,12 @@
 """Who may read public notice, object and decide."""
 
 from services.hours.cases import FREEZES, OBJECTIONS, TRANSFERS
+from services.hours.cases.transfers import SUCCESSIONS
 from services.hours.operations.notice.list_credits import list_credits
 from shared.auth import Grant, Identity
 from shared.cases import file
-from shared.contracts.volunteers import VolunteerRegistered
-from tests.integration.hours.conftest import Bank, person
+from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
+from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, HER, PATH, TOWN, Route
 from tests.unit.hours.attendances import attendance
 
@@ -79,6 +80,12 @@ ROUTES = {
         [401, 403, 403, 403, 403, 403, 403, 201, 403],
         {"from_organisation_id": TOWN, "to_organisation_id": COUNTY, "reason": "合并"},
     ),
+    "revoking a succession": Route(
+        "POST",
+        "/api/v1/successions/{succession}/revoke",
+        [401, 403, 403, 403, 403, 403, 403, 200, 403],
+        {"reason": "选错了"},
+    ),
     "what is due": Route(
         "GET",
         f"/api/v1/duties?organisation_id={TOWN}",
@@ -119,4 +126,14 @@ def prepare(bank: Bank) -> dict[str, str]:
     her = Identity(HER, "V1", ())
     transfer = file(TRANSFERS, {"from_id": COUNTY, "to_id": TOWN}, by=her, context=bank.context)
     bank.database["custody"].update_one({}, {"$set": {"from_id": ELSEWHERE}})
-    return {"transfer": transfer["_id"], "line": line, "objection": objection["_id"]}
+    former = "f0" * 12
+    bank.keep(OrganisationChanged, organisation("旧镇", f"/{COUNTY}/{former}/"))
+    merger = {"from_id": former, "to_id": TOWN, "decision": {"reason": "合并"}}
+    administrator = Identity(ANOTHER, "V2", (Grant("administrator", f"/{COUNTY}/"),))
+    succession = file(SUCCESSIONS, merger, by=administrator, context=bank.context)
+    return {
+        "succession": succession["_id"],
+        "transfer": transfer["_id"],
+        "line": line,
+        "objection": objection["_id"],
+    }

@@ -86,3 +86,28 @@ def test_records_go_nowhere_else(ask: Any, bank: Bank) -> None:
         f"/transfers/{own}/decide", OTHER, "coordinator", verdict="accepted", reason="欢迎"
     )
     assert answer.json["type"].endswith("own-transfer")
+
+
+@pytest.mark.parametrize(
+    ("moves", "keepers"),
+    [
+        ([(WEST, EAST)], (EAST, EAST)),
+        ([(EAST, EAST)], (EAST, WEST)),
+        ([(WEST, NEW)], (NEW, NEW)),
+        ([(WEST, EAST), (EAST, WEST)], (WEST, WEST)),
+    ],
+)
+def test_a_transferred_record_returns_or_moves_on(ask, bank, moves, keepers) -> None:
+    for start, end in [(EAST, WEST), *moves]:
+        bank.clock.advance(days=1)
+        key = ask("/transfers", HER, **way(start, end)).json["transfer_id"]
+        ask(f"/transfers/{key}/decide", OTHER, "coordinator", verdict="accepted", reason="欢迎")
+    assert (issuer(bank, EAST), issuer(bank, WEST)) == keepers
+
+
+def test_a_wrong_successor_is_revoked_and_replaced(ask: Any, bank: Bank) -> None:
+    wrong = ask("/successions", OTHER, "administrator", **way(EAST, WEST), reason="合并").json
+    ask(f"/successions/{wrong['transfer_id']}/revoke", OTHER, "administrator", reason="选错了")
+    assert issuer(bank) == EAST
+    ask("/successions", OTHER, "administrator", **way(EAST, NEW), reason="合并")
+    assert issuer(bank) == NEW

@@ -55,6 +55,18 @@ def test_an_administrator_names_a_successor(counter: Counter) -> None:
     page = sent(form_of(page, "reason"), to_organisation_id=COUNTY)
     assert told(page) == "It is recorded."
     assert "合并" in page.html.select_one("dl").text
+    sent(form_of(page, "reason"), reason="选错了")
+    assert counter.bank.store.cases.successors() == {}
+
+
+def test_a_volunteer_requests_the_return_of_a_record(counter: Counter) -> None:
+    counter.serve()
+    way = {"from_id": TOWN, "to_id": COUNTY}
+    file(TRANSFERS, way, by=Identity(HER, "Vaaa"), context=counter.bank.context)
+    counter.bank.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
+    page = sent(form_of(counter.open(HER).get("/hours/transfer"), "to_organisation_id"))
+    assert "Request its return" not in page.text
+    assert counter.bank.database["custody"].find_one({"status": "asked"})["to_id"] == TOWN
 
 
 def test_a_star_is_granted_on_application(counter: Counter, fresh_rules: None) -> None:

@@ -1,0 +1,30 @@
+"""Work out which organisation keeps a record after transfers and mergers."""
+
+from collections.abc import Iterable, Mapping
+
+
+def last_of(organisation_id: str, successors: Mapping[str, str]) -> str:
+    """Return the organisation at the end of a line of successors."""
+    while organisation_id in successors:
+        organisation_id = successors[organisation_id]
+    return organisation_id
+
+
+def keeper_of(
+    recorder: str, transfers: Iterable[tuple[str, str]], successors: Mapping[str, str]
+) -> str:
+    """Replay a volunteer's accepted transfers, given as (from, to) with the oldest first.
+
+    A transfer moves what its source recorded, and whatever the source keeps at that time.
+    """
+    keeper = recorder
+    for source, receiver in transfers:
+        if source in (recorder, keeper) or source in _heirs(keeper, successors):
+            keeper = receiver
+    return last_of(keeper, successors)
+
+
+def _heirs(organisation_id: str, successors: Mapping[str, str]) -> Iterable[str]:
+    while organisation_id in successors:
+        organisation_id = successors[organisation_id]
+        yield organisation_id
