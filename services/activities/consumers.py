@@ -15,6 +15,7 @@ from services.activities.operations.keep_organisation import keep_organisation
 from services.activities.operations.keep_volunteer import keep_volunteer
 from services.activities.operations.presence.accept_correction import accept_correction
 from services.activities.operations.presence.keep_credit import keep_credit
+from services.activities.operations.sign_ups.apply_voiding import apply_voiding
 from services.activities.operations.sign_ups.cancel_sign_ups import cancel_sign_ups
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from shared import site
@@ -37,15 +38,18 @@ def handlers(context: Context) -> dict[str, Handler]:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             reschedule_sign_ups(activity_id, context=context)
             join_added_lessons(activity_id, context=context)
+        apply_voiding(batch.events, context=context)
 
     def cancelled(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             cancel_sign_ups(activity_id, context=context)
+        apply_voiding(batch.events, context=context)
 
     def accepted(batch: Batch) -> list[Outcome]:
         return accept_correction(batch.events, context=context)
 
     def learned(batch: Batch) -> None:
+        apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
         settle_course(batch.events, context=context)
 
     return {

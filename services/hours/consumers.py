@@ -9,6 +9,7 @@ from collections.abc import Callable
 from functools import partial
 
 from services.hours.context import Context
+from services.hours.operations.apply_voiding import apply_voiding
 from services.hours.operations.certificates.supersede_certificates import (
     supersede_certificates,
 )
@@ -44,6 +45,10 @@ def handlers(context: Context) -> dict[str, Handler]:
         keep_volunteer(batch.events, store=context.store)
         credit_identified(people_of(batch.events), credit_now, store=context.store)
 
+    def activities(batch: Batch) -> None:
+        keep_activity(batch.events, store=context.store)
+        apply_voiding(batch.events, context=context)
+
     def keeping(operation: Callable[..., None]) -> Handler:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
@@ -53,7 +58,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "hours.keep_organisation": keeps(copies["organisations"].keep),
         "hours.keep_site": keeps(site.copy(context.store.database).keep),
         "hours.keep_team": keeps(copies["teams"].keep),
-        "hours.keep_activity": keeping(keep_activity),
+        "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),
         "hours.keep_training": keeping(keep_training),
         "hours.supersede_certificates": keeping(supersede_certificates),

@@ -86,6 +86,9 @@ class ActivityState(Contract):
         metadata={"description": "Null: it is none. Its shifts are the lessons."},
     )
     results = fields.Nested(Results(), allow_none=True)
+    voided = fields.Boolean(
+        metadata={"description": "True: not even past shifts count. False: it was just restored."}
+    )
 
 
 class ActivityPublished(ActivityState):
@@ -102,6 +105,7 @@ class ActivityChanged(ActivityState):
 class ActivityCancelled(ActivityState):
     type = "activities.activity_cancelled"
     reason = text()
+    cancelled_at = Instant(metadata={"description": "If absent, the time of the event."})
 
 
 class ActivityClosed(ActivityState):

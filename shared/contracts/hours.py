@@ -13,7 +13,9 @@ class Explanation(Schema):
 
 
 class HoursFact(Contract):
-    journal_id = text()
+    journal_id = text(
+        metadata={"description": "Ends in a sequence number: even for credits, odd for reversals."}
+    )
     attendance_id = text()
     volunteer_id = text()
     activity_id = text()

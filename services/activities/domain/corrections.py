@@ -57,6 +57,13 @@ class EnteredAfterwards(Conflict):
     en = "This presence was entered afterwards. Please correct it among the back-entries."
 
 
+class ActivityVoided(Conflict):
+    """Raised when attendance at a voided activity would change."""
+
+    zh = "该活动已作废。如需更正考勤，请先恢复活动。"
+    en = "This activity was voided. Restore it before correcting its attendance."
+
+
 class OverlapsAnother(Conflict):
     """Raised when the corrected interval would overlap another one of the same sign-up."""
 
@@ -95,10 +102,12 @@ def corrected(
     """The interval as it stands afterwards, one revision on; None when it says that already.
 
     Raises NoSuchAttendance, OwnAttendance, EnteredAfterwards, Changed, CheckOutBeforeCheckIn,
-    OutsideShift, NotOverYet, OverlapsAnother.
+    OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
     """
     interval = find_interval(row, attendance_id)
     must_not_be_own(by, row["volunteer_id"])
+    if row.get("voided"):
+        raise ActivityVoided()
     if interval["checked_in_by"] == BACK_ENTRY:
         raise EnteredAfterwards()
     begin = correction.check_in_at or interval["check_in_at"]
@@ -111,7 +120,7 @@ def corrected(
     if not correction.void:
         _must_lie_within(row, interval, begin, end, zone)
         _must_fit(row, attendance_id, begin, end, now=now, zone=zone)
-    return _revised(interval, new, by, correction.reason, now)
+    return revised(interval, new, by, correction.reason, now)
 
 
 def _must_lie_within(
@@ -141,9 +150,10 @@ def _must_fit(
         raise OverlapsAnother(field="check_out_at", begin=begin_open, end="…")
 
 
-def _revised(
+def revised(
     interval: Interval, new: Mapping[str, Any], by: str, reason: str, now: datetime
 ) -> Interval:
+    """Return the next revision of an interval, with the current one in its history."""
     before = {field: interval[field] for field in _KEPT}
     ways = {
         way: "correction" if new[moment] != interval[moment] else interval[way]

@@ -58,4 +58,4 @@ def with_back_entry(row: Row, credit: Credit) -> dict[str, Any] | None:
     known[credit.attendance_id] = entered_afterwards(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
     changes = {"intervals": list(known.values()), "marks": [*marks, BACK_ENTRY]}
-    return changes | ({"status": "accepted"} if credit.stands else {})
+    return changes | ({"status": "accepted"} if credit.stands and not row.get("voided") else {})

@@ -13,6 +13,7 @@ _STATUS_WORDS = {
     "draft": ("草稿", "a draft"),
     "published": ("已发布", "published"),
     "cancelled": ("已取消", "cancelled"),
+    "voided": ("已作废", "voided"),
     "ended": ("已结束", "over"),
     "closed": ("已结项", "closed"),
 }
@@ -25,7 +26,7 @@ class WrongStatus(Conflict):
     en = "This activity is {status_en}, so this cannot be done."
 
     def __init__(self, activity: Record) -> None:
-        zh, en = _STATUS_WORDS[activity["status"]]
+        zh, en = _STATUS_WORDS["voided" if activity.get("voided") else activity["status"]]
         super().__init__(status=activity["status"], status_zh=zh, status_en=en)
 
 

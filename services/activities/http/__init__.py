@@ -17,6 +17,7 @@ from services.activities.http import (
     series,
     sign_ups,
     steps,
+    voiding,
 )
 
 
@@ -26,6 +27,7 @@ def blueprints(context: Context) -> list[Blueprint]:
         imports.blueprint(context),
         held.blueprint(context),
         activities.blueprint(context),
+        voiding.blueprint(context),
         steps.blueprint(context),
         sign_ups.blueprint(context),
         lessons.blueprint(context),

@@ -91,6 +91,9 @@ class ActivityAnswer(Schema):
     starts_at = Instant(required=True, allow_none=True)
     ends_at = Instant(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
+    voided = fields.Boolean(
+        required=True, metadata={"description": "cancelled, and not even its past shifts count"}
+    )
     copied_from = fields.String(required=True, allow_none=True)
     published_at = Instant(required=True, allow_none=True)
     take_back_until = Instant(

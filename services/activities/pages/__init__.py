@@ -38,6 +38,7 @@ from services.activities.pages import (
     team_part,
     tour,
     unassigned,
+    voiding,
     walk_in,
 )
 from shared.pages import Pages
@@ -69,6 +70,7 @@ def blueprints(context: Context) -> list[Pages]:
         closing.pages(context),
         correcting.pages(context),
         archive_page.pages(context),
+        voiding.pages(context),
         discarding.pages(context),
         import_lists.pages(context),
         office_part.pages(context),

@@ -46,6 +46,7 @@ def _reading(routes: Pages, context: Context) -> None:
             activity=as_shown(record, store),
             found=views.archive(record, store=store, now=context.clock()),
             words=words,
+            manages=current().reaches("organiser", record["organisation_path"]),
         )
 
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")

@@ -11,6 +11,7 @@ from services.activities.pages import sheet_words
 from services.activities.pages.results import typed
 from services.activities.views.my_activities import latest
 from shared.contracts.activity_fields import BY_NAME
+from shared.ids import command_id
 from shared.pages import Form, Pages, done, show, t, zone
 from shared.web import allow, current
 
@@ -39,6 +40,20 @@ def pages(context: Context) -> Pages:
 
 def _record(form: Form, context: Context) -> Any:
     said = form.load(HeldInput(exclude=["results", "closed"]))
+    duplicate = context.store.voiding.duplicate_of(
+        said["organisation_id"], said["title"], said["start"], said["end"]
+    )
+    if duplicate and duplicate["_id"] != command_id() and not form.ticked("separate"):
+        current().must_reach("organiser", duplicate["organisation_path"])
+        form.wrong(
+            "separate",
+            t(
+                "本单位同一时间已有同名活动，可能已有人记录过。如确是另一场，请勾选后再保存。",
+                "This organisation already has an activity with this title at this time. "
+                "If yours is a separate one, tick the box and save again.",
+            ),
+        )
+        return duplicate
     closed = request.form.get("do") != "photos"
     return recorded({**said, "results": typed(form), "closed": closed}, context)
 

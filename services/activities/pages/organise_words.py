@@ -14,6 +14,7 @@ STATUS: Mapping[str, tuple[Both, str]] = {
     "published": (Both("已发布", "Published"), "success"),
     "ended": (Both("待结项", "To be closed"), "warning"),
     "closed": (Both("已结项", "Closed"), "secondary"),
+    "voided": (Both("已作废", "Voided"), "danger"),
     "cancelled": (Both("已取消", "Cancelled"), "danger"),
 }
 SIGN_UPS: Mapping[str, Both] = {

@@ -31,6 +31,7 @@ from services.activities.store.roster_views import RosterViews
 from services.activities.store.rosters import Rosters
 from services.activities.store.series import SeriesOf
 from services.activities.store.sign_ups import SignUps
+from services.activities.store.voiding import Voiding
 from shared.clock import Clock, system_clock
 from shared.storage.format import migrate
 from shared.storage.mongo import PATIENCE_SECONDS, Busy, Db, transaction
@@ -70,6 +71,7 @@ class Store:
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)
+        self.voiding = Voiding(database)
         self.news = News(database)
 
     def prepare(self) -> None:

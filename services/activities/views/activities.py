@@ -127,6 +127,7 @@ def _shown(
         **whole(row),
         "activity_id": row["_id"],
         "take_back_until": _take_back_until(row),
+        "voided": bool(row.get("voided")),
         "point": _point(row["point"]),
         "course": courses.terms_of(row),
         "organisation": units[unit]["name"] if unit in units else "",

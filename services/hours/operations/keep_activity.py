@@ -27,6 +27,7 @@ def _state(data: Mapping[str, Any]) -> dict[str, Any]:
         **data,
         "place": data.get("place"),
         "course": data.get("course"),
+        "void_reason": data.get("reason", "") if data.get("voided") else None,
         "shifts": shifts,
         "start": min((one["start"] for one in shifts), default=None),
         "end": max((one["end"] for one in shifts), default=None),

@@ -8,7 +8,8 @@ teams          _id = team_id, name, organisation_id, organisation_path, leader_i
 activities     _id = activity_id, title, kind, organisation_id, organisation_path,
                person_in_charge_id, address, status, shifts: [{shift_id, start, end}], start, end
                (of all shifts), place: None | {latitude, longitude, radius}, course: what it
-               asks of its learners (None or absent: it is none), revision
+               asks of its learners (None or absent: it is none), revision, void_reason (None or
+               absent unless voided), locks (see ``lock_void_reason``)
 trainings      those of courses stand among the others, by pass_id; see store/rewards/records.py
 """
 
@@ -30,7 +31,7 @@ _PERSON = (
 )  # fmt: skip
 _ACTIVITY = (
     "title", "kind", "organisation_id", "organisation_path", "person_in_charge_id", "address",
-    "status", "shifts", "start", "end", "place", "course",
+    "status", "shifts", "start", "end", "place", "course", "void_reason",
 )  # fmt: skip
 _TRAINING = (
     "volunteer_id", "title", "minutes", "date", "unit", "content", "organisation_id",
@@ -77,6 +78,13 @@ class Copies(copies.Copies):
     def activity(self, activity_id: str) -> Document | None:
         return self._activities.find_one({"_id": activity_id})
 
+    def lock_void_reason(self, activity_id: str, session: ClientSession) -> str | None:
+        """Return why an activity is voided, or None. The write keeps that true until commit."""
+        row = self._activities.find_one_and_update(
+            {"_id": activity_id}, {"$inc": {"locks": 1}}, session=session
+        )
+        return row.get("void_reason") if row else None
+
     def activity_of(self, shift_id: str) -> Document | None:
         return self._activities.find_one({"shifts.shift_id": shift_id})
 
@@ -86,5 +94,5 @@ class Copies(copies.Copies):
         """Activities under ``paths`` that ended in between, the latest first."""
         if not (inside := within("organisation_path", paths)):
             return []
-        query = {"end": {"$gte": first, "$lte": last}, "$or": inside}
+        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, "$or": inside}
         return list(self._activities.find(query, limit=most).sort("end", DESCENDING))

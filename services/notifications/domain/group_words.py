@@ -22,6 +22,8 @@ def group_message_of(event: Mapping[str, Any], zone: tzinfo, url: str) -> Messag
     """The message, or None where there is nothing to come to or to stay away from: a change of
     other things, an activity that is over."""
     kind, data = event["type"].split(".", 1)[-1], event["data"]
+    if "voided" in data:  # a correction of the records
+        return None
     at, changes = datetime.fromisoformat(event["time"]), data.get("changes", [])
     ends = [datetime.fromisoformat(one["end"]) for one in data["shifts"]]
     if max(ends, default=at) <= at or (changes and not _WORTH_TELLING & set(changes)):

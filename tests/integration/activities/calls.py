@@ -70,6 +70,17 @@ def close(office: Office) -> Call:
     return Call(f"/activities/{site.activity_id}/close", None, office.organiser())
 
 
+def void(office: Office) -> Call:
+    call = close(office)
+    return Call(call.path.replace("/close", "/void"), {"reason": "未举办"}, call.by)
+
+
+def restore(office: Office) -> Call:
+    call = void(office)
+    assert office.ask("POST", call.path, call.body, by=call.by).status_code == 200
+    return Call(call.path.replace("/void", "/restore"), call.body, call.by)
+
+
 def cancel_one_shift(office: Office) -> Call:
     activity = office.published(shifts=[shift_fields(office), shift_fields(office, hours=73)])
     return Call(f"/shifts/{ids(activity)[0]}/cancel", {"reason": "台风"}, office.organiser())

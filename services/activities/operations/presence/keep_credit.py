@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.domain import facts
+from services.activities.domain import facts, voiding
 from services.activities.domain.credits import Credit, with_back_entry
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
@@ -66,7 +66,7 @@ def _new_row(credit: Credit, context: Context) -> Document | None:
     person = context.store.people.get(credit.volunteer_id)
     if person is None:
         raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
-    return {
+    row: Document = {
         "_id": id_from(credit.shift_id, credit.volunteer_id),
         **facts.place_of(activity, shift, shift["roles"][0], context.settings.window),
         **facts.person_of(person),
@@ -80,3 +80,6 @@ def _new_row(credit: Credit, context: Context) -> Document | None:
         "intervals": [],
         "revision": 0,
     }
+    if activity.get("voided"):  # the back-entry was approved just before the voiding
+        row |= voiding.void_sign_up(row, activity, context.clock()).fields
+    return row

@@ -8,6 +8,7 @@ from services.activities.context import Context
 from services.activities.domain import drafting, facts, lifecycle, taking_back
 from services.activities.domain.missing import NoSuchShift
 from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
@@ -31,7 +32,13 @@ class CancelShift:
 
 
 def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
-    """The cancelled activity. Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver."""
+    """Return the cancelled activity. One that was only logged afterwards is voided.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver, CoordinatorNeeded.
+    """
+    if in_scope(message.activity_id, message.by, context.store)["published_at"] is None:
+        request = VoidActivity(message.activity_id, message.reason, message.by)
+        return void_activity(request, context=context)
 
     def work(session: ClientSession) -> Document:
         now = context.clock()

@@ -27,8 +27,8 @@ class BackEntryOff(Conflict):
 class NotTakenPlace(Conflict):
     """Raised when the activity was cancelled or never published."""
 
-    zh = "该活动未发布或已取消，不能登记时长。"
-    en = "This activity was cancelled or never published: nobody can have served there."
+    zh = "该活动未发布、已取消或已作废，不能登记时长。"
+    en = "This activity was cancelled, voided or never published: nobody can have served there."
 
 
 class LearningEarnsNone(Conflict):

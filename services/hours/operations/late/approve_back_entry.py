@@ -8,7 +8,7 @@ from services.hours.context import Context
 from services.hours.domain.days import Days
 from services.hours.domain.journals import standing
 from services.hours.domain.late.evidence import claim_of_back_entry
-from services.hours.domain.late.refusals import BackEntryOff, ProofMissing
+from services.hours.domain.late.refusals import BackEntryOff, NotTakenPlace, ProofMissing
 from services.hours.domain.late.steps import must_be_another, must_be_open
 from services.hours.operations.allocate_all import Changes, allocate_all
 from services.hours.operations.late.file_back_entry import rules_of
@@ -62,10 +62,12 @@ def _must_be_ready(entry: Document, proof_sha256: str | None, context: Context) 
 
 
 def credit_back_entry(
-    entry: Document, *, context: Context, session: ClientSession, at: datetime
+    entry: Document, *, context: Context, session: ClientSession, at: datetime, place: int = 0
 ) -> None:
     """Credit an approved back-entry in the open transaction, as any attendance is: what it shares
-    with others counts once."""
+    with others counts once. ``place``: the first free one in its chain. Raises NotTakenPlace."""
+    if context.store.copies.lock_void_reason(entry["activity_id"], session) is not None:
+        raise NotTakenPlace
     days = Days(context.store.rules.book(), context.zone)
     claim = claim_of_back_entry(entry, days.source, context.zone)
     person = claim.volunteer_id
@@ -73,5 +75,5 @@ def credit_back_entry(
     hers = {one.attendance_id: one for one in near if one.volunteer_id == person}
     new: Changes = {person: {claim.attendance_id: claim}}
     found = allocate_all(new, {person: hers}, days, store=context.store, session=session)
-    posted = [Entry(person, found[person], {}, request_id.get())]
+    posted = [Entry(person, found[person], {claim.attendance_id: place}, request_id.get())]
     post_journals(posted, context=context, session=session, at=at)

@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.late.corrections import Verdict, must_differ, told
 from services.hours.domain.late.presence import must_lie_within, must_not_be_longer
-from services.hours.domain.late.refusals import NotCheckedYet
+from services.hours.domain.late.refusals import NotCheckedYet, NotTakenPlace
 from services.hours.domain.late.steps import must_be_another, must_be_open
 from services.hours.operations.late.enter_correction import enter_correction
 from services.hours.operations.late.file_back_entry import rules_of
@@ -85,6 +85,8 @@ def _decide(request: Document, verdict: Verdict, by: Identity, means: Means) -> 
 def _carry_out(request: Document, means: Means) -> Document | None:
     """The back-entry it becomes; None: an attendance stands, which activities corrects."""
     context, session = means.context, means.session
+    if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
+        raise NotTakenPlace
     key = request["attendance_id"]
     last = last_of(key, context.store, session) if key else None
     stands = last is not None and last["kind"] == "credit"

@@ -13,6 +13,8 @@ def make_room(standing: str, *, store: Store, session: ClientSession) -> Documen
     before = store.back_entries.same(standing, session)
     if before is None or before["status"] != "approved":
         return before
+    if before.get("voided"):  # it keeps its place for when the activity is restored
+        return None
     chain = store.journals.chains([before["_id"]], session)
     if max(chain, key=entry_of)["kind"] == "credit":
         return before

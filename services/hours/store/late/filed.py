@@ -96,6 +96,10 @@ class Filed:
             {"proof.file_id": instead}, {"$set": {"proof.file_id": file_id}}, session=session
         )
 
+    def approved_ids(self, activity_id: str) -> Sequence[str]:
+        """Return the ids of an activity's approved back-entries."""
+        return self._rows.distinct("_id", {"activity_id": activity_id, "status": "approved"})
+
     def about(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
         """What she filed about one attendance, the latest first."""
         query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}

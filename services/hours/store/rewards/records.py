@@ -8,12 +8,15 @@ honours      title, unit (who gives it), outbox
 trainings    title, content, minutes, unit (who held it)
 evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by (of those served),
              score (1 to 5), text, due ("2026-12-04": ten working days after the activity),
-             late (recorded after that), standing (while it is not revoked: one of a kind)
+             late (recorded after that), standing (while it is not revoked: one of a kind),
+             voided (revoked with its activity)
 """
 
 from collections.abc import Iterator, Sequence
+from datetime import datetime
 
 from pymongo import ASCENDING, IndexModel
+from pymongo.client_session import ClientSession
 
 from services.hours.domain.rewards.records import NoSuchRecord
 from shared.storage.mongo import Db, Document
@@ -45,6 +48,18 @@ class Records(Rows):
     def valid(self, volunteer_id: str) -> list[Document]:
         """A person's that were not revoked, the latest hundred."""
         return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MOST_SHOWN)
+
+    def apply_voiding(
+        self, activity_id: str, reason: str | None, at: datetime, session: ClientSession
+    ) -> None:
+        """Revoke a voided activity's records or, without a reason, reinstate those revoked so."""
+        query: Document = {"activity_id": activity_id, "voided": True}
+        fields: Document = {"status": "stands", "revoked": None, "voided": False}
+        if reason is not None:
+            query = {"activity_id": activity_id, "revoked": None}
+            revoked = {"by": "", "at": at, "reason": reason}
+            fields = {"status": "revoked", "revoked": revoked, "voided": True}
+        self._rows.update_many(query, {"$set": fields}, session=session)
 
     def between(self, organisation_ids: Sequence[str], first: str, last: str) -> Iterator[Document]:
         """Those these organisations recorded of the days ``first`` to ``last``, not revoked."""

@@ -11,6 +11,9 @@ _HELD = ("published", "ended", "closed")
 def lines_of(activity: Heard, told_at: str, zone: tzinfo) -> list[Line]:
     """Those of its newest state, which was told at that instant. What it came to stands with the
     course, else with its last shift. Of one that was cancelled then, what was over took place."""
+    if activity.get("voided"):
+        return []
+    told_at = activity.get("cancelled_at", told_at)
     shifts = sorted(activity["shifts"], key=lambda one: (one["start"], one["shift_id"]))
     held_at: str = activity.get("held_at") or ""
     if activity["status"] not in _HELD:

@@ -28,6 +28,7 @@ PAGES = {
     "/organise/new?from={id}": "-xxxoo",
     "/organise/{id}": "-xxooo",
     "/organise/{id}/edit": "-xxxoo",
+    "/organise/{id}/void": "-xxxoo",
     "/organise/{id}/repeat": "-xxxoo",
     "/organise/{id}/message": "-xxooo",
     "/organise/{id}/close": "-xxooo",

@@ -1,0 +1,140 @@
+"""Rules for voiding an activity that was recorded twice or never held, and for restoring it.
+
+A voided activity is a cancelled one of which not even the past shifts count. Nothing is deleted:
+the activity and its sign-ups store their previous state in ``voided``, and each attendance gets a
+new revision.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from services.activities.domain.attendance import Interval, first_in
+from services.activities.domain.corrections import revised
+from services.activities.domain.credits import BACK_ENTRY
+from services.activities.domain.ending import cut_short
+from services.activities.domain.lifecycle import Record, WrongStatus
+from shared.refusal import Conflict, Forbidden
+
+_STAY_AS_THEY_ARE = ("declined", "withdrawn", "cancelled")
+
+
+class StillAhead(Conflict):
+    """Raised when people may still be planning to attend."""
+
+    zh = "活动尚未结束。请先取消活动，报名者才会收到通知。"
+    en = "This activity is not over. Cancel it first, so that the people signed up are notified."
+
+
+class NotVoided(Conflict):
+    """Raised when there is nothing to restore."""
+
+    zh = "该活动没有作废，无需恢复。"
+    en = "This activity is not voided, so there is nothing to restore."
+
+
+class CoordinatorNeeded(Forbidden):
+    """Raised when an organiser would change everyone's hours at once."""
+
+    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由管理人员办理。"
+    en = "This activity has attendance records, so only a coordinator can void or restore it."
+
+
+@dataclass(frozen=True, slots=True)
+class SignUpUpdate:
+    """New field values of a sign-up, and the attendances whose new revision must be published."""
+
+    fields: Mapping[str, Any]
+    attendances: list[Interval]
+    first_in_at: datetime | None = None
+
+
+def void(activity: Record, reason: str, by: str, now: datetime) -> Record:
+    """Return the fields that void an activity. Raises WrongStatus, StillAhead."""
+    if activity["status"] == "draft" or activity.get("voided"):
+        raise WrongStatus(activity)
+    if activity["status"] == "published" and activity["ends_at"] > now:
+        raise StillAhead
+    previous = {name: activity.get(name) for name in ("status", "reason", "cancelled_at")}
+    return {
+        "status": "cancelled",
+        "reason": reason,
+        "cancelled_at": previous["cancelled_at"] if previous["status"] == "cancelled" else now,
+        "voided": previous,
+        "void_log": _logged(activity, "voided", reason, by, now),
+    }
+
+
+def restore(activity: Record, reason: str, by: str, now: datetime) -> Record:
+    """Return the fields that undo ``void``. Raises NotVoided."""
+    if not activity.get("voided"):
+        raise NotVoided
+    log = _logged(activity, "restored", reason, by, now)
+    return {**activity["voided"], "voided": None, "void_log": log}
+
+
+def _logged(activity: Record, action: str, reason: str, by: str, now: datetime) -> list[Record]:
+    entry = {"action": action, "reason": reason, "by": by, "at": now}
+    return [*activity.get("void_log", ()), entry]
+
+
+def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
+    """Cancel a sign-up and void its attendances. The hour bank reverses back-entries itself."""
+    decision = activity["void_log"][-1]
+    intervals = list(row["intervals"])
+    if unfinished := cut_short(row, now, decision["reason"]):
+        intervals.append(unfinished)
+    counted = [
+        interval
+        for interval in intervals
+        if not interval["void"] and interval["checked_in_by"] != BACK_ENTRY
+    ]
+    previous = row.get("voided") or {
+        **{name: row.get(name) for name in ("status", "reason", "first_in_at")},
+        "attendance_ids": [],
+    }
+    restorable = [interval["attendance_id"] for interval in counted if not _is_reversed(interval)]
+    changed = [_with_void(interval, True, decision, now) for interval in counted]
+    fields: dict[str, Any] = {
+        "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
+        "open": None,
+        "intervals": _replaced(intervals, changed),
+    }
+    if row["status"] not in _STAY_AS_THEY_ARE:
+        fields |= {"status": "cancelled", "reason": decision["reason"]}
+    return SignUpUpdate(fields, changed)
+
+
+def restore_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
+    """Undo ``void_sign_up``. Attendance that was struck out for another reason stays void."""
+    previous = row["voided"]
+    changed = [
+        _with_void(interval, False, activity["void_log"][-1], now)
+        for interval in row["intervals"]
+        if interval["attendance_id"] in previous["attendance_ids"]
+    ]
+    intervals = _replaced(row["intervals"], changed)
+    fields = {
+        "voided": None,
+        "status": previous["status"],
+        "reason": previous["reason"],
+        "intervals": intervals,
+    }
+    return SignUpUpdate(fields, changed, first_in(row, intervals) or previous["first_in_at"])
+
+
+def _is_reversed(interval: Interval) -> bool:
+    """Tell whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
+    return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
+
+
+def _with_void(interval: Interval, is_void: bool, decision: Record, now: datetime) -> Interval:
+    """Revise an attendance, keeping its times and the person who vouched for them."""
+    return revised(
+        interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
+    )
+
+
+def _replaced(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:
+    return list({interval["attendance_id"]: interval for interval in intervals + changed}.values())

@@ -1,0 +1,43 @@
+"""/activities/{id}/void and /restore: strike an activity from the records, and undo that."""
+
+from typing import Any
+
+from flask_smorest import Blueprint
+
+from services.activities.context import Context
+from services.activities.http.answers import ActivityAnswer
+from services.activities.http.inputs import Reason
+from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
+from services.activities.views.activities import shown
+from shared.web import allow, current
+from shared.web.revisions import etag
+
+
+def blueprint(context: Context) -> Blueprint:
+    """Build the routes; both return the updated activity."""
+    routes = Blueprint("voiding", __name__, url_prefix="/api/v1/activities")
+
+    def respond(request: VoidActivity) -> Any:
+        activity = shown(void_activity(request, context=context), context.store)
+        return activity, 200, etag(activity)
+
+    @routes.post("/<string:activity_id>/void")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def void(body: dict[str, str], activity_id: str) -> Any:
+        """Void an activity that was recorded twice or never held.
+
+        Its hours are reversed and it leaves all figures. With attendance, this takes a coordinator.
+        """
+        return respond(VoidActivity(activity_id, body["reason"], current()))
+
+    @routes.post("/<string:activity_id>/restore")
+    @allow("organiser")
+    @routes.arguments(Reason())
+    @routes.response(200, ActivityAnswer())
+    def restore(body: dict[str, str], activity_id: str) -> Any:
+        """Restore a voided activity with its attendance and hours."""
+        return respond(VoidActivity(activity_id, body["reason"], current(), undo=True))
+
+    return routes

@@ -1,0 +1,52 @@
+"""Void an activity or restore it. Sign-ups, hours and registers follow through its event."""
+
+from dataclasses import dataclass
+
+from services.activities.context import Context
+from services.activities.domain import facts, voiding
+from services.activities.operations.again import again
+from services.activities.operations.publishing.publish_activity import in_scope
+from shared.auth import Identity
+from shared.contracts.activities import ActivityCancelled, ActivityChanged
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
+
+
+@dataclass(frozen=True, slots=True)
+class VoidActivity:
+    """A request to void an activity or, with ``undo``, to restore it."""
+
+    activity_id: str
+    reason: str
+    by: Identity
+    undo: bool = False
+
+
+@again
+def void_activity(message: VoidActivity, *, context: Context) -> Document:
+    """Return the voided or restored activity.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, StillAhead, NotVoided, CoordinatorNeeded.
+    """
+    store, now, key = context.store, context.clock(), message.activity_id
+    activity = in_scope(key, message.by, store)
+    if is_repeat(activity):
+        return activity
+    transition = voiding.restore if message.undo else voiding.void
+    changes = transition(activity, message.reason, message.by.volunteer_id, now)
+    is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
+    if not is_coordinator and store.voiding.attendees(key):
+        raise voiding.CoordinatorNeeded
+    updated = {**activity, **changes, "revision": activity["revision"] + 1}
+    data = facts.activity_data(updated, voided=not message.undo)
+    if updated["status"] == "cancelled":
+        since = facts.instant(updated["cancelled_at"] or now)
+        data |= {"reason": updated["reason"], "cancelled_at": since}
+        event = fact(ActivityCancelled, key, data, at=now)
+    else:
+        event = fact(ActivityChanged, key, {**data, "changes": ["status"]}, at=now)
+    if not store.activities.save(activity, changes, [event]):
+        raise Changed()
+    return updated

@@ -1,0 +1,81 @@
+"""Queries for voiding and restoring activities. Fields, absent until the first voiding:
+
+activities.voided    None | {status, reason, cancelled_at} as they were before
+activities.void_log  [{action: voided | restored, reason, by, at}]
+sign_ups.voided      None | {status, reason, first_in_at} as they were before, and the
+                     ``attendance_ids`` that a restore brings back
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import datetime
+
+from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.activities.domain.credits import BACK_ENTRY
+from services.activities.domain.voiding import SignUpUpdate
+from services.activities.store import activities, sign_ups
+from services.activities.store.titles import squeezed
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import Fact
+
+_CHECKED_IN = {"open": {"$ne": None}}
+
+
+class Voiding:
+    """Reads and writes across an activity and all its sign-ups."""
+
+    def __init__(self, database: Db) -> None:
+        self._activities = database[activities.COLLECTION]
+        self._sign_ups = database[sign_ups.COLLECTION]
+
+    def duplicate_of(
+        self, organisation_id: str, title: str, start: datetime, end: datetime
+    ) -> Document | None:
+        """Return a counted activity of this organisation and title that overlaps the times."""
+        overlaps = {"cancelled": None, "start": {"$lt": end}, "end": {"$gt": start}}
+        query = {
+            "status": {"$in": ["published", "ended", "closed"]},
+            "ends_at": {"$gt": start},
+            "organisation_id": organisation_id,
+            "search": squeezed(title),
+            "shifts": {"$elemMatch": overlaps},
+        }
+        return self._activities.find_one(query, {"outbox": 0})
+
+    def attendees(self, activity_id: str) -> int:
+        """Count the people with any attendance record at an activity."""
+        query = {"activity_id": activity_id, "$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
+        return len(self._sign_ups.distinct("volunteer_id", query))
+
+    def ever_voided(self, activity_ids: Collection[str]) -> list[str]:
+        """Return the ids of the activities that are voided or were restored."""
+        query = {"_id": {"$in": list(activity_ids)}, "void_log": {"$exists": True}}
+        return [row["_id"] for row in self._activities.find(query, {"_id": 1})]
+
+    def outdated(self, activity: Document, limit: int, session: ClientSession) -> list[Document]:
+        """Return sign-ups that still have to be voided or restored to match their activity."""
+        query: Document = {"voided": {"$ne": None}}
+        if activity["voided"]:
+            counted = {"$elemMatch": {"void": False, "checked_in_by": {"$ne": BACK_ENTRY}}}
+            query = {"$or": [{"voided": None}, {"intervals": counted}, _CHECKED_IN]}
+        query["activity_id"] = activity["_id"]
+        return list(self._sign_ups.find(query, {"outbox": 0}, limit=limit, session=session))
+
+    def save(
+        self,
+        updates: Iterable[tuple[Document, SignUpUpdate, Sequence[Fact]]],
+        session: ClientSession,
+    ) -> None:
+        """Write sign-ups that were read in this transaction, each with its events."""
+        writes = []
+        for row, update, events in updates:
+            change = sign_ups.Change(row, update.fields, events).update()
+            change["$inc"] = {"revision": 1}
+            if update.first_in_at:
+                change["$set"]["first_in_at"] = update.first_in_at
+            else:
+                change["$unset"] = {"first_in_at": ""}
+            writes.append(UpdateOne({"_id": row["_id"]}, change))
+        if writes:
+            self._sign_ups.bulk_write(writes, session=session)
