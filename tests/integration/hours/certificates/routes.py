@@ -41,6 +41,9 @@ ROUTES = {
         [401, 403, 403, 403, 403, 200, 403, 200, 403],
         {"reason": "误开"},
     ),
+    "reading who signs": Route(
+        "GET", f"/api/v1/certificates/issuers/{TOWN}", [401, 403, 403, 403, 403, 200, 403, 200, 200]
+    ),
     "naming who signs": Route(
         "PUT",
         f"/api/v1/certificates/issuers/{TOWN}",

@@ -33,6 +33,9 @@ SHOP = {
     "offering": Route(
         "POST", "/api/v1/offers", [401, 403, 403, 403, 403, 201, 403, 201, 201], OFFER
     ),
+    "reading an offer": Route(
+        "GET", "/api/v1/offers/{offer}", [401, 403, 403, 200, 403, 200, 403, 200, 200]
+    ),
     "changing an offer": Route(
         "PATCH",
         "/api/v1/offers/{offer}",
