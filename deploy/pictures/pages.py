@@ -6,15 +6,16 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, get_args
 
 import click
 from PIL import Image
 from playwright.sync_api import Browser, sync_playwright
 
 from deploy.demo.client import Client
-from deploy.example import programme
+from deploy.example import tour
 from deploy.example.beginning import Beginning
+from deploy.example.language import Language
 from deploy.local.chromium import find_chromium
 from deploy.local.first_people import found_first_people
 from deploy.local.stack import Stack
@@ -53,39 +54,43 @@ PAGES = (
 
 def pages() -> dict[str, bytes]:
     """Each page in both languages, by file name, with the picture composed of some of them."""
-    with _example() as (url, today), chromium() as browser:
-        taken = {
-            f"{page.name}.{page.width}.{language}": _take(browser, url, today, page, language)
-            for page in PAGES
-            if page.width
-            for language in ("zh", "en")
-        }
-    found = {f"pages/{name}.png": small_png(image) for name, image in taken.items()}
-    return found | {"product.png": composed(taken)}
+    pictures = {}
+    for language in get_args(Language):
+        shown = [page for page in PAGES if page.width]
+        with _example(language) as (url, today), chromium() as browser:
+            taken = {page.name: _take(browser, url, today, page, language) for page in shown}
+        for page in shown:
+            pictures[f"pages/{page.name}.{page.width}.{language}.png"] = small_png(taken[page.name])
+        pictures[f"product.{language}.png"] = composed(taken)
+    return pictures
 
 
 @contextmanager
-def _example() -> Iterator[tuple[str, Today]]:
-    """Its address, and what is to see there."""
+def _example(language: Language) -> Iterator[tuple[str, Today]]:
+    """Run the example in one language; yield its URL, access tokens and record ids."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
-        beginning = Beginning(Path(name), wanted=True)
+        beginning = Beginning(Path(name), wanted=True, language=language)
         with Stack(Path(name), prepare=beginning.prepare) as stack:
             first = found_first_people(stack)
             beginning.complete(stack, first, lambda _: None)
+            tour.disable(Path(name))  # the manual shows the pages as an office sees them
             client, tokens = Client(stack.url, connections=1), {}
             for one in first:
                 asked = {"phone": one.phone, "password": one.password}
                 signed = client.must("POST", "/api/v1/sessions", asked)
                 tokens[one.role] = signed["access_token"]
-            yield stack.url, Today(tokens, _shown_there(client, tokens["volunteer"]))
+            yield stack.url, Today(tokens, _record_ids(client))
 
 
-def _shown_there(client: Client, token: str) -> dict[str, str]:
-    mine = client.get("/api/v1/sign-ups/mine", token)["items"]
-    hers = min(mine, key=lambda one: str(one["start"]))  # what is on now
-    ahead = client.get("/api/v1/activities?limit=50")["items"]
-    [coming] = [one["activity_id"] for one in ahead if one["title"] == programme.AHEAD[0].title]
-    return {"now": hers["activity_id"], "shift": hers["shift_id"], "coming": coming}
+def _record_ids(client: Client) -> dict[str, str]:
+    """Return the ids of the activity and shift under way, and of the next activity."""
+    activities = client.get("/api/v1/activities?limit=50")["items"]
+    now, coming, *_ = sorted(activities, key=lambda activity: str(activity["shifts"][0]["start"]))
+    return {
+        "now": now["activity_id"],
+        "shift": now["shifts"][0]["shift_id"],
+        "coming": coming["activity_id"],
+    }
 
 
 @contextmanager

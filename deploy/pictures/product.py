@@ -7,8 +7,8 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter
 from deploy.pictures.photographs import small_png
 
 _SHEET, _GROUND = (1280, 800), "#f3e9e3"
-_DESK = ("office.1280.zh", (40, 60), 900, 620)  # where, how wide, how high it is cut
-_PHONES = (("front.390.zh", (770, 110), 230, 500), ("screen.390.zh", (1020, 190), 230, 500))
+_DESK = ("office", (40, 60), 900, 620)  # where, how wide, how high it is cut
+_PHONES = (("front", (770, 110), 230, 500), ("screen", (1020, 190), 230, 500))
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
 
 
