@@ -39,21 +39,21 @@ class PasswordTooLong(Invalid):
 
 
 class PasswordTooCommon(Invalid):
-    """Raised for a password that is guessed among the first."""
+    """Raised for a password that is common or built from its owner's data."""
 
-    zh = "这个密码太常见，容易被猜到，请换一个。"
-    en = "This password is among the first that are guessed. Please choose another."
+    zh = "这个密码太常见，或用了本人的姓名、生日、手机号、证件号、志愿者编号，请换一个。"
+    en = (
+        "This password is too common, or is built from your name, date of birth, phone, identity "
+        "or volunteer number. Please choose another."
+    )
 
 
-def check_password(password: str, *, personal: tuple[str, ...], field: str = "password") -> None:
-    """Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon.
-
-    ``personal`` are words an acquaintance knows: phone, birth date, spelt name.
-    """
+def check_password(password: str, *, field: str = "password") -> None:
+    """Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon."""
     if len(password) < SHORTEST:
         raise PasswordTooShort(field=field, shortest=SHORTEST)
     if len(password) > LONGEST:
         raise PasswordTooLong(field=field, longest=LONGEST)
     plain = password.casefold()
-    if plain in COMMONEST or plain in personal or len(set(plain)) == 1:
+    if plain in COMMONEST or len(set(plain)) == 1:
         raise PasswordTooCommon(field=field)

@@ -6,12 +6,16 @@ tests, where thousands register in a minute, and never for real people.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import date
 from threading import BoundedSemaphore
 
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from services.volunteers.domain.passwords import COMMONEST, PasswordTooCommon, check_password
+from services.volunteers.domain.personal_data import PersonalData
+from services.volunteers.store.phones import national
+from services.volunteers.store.spelling import spellings
 from shared.refusal import TooMany
 
 _PROFILES = {
@@ -23,6 +27,17 @@ _FEWEST_GUESSES = 100_000  # months, at the pace that ``domain/patience.py`` lea
 _LOOKED_AT = 20  # characters: what is hard to guess so far stays so, and more would take long
 
 
+def personal_data(name: str, phone: str | None, born: date, *numbers: str) -> PersonalData:
+    """Collect the data that a person's password must not be built from."""
+    return PersonalData(spellings(name), [national(phone) if phone else "", *numbers], born)
+
+
+def _is_weak(text: str) -> bool:
+    from zxcvbn import zxcvbn  # 14 MB of words: only where passwords are set
+
+    return not text or zxcvbn(text[:_LOOKED_AT], user_inputs=COMMONEST)["guesses"] < _FEWEST_GUESSES
+
+
 class Passwords:
     """Hashes and checks passwords; ``workers`` at once, the rest wait or are told to come back."""
 
@@ -31,14 +46,15 @@ class Passwords:
         self._places = BoundedSemaphore(workers)
         self._nobody = self._hasher.hash("nobody has this password")
 
-    def check(self, password: str, *, personal: tuple[str, ...], field: str = "password") -> None:
-        """Raises what ``check_password`` raises, and PasswordTooCommon for what is guessed early:
-        common words, names, dates, rows of keys, and what people make of them."""
-        check_password(password, personal=personal, field=field)
-        from zxcvbn import zxcvbn  # 14 MB of words: only where passwords are set
+    def check(self, password: str, *, owner: PersonalData, field: str = "password") -> None:
+        """Refuse a password that is easy to guess, also once the owner's data is taken out of it.
 
-        looked_at = password[:_LOOKED_AT]
-        if zxcvbn(looked_at, user_inputs=COMMONEST)["guesses"] < _FEWEST_GUESSES:
+        Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon.
+        """
+        check_password(password, field=field)
+        remainder = owner.remainder(password)
+        is_personal = owner.occurs_in(password) or (remainder is not None and _is_weak(remainder))
+        if is_personal or _is_weak(password):
             raise PasswordTooCommon(field=field)
 
     def hash(self, password: str) -> str:

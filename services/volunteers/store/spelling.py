@@ -26,11 +26,20 @@ def readings(name: str) -> list[str]:
     王小芳 gives wangxiaofang and wxf; 单于 gives shanyu, sy, chanyu, cy, …. Names in other
     letters give their letters without accents and their words' initials.
     """
-    choices = [_readings_of(piece, first=at == 0) for at, piece in enumerate(_pieces(name))]
     spelt: list[str] = []
-    for reading in islice(product(*choices), _MOST_READINGS):
+    for reading in _syllables(name):
         spelt += ["".join(reading), "".join(syllable[:1] for syllable in reading)]
     return list(dict.fromkeys(spelt))
+
+
+def spellings(name: str) -> list[tuple[str, ...]]:
+    """Return the name as written and in each reading, split into characters, syllables or words."""
+    return [tuple(_pieces(name)), *_syllables(name)]
+
+
+def _syllables(name: str) -> list[tuple[str, ...]]:
+    choices = [_readings_of(piece, first=at == 0) for at, piece in enumerate(_pieces(name))]
+    return list(islice(product(*choices), _MOST_READINGS))
 
 
 def name_found_by(name: str) -> dict[str, Any]:

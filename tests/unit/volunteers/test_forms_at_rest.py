@@ -1,6 +1,7 @@
 """Phones, pinyin, sealed numbers, keys and hashed passwords."""
 
 import base64
+from datetime import date
 from threading import Thread
 from typing import Any
 
@@ -10,7 +11,7 @@ from environs import ValidationError
 
 from services.volunteers.domain.documents import read_document
 from services.volunteers.domain.passwords import PasswordTooCommon
-from services.volunteers.store.passwords import Passwords
+from services.volunteers.store.passwords import Passwords, personal_data
 from services.volunteers.store.phones import PhoneUnreadable, masked, national, read_phone
 from services.volunteers.store.sealing import KeyRetired, Vault
 from services.volunteers.store.spelling import readings
@@ -154,7 +155,7 @@ def test_the_standard_profile_is_no_weaker_than_owasp_asks() -> None:
 )
 def test_what_is_really_common_is_no_password(common: str) -> None:
     with pytest.raises(PasswordTooCommon):
-        Passwords("quick", 1).check(common, personal=())
+        Passwords("quick", 1).check(common, owner=personal_data("王芳", None, date(1970, 1, 2)))
 
 
 @pytest.mark.parametrize(
@@ -162,7 +163,7 @@ def test_what_is_really_common_is_no_password(common: str) -> None:
     ["ai-xin-00000042", "fulian-hu-zhen", "春风十里不如你啊", "horse battery 7"],
 )
 def test_what_few_would_think_of_is_one(fair: str) -> None:
-    Passwords("quick", 1).check(fair, personal=())
+    Passwords("quick", 1).check(fair, owner=personal_data("王芳", None, date(1970, 1, 2)))
 
 
 def test_only_so_many_passwords_are_hashed_at_once() -> None:

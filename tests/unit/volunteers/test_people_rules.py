@@ -122,14 +122,14 @@ def test_the_example_of_the_standard_for_numbers() -> None:
 
 
 def test_passwords() -> None:
-    check_password("八个字的好密码呀", personal=())
-    for bad in ("password", "Password", "11111111", "Woaini1314", "13800138000"):
+    check_password("八个字的好密码呀")
+    for bad in ("password", "Password", "11111111", "Woaini1314"):
         with pytest.raises(PasswordTooCommon):
-            check_password(bad, personal=("13800138000",))
+            check_password(bad)
     with pytest.raises(PasswordTooShort):
-        check_password("seven77", personal=())
+        check_password("seven77")
     with pytest.raises(PasswordTooLong):
-        check_password("x1" * 65, personal=())
+        check_password("x1" * 65)
 
 
 def test_waiting_doubles_and_ends() -> None:

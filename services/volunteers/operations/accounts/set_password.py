@@ -5,16 +5,20 @@ entered by somebody, shows her document to a coordinator and gets a code that wo
 """
 
 import secrets
-from datetime import datetime, timedelta
+from contextlib import suppress
+from datetime import date, datetime, timedelta
 
+from cryptography.exceptions import InvalidTag
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import StandingUnfit
 from services.volunteers.store import Store
-from services.volunteers.store.phones import national
+from services.volunteers.store.passwords import personal_data
 from services.volunteers.store.records import again
+from services.volunteers.store.sealing import KeyRetired
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
 from shared.refusal import Invalid
@@ -124,9 +128,12 @@ def replace_password(volunteer_id: str, new: str, context: Context, **more: str)
     """Check, hash and save; whoever held a session by the old password loses it. One's own change
     leaves ``provisional_by`` as it is: who took an account over could make it as well."""
     person = context.store.people.get(volunteer_id)
-    day = person["birth_date"].replace("-", "")
-    known = (national(person["phone"]) if person["phone"] else "", day, *person["pinyin"])
-    context.store.passwords.check(new, personal=known, field="new_password")
+    numbers, born = [person["number"]], date.fromisoformat(person["birth_date"])
+    if person["identity"]["kind"] != UNVERIFIED:
+        with suppress(KeyRetired, InvalidTag):  # a lost key must not lock the owner out
+            numbers.append(context.store.vault.open(person["identity"], volunteer_id).number)
+    owner = personal_data(person["name"], person["phone"], born, *numbers)
+    context.store.passwords.check(new, owner=owner, field="new_password")
     hashed = context.store.passwords.hash(new)
 
     def work(session: ClientSession) -> None:

@@ -12,12 +12,13 @@ from services.volunteers.domain import documents, names, numbers, volunteers
 from services.volunteers.domain.ages import Ages, check_age
 from services.volunteers.domain.days import read_day
 from services.volunteers.domain.organisations import read_area
+from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
+from services.volunteers.store.passwords import personal_data
 from services.volunteers.store.people import NumberTaken, SameCommand
-from services.volunteers.store.phones import national, read_phone
-from services.volunteers.store.spelling import readings
+from services.volunteers.store.phones import read_phone
 from shared.contracts.volunteer_fields import FIELDS
 from shared.ids import command_id
 from shared.storage.mongo import Document
@@ -98,8 +99,9 @@ def build_person(
     volunteers.check_mail(asked.email, asked.wants_email)
     name, phone = names.read_name(asked.name), read_phone(asked.phone, own.phone_region)
     if asked.password is not None:
-        known = (national(phone), birth_date.strftime("%Y%m%d"), *readings(name))
-        store.passwords.check(asked.password, personal=known)
+        identity_number = "" if document.kind == UNVERIFIED else document.number
+        owner = personal_data(name, phone, birth_date, identity_number)
+        store.passwords.check(asked.password, owner=owner)
     return {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
