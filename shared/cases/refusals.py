@@ -24,6 +24,13 @@ class OwnCase(Forbidden):
     en = "You cannot decide about yourself or your own work. Please let somebody else do it."
 
 
+class UnknownPerson(Invalid):
+    """Raised when a field names nobody, or somebody outside the caller's organisations."""
+
+    zh = "您管理的组织中没有这个人。"
+    en = "There is no such person in the organisations you manage."
+
+
 class FieldMissing(Invalid):
     """Raised when a step asks for something that was not said."""
 

@@ -4,7 +4,7 @@
 people and organisations.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
@@ -12,8 +12,9 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from shared.auth import Identity
-from shared.cases.kind import Kind, Record, Step
+from shared.cases.kind import Field, Kind, Record, Step
 from shared.cases.own import kept
+from shared.cases.refusals import UnknownPerson
 from shared.cases.standing import found, must_be_hers, place_of, rows_of
 from shared.contracts.envelope import Contract
 from shared.ids import command_id
@@ -57,7 +58,9 @@ def file(kind: Kind, typed: Mapping[str, Any], *, by: Identity, context: Any) ->
     key = command_id()
 
     def write(session: ClientSession) -> Document:
-        return file_in(session, key, kind, typed, by=by, context=context)
+        record = file_in(session, key, kind, typed, by=by, context=context)
+        _check_people(kind, kind.asked, typed, {}, by, context)  # a refusal undoes the write
+        return record
 
     done: Document = context.store.transaction(write)
     return done
@@ -106,6 +109,7 @@ def change(
             return before
         if kind.ended(kind.state_of(before)):
             raise kind.settled
+        _check_people(kind, kind.changed, typed, before, by, context)
         own = kept(kind, typed, path, context, before)
         case = Case({**before, **typed, **own}, typed, by, context.clock(), context, session, rows)
         kind.then(case)
@@ -136,6 +140,7 @@ def take(
         for asked in step.asks:
             if asked.needed and typed.get(asked.kept) in (None, ""):
                 raise asked.missing(field=asked.name)
+        _check_people(kind, step.asks, typed, {}, by, context)
         case = Case(dict(before), typed, by, context.clock(), context, session, rows)
         said = {one.kept: typed.get(one.kept, one.blank) for one in step.asks}
         case.record[step.kept] = {"by": by.volunteer_id, "at": case.at, **said}
@@ -152,6 +157,23 @@ def take(
 
     done: Document = context.store.transaction(write)
     return done
+
+
+def _check_people(
+    kind: Kind, fields: Iterable[Field], values: Record, before: Record, by: Identity, context: Any
+) -> None:
+    """Raise UnknownPerson unless each newly named person is the caller or in the caller's scope.
+
+    A case shows the names of its people. Its subject is left to ``kind.begin``, if there is one.
+    """
+    for definition in fields:
+        if definition.kind != "person" or (kind.begin and definition.kept == kind.hers):
+            continue
+        person_id = values.get(definition.kept)
+        if person_id and person_id not in (by.volunteer_id, before.get(definition.kept)):
+            person = context.store.copies.person(person_id)
+            if person is None or not by.reaches("organiser", person["organisation_path"]):
+                raise UnknownPerson(field=definition.name)
 
 
 def _writes(before: Record, case: Case) -> Document:
