@@ -77,7 +77,11 @@ def _identify() -> Identity | None:
 def holder(token: str, kernel: Any, environ: Mapping[str, Any]) -> Identity:
     """Who holds this access token. Raises NotSignedIn when it is forged or over, or was ended."""
     who = verify(token, kernel.settings.token_public_key, kernel.clock())
-    key = environ.get(KEY)
+    # A revoked token may only retry the API command that revoked it: never a read or a page.
+    is_api_command = environ.get("REQUEST_METHOD") in _COMMANDS and environ["PATH_INFO"].startswith(
+        "/api/"
+    )
+    key = environ.get(KEY) if is_api_command else None
     command = idempotency.command_of(who.volunteer_id, environ["PATH_INFO"], key) if key else ""
     if kernel.endings.over(who, command):
         raise NotSignedIn

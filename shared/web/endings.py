@@ -27,7 +27,7 @@ class Endings:
             self._look()
         found = (self._ended.get(one) for one in (who.volunteer_id, who.session_id))
         ends = [one for one in found if one and who.since < one[0]]
-        return bool(ends) and not (command and any(command == one[1] for one in ends))
+        return bool(ends) and not (command and all(command == one[1] for one in ends))
 
     def _look(self) -> None:
         """MongoDB's own trouble is told by whoever meets it; what was known holds meanwhile."""
