@@ -2,6 +2,8 @@
 
 from flask import Response, current_app, request
 
+from shared.web.door import is_https
+
 SESSION = "session"  # the access token: everywhere, for as long as it can be renewed
 RENEWAL = "renewal"  # the refresh token: sent to /session only
 SIGNED = "signed"  # says that a session was begun here
@@ -51,9 +53,7 @@ def drop(response: Response, name: str, *, path: str = "/") -> None:
 
 def secure() -> bool:
     """Whether readers come by https: as PUBLIC_URL says it, whatever stands between, or nginx."""
-    public: str = current_app.extensions["kindhours"].settings.public_url
-    told = request.headers.get("X-Forwarded-Proto", request.scheme)
-    return public.lower().startswith("https:") or told == "https"
+    return is_https(current_app, request.environ)
 
 
 def _known_as(name: str) -> str:

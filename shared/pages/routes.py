@@ -27,8 +27,6 @@ _POLICY = (
 LARGEST_UPLOAD = 11 * 1024 * 1024  # bytes: a proof of 10 MB and its form
 _HEADERS = {
     "Content-Security-Policy": _POLICY,
-    "Referrer-Policy": "same-origin",
-    "X-Frame-Options": "DENY",
     "Vary": "Cookie, Accept-Language",
 }
 
@@ -130,8 +128,6 @@ def _forget(_: BaseException | None = None) -> None:
 def _leave(response: Response) -> Response:
     for name, value in _HEADERS.items():
         response.headers.setdefault(name, value)
-    if cookies.secure():
-        response.headers.setdefault("Strict-Transport-Security", "max-age=31536000")
     if "/parts/" not in request.path:
         cookies.keep_choices(response)
     return response

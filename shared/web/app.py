@@ -6,14 +6,13 @@ from typing import Any
 
 from flask import Flask
 from flask_smorest import Blueprint
-from flask_swagger_ui import get_swaggerui_blueprint
 
 from shared import logs
 from shared.clock import Clock
 from shared.settings import Settings
 from shared.storage.format import Format
 from shared.storage.mongo import Db
-from shared.web import access, health, problems, revisions
+from shared.web import access, docs, health, problems, revisions
 from shared.web.door import LARGEST_BODY, Door
 from shared.web.endings import Endings
 from shared.web.gate import Gate
@@ -58,7 +57,7 @@ def create_app(
         api.register_blueprint(blueprint)
     problems.register(app)
     app.register_blueprint(health.blueprint(settings.service))
-    app.register_blueprint(_docs(settings.service, title))
+    app.register_blueprint(docs.blueprint(settings.service, title))
     access.refuse_unguarded(app)
     app.wsgi_app = Door(app)  # type: ignore[method-assign]
     return app
@@ -93,9 +92,3 @@ def _config(service: str, title: str) -> dict[str, Any]:
             "security": [{"bearer": []}],
         },
     }
-
-
-def _docs(service: str, title: str) -> Any:
-    return get_swaggerui_blueprint(
-        f"/api/{service}/docs", f"/api/{service}/openapi.json", {"app_name": title}
-    )
