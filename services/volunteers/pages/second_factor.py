@@ -68,7 +68,11 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
             set_second_factor(code, **_mine(context))
 
         if form.attempt(act):
-            return done("/me", "两步验证已开启。", "Two-step sign-in is on.")
+            return done(
+                "/me",
+                "两步验证已开启，其他设备已退出登录。",
+                "Two-step sign-in is on. Your other devices were signed out.",
+            )
         return page(form)
 
     @routes.post("/me/second-factor/off")
@@ -77,7 +81,11 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
         """The password alone again."""
         form = Form()
         if form.attempt(lambda: turn_off_second_factor(_password(form), **_mine(context))):
-            return done("/me", "两步验证已关闭。", "Two-step sign-in is off.")
+            return done(
+                "/me",
+                "两步验证已关闭，其他设备已退出登录。",
+                "Two-step sign-in is off. Your other devices were signed out.",
+            )
         return page(form)
 
 

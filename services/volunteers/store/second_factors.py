@@ -14,11 +14,11 @@ from urllib.parse import quote
 
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
+from pymongo.client_session import ClientSession
 
 from services.volunteers.store.people import People
 from services.volunteers.store.sealing import Vault
 from shared.storage.mongo import Document
-from shared.storage.repeats import marking
 
 _SECRET_BYTES, _DIGITS, _STEP_SECONDS = 20, 6, 30
 
@@ -36,7 +36,7 @@ class SecondFactors:
         self._rows.update_one({"_id": person["_id"]}, {"$set": {"second_factor_offered": kept}})
         return b32encode(secret).decode()
 
-    def confirm(self, person: Document, code: str, at: datetime) -> bool:
+    def confirm(self, person: Document, code: str, at: datetime, session: ClientSession) -> bool:
         """Whether ``code`` is of the secret that was offered: it is asked for from now on."""
         offered: Document = person.get("second_factor_offered") or {}
         step = self._step_of(offered, person["_id"], code, at) if offered else None
@@ -46,10 +46,8 @@ class SecondFactors:
             "$set": {"second_factor": {**offered, "since": at, "last": step}},
             "$unset": {"second_factor_offered": ""},
         }
-        if mark := marking():
-            change["$push"] = mark
         same = {"_id": person["_id"], "second_factor_offered.sealed": offered["sealed"]}
-        return bool(self._rows.update_one(same, change).matched_count)
+        return bool(self._rows.update_one(same, change, session=session).matched_count)
 
     def take(self, person: Document, code: str, at: datetime) -> bool:
         """Whether ``code`` is one of now, and comes for the first time."""

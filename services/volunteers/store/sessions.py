@@ -99,6 +99,14 @@ class Sessions:
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._endings.note(volunteer_id, at, session)
 
+    def end_others(
+        self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession
+    ) -> None:
+        """End a volunteer's sessions and their access tokens, except the session ``kept_id``."""
+        query = {"volunteer_id": volunteer_id, "_id": {"$ne": kept_id}}
+        for other in list(self.collection.find(query, {"volunteer_id": 1}, session=session)):
+            self.end(other, at, session)
+
     def _following(self, session_id: str, secret: str) -> str:
         """The next secret: random, or the same again for the same secret and command."""
         chance = secrets.token_bytes(_HALF)

@@ -2,6 +2,8 @@
 
 from datetime import datetime
 
+from pymongo.client_session import ClientSession
+
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
 from services.volunteers.domain.patience import (
@@ -11,7 +13,6 @@ from services.volunteers.domain.patience import (
 from services.volunteers.operations.accounts.confirm_password import confirm_password
 from services.volunteers.operations.accounts.set_password import sign_in_changed
 from services.volunteers.store import Store
-from services.volunteers.store.records import again
 from services.volunteers.store.second_factors import address_of
 from shared.auth import Identity
 from shared.refusal import Forbidden, Invalid
@@ -73,15 +74,20 @@ def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
     if is_repeat(person):
         return
     context.store.throttles.count("second factor", actor.volunteer_id, at=at)
-    if not context.store.second_factors.confirm(person, code, at):
-        raise OneTimeCodeWrong(field="one_time_code")
+
+    def work(session: ClientSession) -> None:
+        if not context.store.second_factors.confirm(person, code, at, session):
+            raise OneTimeCodeWrong(field="one_time_code")
+        _notify_and_sign_out(person, actor, context, session)
+
+    context.store.transaction(work)
     context.store.throttles.succeeded("second factor", actor.volunteer_id)
 
 
 def turn_off_second_factor(password: str | None, *, actor: Identity, context: Context) -> None:
     """Ask for the password alone again. Raises what confirm_password raises."""
     confirm_password(password, actor=actor, context=context)
-    _remove(actor.volunteer_id, context)
+    _remove(actor.volunteer_id, actor, context)
 
 
 def recover_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
@@ -97,15 +103,24 @@ def recover_second_factor(volunteer_id: str, *, actor: Identity, context: Contex
     context.store.accesses.note(
         actor.volunteer_id, [volunteer_id], "second_factor", context.clock()
     )
-    return _remove(volunteer_id, context)
+    return _remove(volunteer_id, actor, context)
 
 
-def _remove(volunteer_id: str, context: Context) -> Document:
-    def work() -> Document:
-        person = context.store.people.get(volunteer_id)
-        if not person.get("second_factor"):
+def _remove(volunteer_id: str, actor: Identity, context: Context) -> Document:
+    def work(session: ClientSession) -> Document:
+        person = context.store.people.get(volunteer_id, session)
+        if not person.get("second_factor") or is_repeat(person):
             return person
-        told = sign_in_changed(person, "second_factor", context.clock())
-        return context.store.people.change_silently(person, {"second_factor": None}, events=[told])
+        _notify_and_sign_out(person, actor, context, session)
+        return context.store.people.change_silently(person, {"second_factor": None}, session)
 
-    return again(work)
+    return context.store.transaction(work)
+
+
+def _notify_and_sign_out(
+    person: Document, actor: Identity, context: Context, session: ClientSession
+) -> None:
+    """Notify the owner, and end every session but the one that made the change."""
+    at = context.clock()
+    context.store.people.tell(person["_id"], sign_in_changed(person, "second_factor", at), session)
+    context.store.sessions.end_others(person["_id"], actor.session_id, at, session)

@@ -95,8 +95,10 @@ def sign_in(asked: SignIn, *, context: Context) -> Signed:
     _renew_hash(person, asked.password, context.store)
     trace.leave("signed in")
     token = context.store.sessions.begin(person["_id"], asked.device, at)
-    if context.store.people.get(person["_id"]).get("not_before") != person.get("not_before"):
-        sign_out(token, context=context)  # her password was changed while it was compared
+    if _credentials_version(context.store.people.get(person["_id"])) != _credentials_version(
+        person
+    ):
+        sign_out(token, context=context)  # they changed while they were being checked
         raise SignInFailed()
     return signed(person, token, context.settings, at)
 
@@ -122,6 +124,10 @@ class _Trace:
         went_well = outcome == "signed in"
         device = self.asked.device
         self.store.sign_ins.note(self.whose, self.place, device, self.at, went_well=went_well)
+
+
+def _credentials_version(person: Document) -> tuple[datetime | None, datetime | None]:
+    return person.get("not_before"), (person.get("second_factor") or {}).get("since")
 
 
 def _ask_for_code(person: Document, trace: _Trace) -> None:
