@@ -52,7 +52,9 @@ def _record(routes: Blueprint, context: Context) -> None:
     def change_me(fields: Plain) -> Tagged:
         """Change my contact, language, skills, kinds of service, residence or organisation."""
         mine = current()
-        person = change_details(mine.volunteer_id, fields, actor=mine, context=context)
+        person = change_details(
+            mine.volunteer_id, fields, actor=mine, context=context, trust_recent_sign_in=True
+        )
         return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.get("/me/accesses")

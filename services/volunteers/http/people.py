@@ -69,7 +69,9 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @if_match(lambda key: look_at_volunteer(key, actor=current(), context=context))
     def change(fields: Plain, volunteer_id: str) -> Tagged:
         """Put right what stands in a record of my scope."""
-        person = change_details(volunteer_id, fields, actor=current(), context=context)
+        person = change_details(
+            volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
+        )
         return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.post("/<string:volunteer_id>/sign-in-code")

@@ -11,18 +11,22 @@ _JUST_NOW = timedelta(minutes=10)
 
 
 class PasswordNeeded(Invalid):
-    """Raised when somebody who signed in a while ago would change her phone or e-mail: a phone
-    that was left lying is not enough for that."""
+    """Raised when phone, e-mail or second factor would change without the password."""
 
-    zh = "为了保护您的账号，更改手机号或邮箱前，请输入现在的密码。"
-    en = "To protect your account, type your present password to change phone or e-mail."
+    zh = "为了保护您的账号，请输入当前密码以确认此项更改。"
+    en = "To protect your account, enter your current password to confirm this change."
 
 
-def confirm_password(password: str | None, *, actor: Identity, context: Context) -> None:
-    """Unless she signed in minutes ago. Raises PasswordNeeded, PasswordDiffers, TooManyTries."""
+def confirm_password(
+    password: str | None, *, actor: Identity, context: Context, always: bool = False
+) -> None:
+    """Check the caller's password; unless ``always``, a sign-in minutes ago counts instead.
+
+    Raises PasswordNeeded, PasswordDiffers, TooManyTries.
+    """
     at = context.clock()
     began = context.store.sessions.began(actor.session_id)
-    if began and at - began <= _JUST_NOW:
+    if not always and began and at - began <= _JUST_NOW:
         return
     if not password:
         raise PasswordNeeded(field="password")

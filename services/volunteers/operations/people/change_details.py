@@ -25,7 +25,12 @@ _AS_GIVEN = ("sex", "email", "wants_email", "language")
 
 
 def change_details(
-    volunteer_id: str, typed: Mapping[str, Any], *, actor: Identity, context: Context
+    volunteer_id: str,
+    typed: Mapping[str, Any],
+    *,
+    actor: Identity,
+    context: Context,
+    trust_recent_sign_in: bool = False,
 ) -> Document:
     """The record after the change; ``typed`` holds only what shall change.
 
@@ -33,6 +38,7 @@ def change_details(
     date, document, guardian and qualifications; these last are never one's own to give. Raises
     OutOfScope, RanksAbove, OwnQualification, AlreadyRegistered, StandingUnfit, and refusals that
     name the field; for one's own phone and e-mail also PasswordNeeded and PasswordDiffers.
+    Only the API may ``trust_recent_sign_in`` instead: browsers are left unattended.
     """
     if actor.volunteer_id == volunteer_id and "qualifications" in typed:
         raise volunteers.OwnQualification(field="qualifications")
@@ -50,7 +56,9 @@ def change_details(
             return person
         reached = [name for name in ("phone", "email") if name in changes]
         if reached and actor.volunteer_id == volunteer_id:
-            confirm_password(typed.get("password"), actor=actor, context=context)
+            confirm_password(
+                typed.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
+            )
         changes |= _givers(person, reached, actor, context.store)
         events = [sign_in_changed(person, name, context.clock()) for name in reached]
         return _save(person, changes, events, context)

@@ -27,6 +27,7 @@ def test_contact_and_skills_are_changed(house: House) -> None:
     form = form_with(browser.get("/me/contact"), "skills")
     form["phone"], form["skills"], form["language"] = "138 1234 0009", "急救、手语", "en"
     form["email"], form["wants_email"] = "wang@example.org", True
+    form["password"] = PASSWORD
     page = form.submit().follow()
     assert "Your record was changed." in page.text
     person = house.who("volunteer")
