@@ -38,7 +38,7 @@ def plan_items(today: date) -> list[PlanItem]:
     """Return an item for each kind of activity in each year in which one takes place."""
     schedule: dict[tuple[int, str], list[Event]] = {}
     courses = (programme.COURSE, programme.NEXT_COURSE)
-    for event in (*programme.saturdays(today), *programme.PAST, *programme.AHEAD, *courses):
+    for event in (*programme.saturdays(today), *programme.past(today), *programme.AHEAD, *courses):
         if event.kind in _ITEMS:
             year = (today + timedelta(days=event.day)).year
             schedule.setdefault((year, event.kind), []).append(event)
@@ -58,6 +58,6 @@ def _plan_item(year: int, kind: str, events: list[Event], today: date) -> PlanIt
     for name, gives in (("sessions", "service"), ("courses", "training")):
         if days := [event.day for event in events if event.gives == gives]:
             targets[name] = target(sum(day < 0 for day in days), len(days))
-    if guests := sum(event.guests for event in events if event in programme.CLOSED):
+    if guests := sum(event.guests for event in events if event.title in programme.CLOSED):
         targets["people"] = target(guests, 0, step=10)
     return PlanItem(kind, *_ITEMS[kind], year, first.month, last.month, targets)

@@ -67,7 +67,7 @@ PAST = (
     Event("困境妇女入户慰问", _OLD, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
     Event("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
 )
-CLOSED = tuple(event for event in PAST if event.day < -5)
+CLOSED = {event.title for event in PAST if event.day < -5}
 """More recent activities still wait for their organisers to close them."""
 AHEAD = (
     Event("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
@@ -112,6 +112,16 @@ def saturdays(today: date) -> list[Event]:
     """Return the children's club on each of the last twelve Saturdays."""
     last = -((today.weekday() - SATURDAY) % 7 or 7)
     return [SATURDAYS._replace(day=last - 7 * week) for week in reversed(range(_WEEKS))]
+
+
+def past(today: date) -> list[Event]:
+    """Return PAST, with the volunteer's evenings off Saturdays: the club fills the daily limit."""
+    return [
+        event._replace(day=event.day + 1)
+        if event.title in HER_EVENINGS and (today.weekday() + event.day) % 7 == SATURDAY
+        else event
+        for event in PAST
+    ]
 
 
 def duty_at(hour: int) -> Event:

@@ -28,14 +28,14 @@ def play_season(cast: Cast, turns: Turns, tell: Callable[[datetime], None]) -> t
     line.at(
         times_of(shift)[1], partial(step, cast, made["activity_id"], "close", programme.SATURDAYS)
     )
-    for event in programme.PAST:
+    for event in programme.past(cast.today.date()):
         made = publish(cast, event, [cast.at(event.day, event.hour)])
         [shift] = made["shifts"]
         hers = ["volunteer"] if event.title in programme.HER_EVENINGS else []
         rows = sign_up(cast, shift, [*turns.take(event), *hers])
         absent = rows.pop(0) if event is programme.PAST[-1] else {}
         _plan(cast, line, event, shift, rows)
-        if event in programme.CLOSED:
+        if event.title in programme.CLOSED:
             end = times_of(shift)[1]
             line.at(end, partial(came_to, cast, made["activity_id"], event))
             line.at(end, partial(step, cast, made["activity_id"], "close", event))

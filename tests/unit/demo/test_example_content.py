@@ -55,6 +55,14 @@ def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours()
         assert 6 <= duty.hour <= 22
 
 
+def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
+    for today in (date(2028, 1, day) for day in range(1, 8)):
+        evenings = {
+            event.day for event in programme.past(today) if event.title in programme.HER_EVENINGS
+        }
+        assert len(evenings - {event.day for event in programme.saturdays(today)}) == 2
+
+
 def test_the_plan_is_roughly_on_schedule_on_every_day_of_a_year():
     for today in (date(2028, 1, 1) + timedelta(days=days) for days in range(366)):
         items = plan_items(today)
