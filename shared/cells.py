@@ -17,7 +17,7 @@ _LIST_MARKER = re.compile(
     rf"{_ORDINAL}(?:[、)）]|[.．](?!\d))|[(（]{_ORDINAL}[)）][、.]?|[①-⒛][、.]?"
     r"|[•·●○■□◆◇▪\uf000-\uf0ff]|[-*](?=\s|$)"  # Word's bullets are private-use characters
 )
-_LIST_SEPARATOR = re.compile(r"[,，;；、|｜┋\t\n]")
+_LIST_SEPARATOR = re.compile(r"[，;；、|｜┋\t\n]|(?<!\d),|,(?!0\d\d(?!\d))")  # not 1,000
 
 
 class UnmatchedQuotes(ValueError):

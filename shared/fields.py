@@ -32,6 +32,8 @@ class Field:
     needed: bool = True
     least: int = 0
     most: int = 200
+    unit: str = ""
+    """The unit of a number (shared/numbers.py), unless ``zh`` ends with it in brackets."""
     longest: int = 50
     """Characters of each entry of a list of texts."""
     choices: Mapping[str, Words] = field(default_factory=dict)

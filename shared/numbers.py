@@ -1,28 +1,116 @@
-"""Numbers as people type them: 1,000份, 52.75万元, ４０."""
+"""Read amounts as people type them: 1,000份, ¥52.75万, 叁仟元整, 1个半小时.
+
+The whole text must be one exact amount in a unit that converts to the one asked for. Estimates
+(3千多), ranges (两三百) and shortened forms (3千5) are refused.
+"""
 
 import re
 import unicodedata
+from collections.abc import Mapping
 from decimal import Decimal
-from math import prod
 
-_TIMES = {"百": 100, "千": 1000, "万": 10_000, "亿": 100_000_000}
-_MORE = f"[^\\d.{''.join(_TIMES)}零〇一二两三四五六七八九十半]"
-_TYPED = re.compile(
-    rf"(\d{{1,16}}(?:\.\d{{1,4}})?)([百千]?)([万亿]?)(?!小?时|h|[kw](?![a-z])){_MORE}{{0,2}}", re.I
+from shared.text import clean_text
+
+COUNT, YUAN, MINUTES, HOURS = "", "元", "分钟", "小时"
+DAYS, MONTHS, METRES, PERCENT = "天", "个月", "米", "%"
+COUNTERS = (
+    *"个人名位户家份件本册张套台只条支把袋箱盒包瓶桶床双副顶棵株盆辆场次期节课项所间",
+    *("人次", "场次", "户次", "people", "persons", "person", "pieces", "pcs", "copies", "times"),
 )
-"""What is counted may follow in a word; hours may not, where minutes are asked for, nor what would
-make it another number: 1百二, 3k."""
-_GROUPS = re.compile(r"(?<=\d)[,\s](?=\d{3,4}(?!\d))")
-"""Between thousands, or 万; elsewhere a comma may mean a point: 5,5 is neither 55 nor sure."""
 
 
-def number_in(typed: str) -> Decimal | None:
-    """None: it is no number, as ² and ① are none."""
-    if any(one.isdigit() and not one.isdecimal() for one in typed):
+def _sizes(words_by_size: Mapping[int, str]) -> dict[str, int]:
+    return {word: size for size, words in words_by_size.items() for word in words.split()}
+
+
+# Units that convert into each other, as multiples of the smallest.
+_FAMILIES = (
+    dict.fromkeys((COUNT, *COUNTERS), 1),
+    _sizes({100: "元 块 块钱 yuan rmb cny", 10: "角 毛 毛钱", 1: "分 分钱"}),
+    _sizes({60: "小时 个小时 钟头 个钟头 h hr hrs hour hours"})
+    | _sizes({1: "分钟 分 min mins minute minutes"}),
+    _sizes({7: "周 星期 个星期 week weeks", 1: "天 日 day days"}),
+    _sizes({12: "年 year years", 1: "个月 月 month months"}),
+    _sizes({1000: "公里 km", 1: "米 m metres meters"}),
+)
+_CONVERTIBLE = (COUNT, *COUNTERS, YUAN, MINUTES, HOURS, DAYS, MONTHS, METRES)
+_SPELLINGS = str.maketrans(
+    "〇壹贰貳两兩叁參肆伍陆陸柒捌玖拾佰仟萬億圆圓", "零一二二二二三三四五六六七八九十百千万亿元元"
+)
+_DIGITS = {digit: Decimal(value) for value, digit in enumerate("零一二三四五六七八九")}
+_MULTIPLIERS = {"亿": 10**8, "万": 10**4, "千": 1000, "百": 100, "十": 10}
+_NUMERALS = "0-9." + "".join((*_DIGITS, *_MULTIPLIERS))
+_TERM = re.compile(f"([{_NUMERALS}]+)([^{_NUMERALS}]*)")
+_DECIMAL = re.compile(r"[0-9]{1,16}(?:\.[0-9]{1,20})?|\.[0-9]{1,20}")
+_GROUPED = re.compile(r"(?<![\d.,])[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d{0,3}(?:,\d{4})+)(?!\d)")
+_CURRENCY = re.compile("^(?:人民币|rmb|cny)?¥?|(?<=[元角])(?:[整正]|人民币)$")
+_MAX_LENGTH = 60
+_MAX_AMOUNT = 10**16  # beyond every field's range, and within the precision of Decimal
+
+
+def number_in(text: str, unit: str = COUNT) -> Decimal | None:
+    """Return the amount in ``unit``, or None unless the whole text is one non-negative amount.
+
+    A unit that is not known here may be typed but is not converted. "个|元" accepts either.
+    """
+    if "|" in unit:
+        amounts = (number_in(text, choice) for choice in unit.split("|"))
+        return next((amount for amount in amounts if amount is not None), None)
+    if len(text.strip()) > _MAX_LENGTH or any(unicodedata.category(c) == "No" for c in text):
+        return None  # normalising would turn ² and ① into digits
+    text, unit = _normalise(text), _normalise(unit)
+    if unit not in _CONVERTIBLE:
+        text = text.removesuffix(unit)
+        # In a field that counts 万元, 5万 may mean 5 or 50,000.
+        return None if _MULTIPLIERS.keys() & set(unit) & set(text) else _read_numeral(text)
+    if unit == YUAN:
+        text = _CURRENCY.sub("", text)
+    elif unit in (MINUTES, HOURS):
+        text = re.sub("^半个?(?:小时|钟头)$", "30分", text)
+        text = re.sub("个半(?:小时|钟头)$|(?:小时|钟头)半$", "小时30分", text)
+    if (number := _read_numeral(text)) is not None:
+        return number
+    sizes = next(family for family in _FAMILIES if unit in family)
+    total = _sum_terms(text, sizes)
+    return None if total is None else total / sizes[unit]
+
+
+def _normalise(text: str) -> str:
+    text = unicodedata.normalize("NFKC", clean_text(text)).casefold().translate(_SPELLINGS)
+    text = _GROUPED.sub(lambda number: re.sub("[, ]", "", number[0]), text)
+    # A blank between two digits stays, so that "1 2" is not read as 12.
+    return re.sub(r"(?<![\d.]) | (?![\d.])", "", " ".join(text.split()))
+
+
+def _sum_terms(text: str, sizes: Mapping[str, int]) -> Decimal | None:
+    """Add up terms in descending units, such as 3元5角, in the smallest unit."""
+    if not _TERM.match(text):
         return None
-    plain = _GROUPS.sub("", unicodedata.normalize("NFKC", typed).strip()[:30])
-    found = _TYPED.fullmatch(plain)
-    if not found:
+    total, previous = Decimal(0), 0
+    for numeral, word in _TERM.findall(text):
+        number = _read_numeral(numeral.removeprefix("零") or numeral)
+        if number is None or not word or word not in sizes:
+            return None
+        if previous and (max(number, 1) * sizes[word] >= previous or total % previous):
+            return None
+        total, previous = total + number * sizes[word], sizes[word]
+    return total
+
+
+def _read_numeral(text: str) -> Decimal | None:
+    """Read digits, Chinese numerals or a mix of both, splitting at the largest multiplier."""
+    word = next((word for word in _MULTIPLIERS if word in text), None)
+    if word is None:
+        return Decimal(text) if _DECIMAL.fullmatch(text) else _DIGITS.get(text)
+    size = _MULTIPLIERS[word]
+    head, _, tail = text.partition(word)
+    factor = _DIGITS.get(head or "一") if word == "十" else _read_numeral(head)
+    if factor is None or factor * size > _MAX_AMOUNT:
         return None
-    number, *times = found.groups()
-    return Decimal(number) * prod(_TIMES[one] for one in times if one)
+    if not tail:
+        return factor * size
+    rest = _read_numeral(tail.removeprefix("零"))
+    if rest is None or rest >= size or factor % 1:
+        return None
+    is_shortened = rest * 10 < size and not {"零", *_MULTIPLIERS} & set(tail)
+    return None if is_shortened else factor * size + rest

@@ -72,9 +72,11 @@ FIELDS = (
     ),
     RecordField(
         name="minimum_age", zh="最小年龄", en="lowest age", kind="number", most=120, blank=None,
+        unit="岁|周岁",
     ),
     RecordField(
         name="maximum_age", zh="最大年龄", en="highest age", kind="number", most=120, blank=None,
+        unit="岁|周岁",
     ),
     RecordField(
         name="qualifications", zh="所需资格", en="qualifications", kind="texts", most=20, blank=[],

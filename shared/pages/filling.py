@@ -1,5 +1,6 @@
 """From the flat text of a form to what a schema takes."""
 
+import re
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
@@ -8,7 +9,8 @@ from flask import request
 from marshmallow import Schema, ValidationError, fields
 from werkzeug.datastructures import MultiDict
 
-from shared.numbers import number_in
+from shared.cells import split_list
+from shared.numbers import COUNT, number_in
 from shared.pages.words import zone
 from shared.web.schemas import Instant, Text
 
@@ -84,7 +86,7 @@ def _several(field: fields.List[Any], typed: Words, name: str) -> Any:
         return [] if name in typed.getlist("boxes") else None
     texts = typed.getlist(name)
     if len(texts) == 1:
-        texts = texts[0].replace("，", "\n").replace("、", "\n").replace(",", "\n").splitlines()
+        texts = split_list(texts[0])
     return [_one(inner, text.strip()) for text in texts if text.strip()]
 
 
@@ -95,27 +97,23 @@ def _box(typed: Words, name: str) -> bool | None:
 
 
 def _one(field: fields.Field[Any], text: str) -> Any:
-    if isinstance(field, fields.Integer):
-        return _number(text)
-    if isinstance(field, fields.Float):
-        return _fraction(text)
+    if isinstance(field, fields.Integer | fields.Float):
+        return _number(field, text)
     return _instant(text) if isinstance(field, Instant) else text
 
 
-def _number(text: str) -> Any:
-    """What is none stays as it was typed, and the schema says so."""
-    found = number_in(text.strip().removeprefix("-"))
-    if found is None or found % 1:
+def _number(field: fields.Field[Any], text: str) -> int | float | str:
+    """Return the amount in the field's unit, or the unchanged text for the schema to refuse."""
+    unsigned = text.strip()
+    sign = -1 if unsigned.startswith(("-", "－", "−")) else 1
+    if sign < 0 or unsigned.startswith("+"):
+        unsigned = unsigned[1:]
+    amount = number_in(unsigned, getattr(field, "unit", COUNT))
+    if amount is None:
         return text
-    return int(found) * (-1 if text.strip().startswith("-") else 1)
-
-
-def _fraction(text: str) -> Any:
-    try:
-        return float(text)
-    except ValueError:
-        found = number_in(text)
-        return text if found is None else float(found)
+    if isinstance(field, fields.Float):
+        return sign * float(amount)
+    return text if amount % 1 else sign * int(amount)
 
 
 def _instant(text: str) -> str:
@@ -124,6 +122,8 @@ def _instant(text: str) -> str:
         moment = datetime.fromisoformat(text.strip())
     except ValueError:
         return text
+    if re.search(r"[ T]\d\d(:\d\d)? ?-\d", text):
+        return ""  # 09:00-11:00 is a period, not a time with an offset; the schema refuses this
     return moment.isoformat() if moment.tzinfo else moment.replace(tzinfo=zone()).isoformat()
 
 

@@ -1,11 +1,13 @@
 """Schemas of described fields: what a route takes of one, and what it answers."""
 
+import re
 from collections.abc import Callable
 from typing import Any
 
 from marshmallow import fields, validate
 
 from shared.fields import Field
+from shared.numbers import COUNT, MINUTES
 from shared.web.schemas import Id, Instant, Prose, Text, WholeNumber, YesNo
 
 Made = fields.Field[Any]
@@ -20,6 +22,10 @@ class Day(fields.Date):
 
 class Measure(fields.Float):
     """A number in JSON: 62.5, and 60 for 60.0."""
+
+    def __init__(self, *, unit: str = COUNT, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        self.unit = unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         if not isinstance(value, int | float) or isinstance(value, bool):
@@ -56,7 +62,14 @@ def _id(_: Field, more: dict[str, Any]) -> Made:
 
 
 def _number(one: Field, more: dict[str, Any]) -> Made:
-    return WholeNumber(min=one.least, max=one.most, **more)
+    return WholeNumber(min=one.least, max=one.most, unit=_unit(one), **more)
+
+
+def _unit(field: Field) -> str:
+    if field.kind == "minutes":
+        return MINUTES
+    in_label = re.search("[(（]([^()（）]+)[)）]$", field.zh)
+    return field.unit or (in_label[1] if in_label else COUNT)
 
 
 _TAKEN: dict[str, Callable[[Field, dict[str, Any]], Made]] = {
@@ -64,7 +77,9 @@ _TAKEN: dict[str, Callable[[Field, dict[str, Any]], Made]] = {
     "prose": lambda one, more: Prose(min=one.least, max=one.most, **more),
     "number": _number,
     "minutes": _number,
-    "measure": lambda one, more: Measure(validate=validate.Range(one.least, one.most), **more),
+    "measure": lambda one, more: Measure(
+        validate=validate.Range(one.least, one.most), unit=_unit(one), **more
+    ),
     "key": lambda one, more: Text(max=one.most, **more),
     "date": lambda _, more: Day(**more),
     "ids": lambda one, more: fields.List(Id(), validate=validate.Length(max=one.most), **more),

@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from marshmallow import RAISE, Schema, ValidationError, fields, pre_load, validate
 
+from shared.numbers import COUNT
 from shared.text import clean_text, has_control_characters
 
 _LARGEST = 2**53 - 1
@@ -107,7 +108,7 @@ class Instant(fields.Field[datetime]):
 class WholeNumber(fields.Integer):
     """A whole number in JSON; 2.5, true and "3" are refused.
 
-    ``min`` and ``max`` are inclusive.
+    ``min`` and ``max`` are inclusive. Forms convert what is typed into ``unit``.
     """
 
     def __init__(
@@ -115,9 +116,11 @@ class WholeNumber(fields.Integer):
         *,
         min: int = -_LARGEST,  # noqa: A002
         max: int = _LARGEST,  # noqa: A002
+        unit: str = COUNT,
         **kwargs: Any,
     ) -> None:
         super().__init__(strict=True, validate=validate.Range(min=min, max=max), **kwargs)
+        self.unit = unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         if isinstance(value, bool) or (isinstance(value, str) and len(value) > 16):

@@ -7,6 +7,7 @@ from marshmallow import fields, post_load, validate
 from services.activities.domain import courses
 from shared.contracts.activity_fields import FIELDS, GIVES
 from shared.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
+from shared.numbers import METRES, MONTHS, PERCENT
 from shared.web.described import changed, taken
 from shared.web.schemas import (
     CursorArgs,
@@ -83,15 +84,15 @@ class CheckInInput(Input):
     """Codes and roll call are always allowed. ``radius``: metres around the point."""
 
     location = YesNo(required=True)
-    radius = WholeNumber(load_default=None, allow_none=True, min=20, max=5000)
+    radius = WholeNumber(unit=METRES, load_default=None, allow_none=True, min=20, max=5000)
 
 
 class CourseInput(Input):
     """Passed at so many per cent of the lessons; ``qualification`` is what that gives."""
 
     qualification = Text(load_default=None, allow_none=True, max=50)
-    share = WholeNumber(load_default=courses.USUAL["share"], min=1, max=100)
-    months = WholeNumber(load_default=None, allow_none=True, min=1, max=600)
+    share = WholeNumber(unit=PERCENT, load_default=courses.USUAL["share"], min=1, max=100)
+    months = WholeNumber(unit=MONTHS, load_default=None, allow_none=True, min=1, max=600)
 
 
 class ActivityFields(Input):

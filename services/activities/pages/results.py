@@ -6,25 +6,26 @@ from typing import Any
 from marshmallow import ValidationError, fields, validate
 
 from services.activities.http.files import MOST_GOODS, ResultsInput
-from shared.numbers import number_in
+from shared.numbers import COUNT, YUAN, number_in
 from shared.pages import Both, Form
 from shared.web.schemas import Input, Text
 
 Plain = dict[str, Any]
 _COUNT = Both("请填写整数，例如 800。", "Give a whole number, as 800.")
 _MONEY = Both("请填写金额，最多两位小数，例如 500 或 500.50。", "Give an amount, as 500 or 500.50.")
+_QUANTITY = Both("请填写数量；没有发放请填 0。", "Enter the quantity, or 0 if none was handed out.")
 _NAME = Both("请写明发放了什么。", "Say what was handed out.")
 
 
 class Amount(fields.Field[int]):
     """``parts``: how many of what is kept make one of what is typed: 100 分 are 1 元."""
 
-    def __init__(self, parts: int, words: Both) -> None:
+    def __init__(self, parts: int, words: Both, unit: str = COUNT) -> None:
         super().__init__(load_default=0)
-        self._parts, self._words = parts, words
+        self._parts, self._words, self._unit = parts, words, unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
-        number = number_in(str(value))
+        number = number_in(str(value), self._unit)
         if number is None or number * self._parts % 1:
             raise ValidationError(str(self._words))
         return int(number * self._parts)
@@ -40,16 +41,18 @@ class ResultsForm(Input):
     goods = fields.List(
         fields.Nested(_Row()), load_default=list, validate=validate.Length(max=MOST_GOODS)
     )
-    fen = Amount(100, _MONEY)
+    fen = Amount(100, _MONEY, YUAN)
 
 
 def typed(form: Form) -> Plain:
-    """{guests, goods, fen}; a row without a number says nothing. Raises ValidationError."""
+    """Return {guests, goods, fen}, without goods whose quantity is 0. Raises ValidationError."""
     loaded = form.load(ResultsForm())
     goods: dict[str, int] = {}
     for at, row in enumerate(loaded["goods"]):
         if row["number"] and not row["name"]:
             raise ValidationError({f"goods.{at}.name": [str(_NAME)]})
+        if row["name"] and not form.value(f"goods.{at}.number").strip():
+            raise ValidationError({f"goods.{at}.number": [str(_QUANTITY)]})
         if row["number"]:
             goods[row["name"]] = goods.get(row["name"], 0) + row["number"]
     found: Plain = ResultsInput().load({**loaded, "goods": goods})

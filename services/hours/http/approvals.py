@@ -11,6 +11,7 @@ from services.hours.domain.rules.refusals import NoSuchLongDay
 from services.hours.operations.rules.decide_long_day import Decision, decide_long_day
 from services.hours.store import Store
 from services.hours.views.rules.long_days import long_days_of, waiting_for
+from shared.numbers import MINUTES
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Input, Instant, Prose, WholeNumber
@@ -21,7 +22,7 @@ class LongDayBody(Input):
     named. The volunteer reads the reason."""
 
     decision = fields.String(required=True, validate=validate.OneOf(("approve", "decline")))
-    minutes_up_to = WholeNumber(load_default=None, min=0, max=24 * 60)
+    minutes_up_to = WholeNumber(unit=MINUTES, load_default=None, min=0, max=24 * 60)
     reason = Prose(required=True, min=2, max=500)
 
 

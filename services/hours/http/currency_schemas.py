@@ -2,6 +2,7 @@
 
 from marshmallow import Schema, fields
 
+from shared.numbers import MINUTES
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
 
 _MOST = 100_000 * 60
@@ -14,7 +15,7 @@ class StatementArgs(CursorArgs):
 class Gift(Input):
     """1 minute at least; nothing undoes it."""
 
-    minutes = WholeNumber(required=True, min=1, max=_MOST)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST)
     reason = Prose(load_default=None, allow_none=True, max=200)
 
 

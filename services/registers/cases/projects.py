@@ -2,7 +2,7 @@
 
 from services.registers.cases.telling import ALIKE, HOME, OWN, dropping, reopening, tell
 from services.registers.context import Context
-from services.registers.domain.budget import whole_of
+from services.registers.domain.budget import budget_error, whole_of
 from services.registers.domain.projects import must_be_in_order
 from services.registers.domain.report.numbers import exactly
 from services.registers.views.projects import numbers_of, shares_of
@@ -17,7 +17,8 @@ from shared.web.problems import language
 def _settle(case: Case) -> None:
     """Raises DaysTurned, and what a budget is refused for."""
     must_be_in_order(case.record)
-    case.record["yuan"] = whole_of(case.record)
+    if "budget" in case.typed:  # a transition must not fail on a budget stored earlier
+        case.record["yuan"] = whole_of(case.record)
     tell(case, PROJECTS)
 
 
@@ -37,6 +38,8 @@ def _more(record: Record, context: Context) -> list[Fact]:
     if budget := record["yuan"]:
         left = exactly(budget - given.value - spent.value, "", language())
         found.append(Fact(t("预算余额（元）", "Left of the budget (yuan)"), left))
+    if error := budget_error(record):
+        found.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))
     for one in shares_of(record, numbers, context):
         used = exactly(one.used, "", language())
         said = t(f"预算{one.planned}元，已用{used}元", f"{one.planned} yuan planned, {used} used")

@@ -35,7 +35,10 @@ REPORTED = Kind(
             name="fact", zh="是什么数字", en="what it is", kind="choice",
             choices={name: (f"{one.zh}（{one.unit}）", one.en) for name, one in FACTS.items()},
         ),
-        Field(name="number", zh="数字", en="number", kind="number", least=1, most=10**12),
+        Field(
+            name="number", zh="数字", en="number", kind="number", least=1, most=10**12,
+            unit="个|元",
+        ),
         Field(
             name="day", zh="截止日期", en="last day it is about", kind="date",
             hint=("计入这一天所在的半年和全年。", "It counts in the year and half-year of it."),

@@ -68,9 +68,15 @@ TASKS = Kind(
         Field(name="title", zh="工作任务", en="what is to be done", least=1, most=100),
         Field(name="chapter", zh="板块", en="chapter", needed=False, most=50),
         HOME,
-        Field(name="year", zh="年度", en="year", kind="number", least=2000, most=2100),
-        Field(name="first_month", zh="开始月份", en="first month", kind="number", least=1, most=12),
-        Field(name="last_month", zh="完成月份", en="last month", kind="number", least=1, most=12),
+        Field(name="year", zh="年度", en="year", unit="年", kind="number", least=2000, most=2100),
+        Field(
+            name="first_month", zh="开始月份", en="first month", kind="number", least=1, most=12,
+            unit="月|月份",
+        ),
+        Field(
+            name="last_month", zh="完成月份", en="last month", kind="number", least=1, most=12,
+            unit="月|月份",
+        ),
         *(
             Field(
                 name=name, zh=f"目标：{one.zh}（{one.unit}）", en=f"target: {one.en}",
@@ -87,7 +93,7 @@ TASKS = Kind(
             blank=None, filled=True, hint=("不填即登记人。", "Left empty: who records it."),
         ),
         Field(
-            name="weight", zh="考核分值", en="weight in the assessment", kind="number",
+            name="weight", zh="考核分值", en="weight in the assessment", kind="number", unit="分",
             least=0, most=100, needed=False, blank=None,
         ),
     ),

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
+from services.registers.domain.budget_text import read_budget
 from shared.refusal import Invalid
 
 
@@ -13,13 +14,6 @@ class NoBudget(Invalid):
 
     zh = "请填写预算，或在预算科目中写明金额。"
     en = "Say how much the project costs, or write its budget lines."
-
-
-class NoAmount(Invalid):
-    """Raised when a line of a budget is not a name with an amount."""
-
-    zh = "“{line}”应写明科目和金额（整元），例如：场地 3000。"
-    en = "“{line}” should be a name and an amount in whole yuan, as in: Hall 3000."
 
 
 class LinesAboveBudget(Invalid):
@@ -50,9 +44,11 @@ class NoMoney(Invalid):
     en = "An amount is 0.01 yuan or more, with two decimals at most, such as 128.50."
 
 
-_APART = re.compile(r"[\r\n，；;]|,(?!\d{3})")
-_LINE = re.compile(r"(.+?)(?:[\s:：=-]+|(?<=[^\W\d_)）]))(\d[\d,]{0,11}(?:\.\d{1,4})?)\s*(万)?元?")
-"""A name may have numbers of its own; what follows a letter at once is the amount."""
+MAX_YUAN = 1_000_000_000
+_LEGACY_SEPARATOR = re.compile(r"[\r\n，；;]|,(?!\d{3})")
+_LEGACY_ITEM = re.compile(
+    r"(.+?)(?:[\s:：=-]+|(?<=[^\W\d_)）]))(\d[\d,]{0,11}(?:\.\d{1,4})?)\s*(万)?元?"
+)
 
 
 def fen_of(yuan: float) -> int:
@@ -64,24 +60,37 @@ def fen_of(yuan: float) -> int:
 
 
 def lines_of(project: Mapping[str, Any]) -> dict[str, int]:
-    """Yuan by the name of the line; of two with one name the sum. Raises NoAmount."""
-    found: dict[str, int] = {}
-    for line in filter(None, map(str.strip, _APART.split(project.get("budget") or ""))):
-        if not (said := _LINE.fullmatch(line)):
-            raise NoAmount(field="budget", line=line)
-        yuan = Decimal(said[2].replace(",", "")) * (10_000 if said[3] else 1)
-        if yuan % 1:
-            raise NoAmount(field="budget", line=line)
-        found[said[1]] = found.get(said[1], 0) + int(yuan)
-    return found
+    """Return the stored budget's yuan by item name.
+
+    Earlier releases took the last number of each line. A budget that would now be refused keeps
+    that reading until it is edited, because its stored total and its expenses rest on it.
+    """
+    text = project.get("budget") or ""
+    if not budget_error(project):
+        return read_budget(text)
+    lines: dict[str, int] = {}
+    for line in _LEGACY_SEPARATOR.split(text):
+        if item := _LEGACY_ITEM.fullmatch(line.strip()):
+            yuan = Decimal(item[2].replace(",", "")) * (10_000 if item[3] else 1)
+            lines[item[1]] = lines.get(item[1], 0) + int(yuan)
+    return lines
+
+
+def budget_error(project: Mapping[str, Any]) -> Invalid | None:
+    """Return the reason why a stored budget would be refused today, if there is one."""
+    try:
+        whole_of(project)
+    except Invalid as error:
+        return error
+    return None
 
 
 def whole_of(project: Mapping[str, Any]) -> int | None:
     """The budget; where only lines were given, their sum. Raises NoAmount, LinesAboveBudget,
-    OwnAboveBudget."""
-    whole: int | None = project["yuan"]
-    if lines := sum(lines_of(project).values()):
-        whole = whole or lines
+    TotalDiffers, OwnAboveBudget."""
+    whole: int | None = project.get("yuan")
+    if lines := sum(read_budget(project.get("budget") or "").values()):
+        whole = whole or min(lines, MAX_YUAN)
         if lines > whole:
             raise LinesAboveBudget(field="budget", lines=lines, whole=whole)
     if (project.get("own_yuan") or 0) > (whole or 0):

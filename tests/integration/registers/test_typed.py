@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 from flask import Flask
 
+from services.registers.cases.projects import PROJECTS
 from shared.contracts import volunteers
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver
@@ -59,3 +60,23 @@ def test_who_is_in_charge_is_called_by_her_name(app: Flask, visitor: Any, delive
     assert "王芳 V11" in put(" 王芳").follow().text
     assert "V12、V13" in put("李梅", status=422).text
     assert "没有找到“赵敏”" in put("赵敏", status=422).text
+
+
+def test_an_unclear_budget_of_an_earlier_release_opens_with_a_warning(
+    app, client, visitor, bearer, store
+):
+    grants = [("coordinator", PATH)]
+    body = {
+        "title": "课堂",
+        "organisation_id": VILLAGE,
+        "starts": "2026-01-01",
+        "ends": "2030-01-01",
+    }
+    client.post("/api/v1/projects", json=body, headers=bearer(HER, grants))
+    stored = {"budget": "场地3000 物料2000", "yuan": 2000}
+    key = store.database[PROJECTS.collection].find_one_and_update({}, {"$set": stored})["_id"]
+    browser = visitor(app, HER, grants)
+    assert "请核对预算" in browser.get(f"/desk/projects/{key}").text
+    assert "场地3000 物料" in browser.get("/desk/expenses/new").text
+    dropped = client.post(f"/api/v1/projects/{key}/drop", json={}, headers=bearer(HER, grants))
+    assert (dropped.status_code, dropped.json["yuan"]) == (200, 2000)

@@ -10,6 +10,7 @@ from services.hours.cases.records import TRAININGS, record_training, records_of
 from services.hours.context import Context
 from shared.cases import Kind, schemas
 from shared.cases.routes import add_filing, add_step
+from shared.numbers import MINUTES
 from shared.web import allow, current
 from shared.web.described import Day
 from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber
@@ -27,7 +28,7 @@ class TrainingBody(Input):
     organisation_id = Id(required=True)
     title = Prose(required=True, max=100)
     content = Prose(required=True, max=2000)
-    minutes = WholeNumber(required=True, min=1, max=_MOST_MINUTES)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST_MINUTES)
     date = Day(required=True)
     unit = Prose(load_default=None, allow_none=True, max=100)
     volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, _MOST_PEOPLE))

@@ -3,6 +3,7 @@
 from marshmallow import Schema, fields, validate
 
 from services.hours.domain.rewards.shop import GIVEN_BACK, HANDED_OVER, RESERVED
+from shared.numbers import DAYS, MINUTES
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
 
 _MOST_MINUTES, _MOST_PIECES = 1_500 * 60, 1_000_000
@@ -12,9 +13,11 @@ class _Terms(Input):
     title = Prose(max=100)
     description = Prose(min=0, max=2000)
     place = Prose(max=200, metadata={"description": "Where it is fetched."})
-    minutes = WholeNumber(min=1, max=_MOST_MINUTES, metadata={"description": "Its price."})
+    minutes = WholeNumber(
+        unit=MINUTES, min=1, max=_MOST_MINUTES, metadata={"description": "Its price."}
+    )
     keep_days = WholeNumber(
-        min=1, max=90, metadata={"description": "A reservation waits so many days."}
+        unit=DAYS, min=1, max=90, metadata={"description": "A reservation waits so many days."}
     )
     opens_at = Instant()
     closes_at = Instant(allow_none=True)
@@ -27,9 +30,9 @@ class OfferBody(_Terms):
     title = Prose(required=True, max=100)
     description = Prose(load_default="", min=0, max=2000)
     place = Prose(required=True, max=200)
-    minutes = WholeNumber(required=True, min=1, max=_MOST_MINUTES)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST_MINUTES)
     stock = WholeNumber(required=True, min=0, max=_MOST_PIECES)
-    keep_days = WholeNumber(load_default=7, min=1, max=90)
+    keep_days = WholeNumber(unit=DAYS, load_default=7, min=1, max=90)
     opens_at = Instant(load_default=None, allow_none=True)
     closes_at = Instant(load_default=None, allow_none=True)
 
@@ -47,7 +50,7 @@ class OfferedArgs(CursorArgs):
 class ReserveBody(Input):
     """``minutes``: the price that was shown; where it is another by now, nothing is reserved."""
 
-    minutes = WholeNumber(load_default=None, allow_none=True)
+    minutes = WholeNumber(unit=MINUTES, load_default=None, allow_none=True)
 
 
 class ReservationsArgs(OfferedArgs):

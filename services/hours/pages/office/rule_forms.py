@@ -4,9 +4,29 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from services.hours.pages.office.rule_words import HOURS, ROUNDING, RULES, STARS, WEIGHTS, YES
+from services.hours.pages.office.rule_words import (
+    DAYS,
+    HOURS,
+    MINUTES,
+    MONTHS,
+    PERCENT,
+    ROUNDING,
+    RULES,
+    STARS,
+    WEIGHTS,
+    YES,
+)
+from shared import numbers
+from shared.cells import read_pasted
 
-_PAIR = re.compile(r"\s*(.+?)\s*[=:：＝\s]\s*(\d{1,6})\s*%?\s*")
+_PAIR = re.compile(r"([^=:：＝]+?) ?[=:：＝ ] ?(\d{1,6}) ?[%％]?")
+_SECOND_WEIGHT = re.compile(r"\d[ %％,，;；、]| \d+$")
+_UNITS = {
+    MINUTES: numbers.MINUTES,
+    PERCENT: numbers.PERCENT,
+    MONTHS: numbers.MONTHS,
+    DAYS: "个工作日|工作日",
+}
 
 
 def typed_values(typed: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
@@ -28,9 +48,9 @@ def as_typed(key: str, value: Any) -> str:
     if unit == YES:
         return "yes" if value else "no"
     if unit == HOURS:
-        return str(value // 60)
+        return _as_hours(value)
     if unit == STARS:
-        return ", ".join(str(one // 60) for one in value)
+        return ", ".join(_as_hours(one) for one in value)
     if unit == WEIGHTS:
         return "\n".join(f"{kind} = {share}" for kind, share in sorted(value.items()))
     return str(value)
@@ -43,23 +63,33 @@ def _value(unit: str, text: str) -> Any:
         return text
     if unit == STARS:
         parts = [one for one in re.split(r"[\s,，、;；]+", text) if one]
-        return [_whole(one, 60) for one in parts]
+        return [_whole(one, HOURS) for one in parts]
     if unit == WEIGHTS:
         return _weights(text)
-    return _whole(text, 60 if unit == HOURS else 1)
+    return _whole(text, unit)
 
 
-def _whole(text: str, times: int) -> Any:
-    return int(text) * times if text.isascii() and text.isdigit() and len(text) <= 9 else text
+def _as_hours(minutes: int) -> str:
+    hours, rest = divmod(minutes, 60)
+    return f"{hours}h{rest}min" if rest else str(hours)
 
 
-def _weights(text: str) -> Any:
-    """A line for each kind of activity, as in ``elderly = 150``; the text where one is not so."""
-    found = {}
-    for line in filter(str.strip, text.splitlines()):
-        # Of thousands of blanks in a row the pattern would try every division.
-        pair = _PAIR.fullmatch(" ".join(line.split()))
-        if pair is None:
+def _whole(text: str, unit: str) -> int | str:
+    """Return the value as stored (hours as minutes), or the text if it is no whole number."""
+    if unit == HOURS:
+        hours = numbers.number_in(text, numbers.HOURS)
+        amount = None if hours is None else round(hours * 60, 6)
+    else:
+        amount = numbers.number_in(text, _UNITS[unit])
+    return text if amount is None or amount > 10**9 or amount % 1 else int(amount)
+
+
+def _weights(text: str) -> dict[str, int] | str:
+    """Read lines such as ``elderly = 150``; return the text if one is unclear or repeated."""
+    weights = {}
+    for row in read_pasted(text):
+        pair = _PAIR.fullmatch(" ".join(row.text.split()))
+        if pair is None or pair[1] in weights or _SECOND_WEIGHT.search(pair[1]):
             return text
-        found[pair[1]] = int(pair[2])
-    return found
+        weights[pair[1]] = int(pair[2])
+    return weights
