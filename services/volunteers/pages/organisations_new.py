@@ -16,13 +16,13 @@ from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.web import allow, current
-from shared.web.schemas import Input, Prose
+from shared.web.schemas import Input, PastedText
 
 
 class ListPage(Input):
     """See domain.outlines."""
 
-    rows = Prose(required=True, max=20_000)
+    rows = PastedText(required=True, max=20_000)
 
 
 def pages(context: Context) -> Pages:

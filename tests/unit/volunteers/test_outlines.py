@@ -1,8 +1,16 @@
 """A list typed as a tree is read as one."""
 
 import pytest
+from hypothesis import given, seed, settings
+from hypothesis import strategies as st
 
-from services.volunteers.domain.outlines import MOST_LINES, Line, TooManyLines, read_outline
+from services.volunteers.domain.outlines import (
+    MOST_LINES,
+    Line,
+    LineRefused,
+    TooManyLines,
+    read_outline,
+)
 
 TYPED = """
 青禾镇妇联，330603100
@@ -15,14 +23,52 @@ TYPED = """
 
 def test_what_stands_further_in_stands_below() -> None:
     assert read_outline(TYPED) == [
-        Line(0, "青禾镇妇联", "330603100", False),
-        Line(1, "青禾村妇联", None, False),
-        Line(2, "卫生院妇委会", None, True),
-        Line(1, "溪南村妇联", None, False),
-        Line(0, "白石镇妇联", None, False),
+        Line(0, "青禾镇妇联", "330603100", False, 2),
+        Line(1, "青禾村妇联", None, False, 3),
+        Line(2, "卫生院妇委会", None, True, 4),
+        Line(1, "溪南村妇联", None, False, 5),
+        Line(0, "白石镇妇联", None, False, 6),
     ]
 
 
 def test_a_list_has_an_end() -> None:
     with pytest.raises(TooManyLines):
         read_outline("村\n" * (MOST_LINES + 1))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "白鹭镇\t330603100\t东村\n\t\t西村",
+        "序号\t乡镇（街道）\t代码\t村名\n1\t白鹭镇\t330603100\t东村\n2\t\t\t西村",
+        "一、白鹭镇（330603100）\n  1.\t东村；\n  2.\t西村。",
+        "　　白鹭镇 330603100\v　　　东村\v　　　西村",
+    ],
+)
+def test_tables_and_numbered_lists(text):
+    assert [line[:3] for line in read_outline(text)] == [
+        (0, "白鹭镇", "330603100"),
+        (1, "东村", None),
+        (1, "西村", None),
+    ]
+
+
+@pytest.mark.parametrize(
+    "text", ["，单位", "东村\t王芳", "东村\t3.3E+11", "东村,330603,330604", "村" * 101, "3."]
+)
+def test_an_unclear_line_is_named(text):
+    with pytest.raises(LineRefused, match="Line 3"):
+        read_outline(f"白鹭镇\n\n{text}")
+
+
+@seed(1)
+@settings(deadline=None)
+@given(
+    st.lists(st.sampled_from(["白鹭镇", "东村妇联", "3号社区"]), min_size=1, max_size=4),
+    st.sampled_from("\n\t ，,、；/|"),
+)
+def test_no_name_is_dropped_or_joined(names, separator):
+    try:
+        assert [line.name for line in read_outline(separator.join(names))] == names
+    except LineRefused:
+        assert separator not in "\n\t"
