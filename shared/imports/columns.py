@@ -6,13 +6,19 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from shared.cells import split_list
+from shared.imports.surveys import option_text
+from shared.numbers import number_in
 from shared.refusal import Invalid
+from shared.text import clean_text
 
 Parse = Callable[[str, Sequence[str]], Any]
 _MOST = 100_000
 _YES = ("yes", "y", "true", "1", "是", "有", "同意", "已同意", "已签", "√", "✓", "✔", "☑")
 _NO = ("no", "n", "false", "0", "否", "无", "不同意", "未同意", "未签", "×", "x", "✗", "☐")
-_NOTHING = re.compile(r"[-‐-―－/／\\、.·\s]+")
+_NOTHING = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
+_NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
+_AGREEMENT = re.compile(r"是的|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意")
 _FAILED = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
 _EXACT_DIGITS = 15  # a spreadsheet keeps no more of a number
 
@@ -92,7 +98,7 @@ class Column:
     ``also`` are other titles offices give it, ``choices`` each allowed value with its (Chinese,
     English, other) words; a cell may hold any of them. ``secret`` values are masked in error
     sheets. ``listed`` is False for what the template does not offer. The columns ``unless`` names
-    may say what a required one would.
+    may say what a required one would. 无 and the like count as empty, unless ``keeps_none``.
     """
 
     name: str
@@ -108,14 +114,20 @@ class Column:
     choices: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     also: tuple[str, ...] = ()
     unless: tuple[str, ...] = ()
+    keeps_none: bool = False
+
+    @property
+    def has_options(self) -> bool:
+        return bool(self.choices) or self.parse in (yes_or_no, words)
 
     def value(self, text: str, dates: Sequence[str]) -> Any:
         """The value of a cell, None for an empty one. Raises the refusals above."""
-        text = "".join(sign for sign in text if sign >= " " or sign in "\n\t").strip()
+        text = clean_text(text).strip()
+        is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not yes_or_no
         try:
             if _FAILED.fullmatch(text):
                 raise CellFailed
-            if not has_text(text):
+            if is_none or not has_text(text):
                 if self.required and not self.unless:
                     raise CellMissing
                 return None
@@ -125,6 +137,7 @@ class Column:
             raise
 
     def _choice(self, text: str) -> str:
+        text = option_text(text)
         for value, labels in self.choices.items():
             if text.casefold() in (value.casefold(), *(label.casefold() for label in labels)):
                 return value
@@ -144,11 +157,9 @@ def a_number(text: str, _formats: Sequence[str] = ()) -> float:
 
 def a_count(text: str, _formats: Sequence[str] = ()) -> int:
     """20, 20人, 1,000."""
-    plain = re.sub(r"\s*(?:人|名|位|个|people|persons)$", "", folded(text))
-    if re.fullmatch(r"\d{1,3}(,\d{3})+", plain):
-        plain = plain.replace(",", "")
+    amount = number_in(text)
     try:
-        number = a_number(plain)
+        number = a_number(text) if amount is None else float(amount)  # a spreadsheet's 1.2E+01
     except CellUnreadable:
         number = -1
     if not 0 <= number <= _MOST or not number.is_integer():
@@ -158,11 +169,22 @@ def a_count(text: str, _formats: Sequence[str] = ()) -> int:
 
 def words(text: str, _formats: Sequence[str] = ()) -> list[str]:
     """A list in one cell: "急救、手语; driving"."""
-    return [word for part in re.split(r"[,，;；、|｜\n]", text) if (word := part.strip())]
+    items = (item for option in split_list(text) for item in split_list(option_text(option)))
+    return [item for item in items if not _NONE.fullmatch(item)]
 
 
 def yes_or_no(text: str, _formats: Sequence[str] = ()) -> bool:
-    said = folded(text).casefold()
-    if said not in _YES + _NO:
+    """Read 是, √ or "是，我同意"; all parts must agree. Raises CellUnreadable."""
+    answers = {
+        _is_yes(part.casefold())
+        for part in split_list(option_text(folded(text)).rstrip("。.!\ufe0f"))
+    }
+    if answers not in ({True}, {False}):
         raise CellUnreadable(zh="是/否", en="yes/no")
-    return said in _YES
+    return True in answers
+
+
+def _is_yes(text: str) -> bool | None:
+    if agreement := _AGREEMENT.fullmatch(text):
+        return not agreement[1]
+    return text in _YES if text in _YES + _NO else None

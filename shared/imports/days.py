@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 
+from shared.numbers import number_in
 from shared.refusal import Invalid
 
 Numbers = tuple[int, int, int]
@@ -94,10 +95,11 @@ def days_of(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
     ``formats`` (``strptime``) go first and leave no doubt. A day of the week is held against the
     days. Raises DayUnreadable.
     """
-    folded = " ".join(unicodedata.normalize("NFKC", text).split())
+    folded = _normalise(text)
     for pattern in formats:
         if (told := _told(folded, pattern)) is not None:
-            return [told], ""
+            clock = f"{told:%H:%M}{told:%z}" if told.hour or told.minute else ""
+            return [told.date()], f"t{clock}" if clock else ""
     folded = _in_numbers(folded.casefold())
     fits = ((form.match(folded), meaning) for form, meaning in _FORMS)
     found, meaning = next((pair for pair in fits if pair[0]), (None, None))
@@ -116,7 +118,7 @@ def days_of(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
 def days_meant(text: str, formats: Sequence[str] = ()) -> list[date]:
     """All the days a whole text can mean, for whoever knows more. Raises DayUnreadable."""
     days, rest = days_of(text, formats)
-    if rest and not MIDNIGHT.fullmatch(rest):
+    if rest and not fits_format(text, formats) and not MIDNIGHT.fullmatch(rest):
         raise DayUnreadable
     return days
 
@@ -135,13 +137,22 @@ def the_one(days: Sequence[date]) -> date:
     return first
 
 
-def _told(text: str, pattern: str) -> date | None:
+def fits_format(text: str, formats: Sequence[str]) -> bool:
+    """Return whether one of a mapping's date formats reads the whole text."""
+    return any(_told(_normalise(text), pattern) for pattern in formats if "%d" in pattern)
+
+
+def _normalise(text: str) -> str:
+    return " ".join(unicodedata.normalize("NFKC", text).split())
+
+
+def _told(text: str, pattern: str) -> datetime | None:
     try:
         told = datetime.strptime(text, pattern)  # noqa: DTZ007  a day has no zone
     except ValueError:
         return None
     # strptime reads 2027111 as 2027-11-01 and as 2027-01-11, whichever comes first.
-    return None if text.isdigit() and told.strftime(pattern) != text else told.date()
+    return None if text.isdigit() and told.strftime(pattern) != text else told
 
 
 def _in_numbers(text: str) -> str:
@@ -162,8 +173,8 @@ def numeral(text: str) -> str:
     """A Chinese number up to 99, or a year said digit by digit, in digits."""
     if "十" not in text:
         return "".join(_DIGITS[sign] for sign in text)
-    tens, ones = ("".join(_DIGITS[sign] for sign in part) for part in text.split("十", 1))
-    return f"{tens or 1}{ones or 0}"
+    number = number_in(text)
+    return text if number is None else str(number)
 
 
 def _days(year: int, month: int, day: int) -> Iterator[date]:

@@ -14,11 +14,11 @@ from shared.clock import Clock
 from shared.imports import jobs, sheets
 from shared.imports.importer import Importer
 from shared.storage.mongo import Db, Document
+from shared.tables.sheets import MAX_UPLOAD_BYTES
 from shared.web import allow, current, sends
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant
 
-_LARGEST_BODY = 11_000_000
 ScopeOf = Callable[[str], str]
 
 
@@ -140,7 +140,7 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
 
 
 def _widen() -> None:
-    request.max_content_length = _LARGEST_BODY
+    request.max_content_length = MAX_UPLOAD_BYTES
 
 
 def _reading(routes: Blueprint, importer: Importer, database: Db) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import groupby, zip_longest
 
-from shared.imports.columns import Column
+from shared.imports.columns import Column, has_text
 from shared.imports.mapping import FieldMap, by_titles, check_header, read_mapping
 from shared.imports.rows import (
     ABOVE,
@@ -17,6 +17,7 @@ from shared.imports.rows import (
     row_of,
     without_notes,
 )
+from shared.imports.surveys import WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.titles import find_header, folded_title, named, words_of
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -98,6 +99,8 @@ def _read_sheet(
         found.leave_out(called, HIDDEN, hidden)
     shown = (line for line in below if not line.hidden)
     records, notes = without_notes([row_of(called, line, names, field_map) for line in shown])
+    if WENJUANXING_MARK in names and not how:
+        _refuse_option_numbers(records, columns, field_map)
     for reason, some in groupby(notes, key=lambda note: note[1]):
         rows = [row for row, _ in some]
         found.leave_out(called, reason, [row.number for row in rows], rows[0].beginning())
@@ -108,3 +111,14 @@ def _read_sheet(
         if name not in field_map.used and name not in found.ignored
         if title or any(row.cells[name] for row in records)
     ]
+
+
+def _refuse_option_numbers(
+    rows: Sequence[Row], columns: Sequence[Column], field_map: FieldMap
+) -> None:
+    """Raise AnswersAreNumbers if a column of options holds nothing but numbers."""
+    for column in columns:
+        for name in field_map.names(column.name) if column.has_options else ():
+            answers = [row.cells[name] for row in rows if has_text(row.cells[name])]
+            if answers and all(answer.removeprefix("-").isdecimal() for answer in answers):
+                raise AnswersAreNumbers(field="file", name=name)

@@ -23,7 +23,8 @@ from functools import cached_property
 from itertools import chain
 from typing import Any
 
-from shared.imports.columns import Column
+from shared.imports.columns import Column, has_text
+from shared.imports.surveys import QUESTION_NUMBER, WENJUANXING_CHANNEL, WENJUANXING_MARK
 from shared.imports.titles import folded_title, words_of
 from shared.refusal import Invalid
 
@@ -52,6 +53,8 @@ class FieldMap:
     values: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     dates: Sequence[str] = ()
     where: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    repeats: Mapping[str, str] = field(default_factory=dict)
+    """Survey questions that repeat an earlier one, each with the heading of that one."""
 
     def takes(self, cells: Mapping[str, str]) -> bool:
         """Whether the row is meant at all; the others are skipped."""
@@ -69,6 +72,9 @@ class FieldMap:
     def text(self, name: str, cells: Mapping[str, str]) -> str:
         """What a row says for our column ``name``, not yet read. Raises TwinsDiffer."""
         for place in self.names(name):
+            for repeat, first in self.repeats.items():
+                if first == place and has_text(cells[repeat]) and cells[repeat] != cells[place]:
+                    raise TwinsDiffer(field=name, name=folded_title(place))
             again = 2
             while (twin := f"{place} ({again})") in cells:
                 if cells[twin] != cells[place]:
@@ -86,15 +92,20 @@ def by_titles(columns: Sequence[Column], header: Sequence[str]) -> FieldMap:
     """
     words = words_of(columns)
     found: dict[str, tuple[int, str]] = {}
+    repeats: dict[str, str] = {}
     for title in header:
+        if title == WENJUANXING_CHANNEL and WENJUANXING_MARK in header:
+            continue
         rank, name = words.get(folded_title(title), (0, ""))
         if name and (name not in found or rank < found[name][0]):
             found[name] = (rank, title)
+        elif name and rank == found[name][0] and QUESTION_NUMBER.match(found[name][1]):
+            repeats[title] = found[name][1]
     missing = [c for c in columns if c.required and not found.keys() & {c.name, *c.unless}]
     if missing:
         zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
         raise ColumnsMissing(field="file", zh=zh, en=en)
-    return FieldMap({name: [{"in": title}] for name, (_, title) in found.items()})
+    return FieldMap({name: [{"in": title}] for name, (_, title) in found.items()}, repeats=repeats)
 
 
 def read_mapping(data: bytes, columns: Sequence[Column]) -> FieldMap:

@@ -14,11 +14,11 @@ from shared.pages.routes import Pages
 from shared.pages.showing import done, show
 from shared.pages.words import Both, t
 from shared.storage.mongo import Db, Document
+from shared.tables.sheets import MAX_UPLOAD_BYTES
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
-LARGEST_BODY = 11_000_000
 _FORMS = ("xlsx", "csv")
 STATES = {
     "waiting": Both("正在检查", "Being examined"),
@@ -83,7 +83,7 @@ def pages(desk: Desk) -> Pages:
 
 
 def _widen() -> None:
-    request.max_content_length = LARGEST_BODY
+    request.max_content_length = MAX_UPLOAD_BYTES
 
 
 def _uploading(routes: Pages, desk: Desk) -> None:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from xlsxwriter.utility import xl_col_to_name
 
 from shared.imports.columns import Column
+from shared.imports.surveys import question_subject
 from shared.tables import Line, Sheet
 
 _DEEPEST = 50  # lines a header may have above it
@@ -28,7 +29,7 @@ class Header(NamedTuple):
 def folded_title(title: str) -> str:
     """A title without what makes no difference: 姓 名*, 姓名（必填） and 姓名 are one."""
     plain = "".join(unicodedata.normalize("NFKC", title).casefold().split())
-    return _REMARK.sub("", plain).strip("*:") or plain
+    return question_subject(_REMARK.sub("", plain)) or plain
 
 
 def words_of(columns: Sequence[Column]) -> dict[str, tuple[int, str]]:

@@ -7,6 +7,7 @@ from shared import refusal
 from shared.refusal import Invalid
 
 MAX_BYTES, MAX_UNFOLDED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
+MAX_UPLOAD_BYTES = MAX_BYTES + 900_000  # with its form and mapping; refusals round down to 10 MB
 _AROUND = 200  # lines above and below a list: titles, notes, totals, signatures
 
 

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from datetime import time
 from typing import NamedTuple
 
+from shared.numbers import MINUTES, number_in
 from shared.refusal import Invalid
 
 _HALF_DAY, _DAY = 12 * 60, 24 * 60
@@ -26,19 +27,9 @@ _CLOCK = re.compile(
     r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"
 )
 _TO = re.compile(r"\s*(?:[-‐-―−~〜]+|至|到|to|until|till)\s*|\s+(?=\d\d?:)")
-_LENGTH = re.compile(
-    r"(?:(?P<hours>\d{1,3}(?:\.\d+)?|半)\s*个?(?P<half>半)?(?:小时|钟头|hours?|hrs?|h)(?P<more>半)?)?"
-    r"\s*(?:(?P<minutes>\d{1,4})\s*(?:分钟?|minutes?|mins?))?"
-)
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
 _EARLY = 6 * 60
-_DIGITS = "零一二三四五六七八九"
-_SPOKEN = {digit: number for number, digit in enumerate(_DIGITS)} | {
-    f"{_DIGITS[tens] if tens > 1 else ''}十{_DIGITS[ones] if ones else ''}": tens * 10 + ones
-    for tens in range(1, 6)
-    for ones in range(10)
-}
-_NUMERAL = re.compile("|".join(sorted(_SPOKEN, key=len, reverse=True)))
+_NUMERAL = re.compile("[零一二三四五六七八九十百]+")
 
 
 class NoTimes(Invalid):
@@ -87,7 +78,7 @@ def clock_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     rest = re.sub(r"^(?:起|开始)", "", plain[first.end() :])
     if not rest.strip():
         return [_begin(_alone(_clock(first)))]
-    if length := _length(rest):
+    if 0 < (length := _length(rest)) <= _DAY:
         start = _alone(_clock(first))
         return [_begin(start), _time(start + length)]
     to = _TO.match(rest)
@@ -113,19 +104,22 @@ def is_clock(text: str) -> bool:
 
 def minutes_of(text: str) -> int:
     """How long "2小时", "1个半小时", "90 min" or "2h 30min" is; 0 for what is no length."""
-    found = _LENGTH.fullmatch(_folded(text))
-    if found is None:
-        return 0
-    hours = 0.5 if found["hours"] == "半" else float(found["hours"] or 0)
-    halves = bool(found["half"]) + bool(found["more"])
-    return round(60 * hours) + 30 * halves + int(found["minutes"] or 0)
+    has_unit = number_in(text) is None
+    return round(number_in(text, MINUTES) or 0) if has_unit else 0
 
 
 def _folded(text: str) -> str:
     """Small letters, half-width signs, a.m. as am, and numbers in digits: 二十 is 20."""
     plain = unicodedata.normalize("NFKC", text).casefold().strip().replace("两", "二")
     plain = re.sub(r"([ap])\.m\.?", r"\1m", plain)
-    return _NUMERAL.sub(lambda found: str(_SPOKEN[found[0]]), plain)
+    return _NUMERAL.sub(_in_digits, plain)
+
+
+def _in_digits(numeral: re.Match[str]) -> str:
+    """Keep the zero of 九点零五, and leave a range such as 二三 unread."""
+    zero = "0" if numeral[0].startswith("零") and len(numeral[0]) > 1 else ""
+    number = number_in(numeral[0][len(zero) :])
+    return numeral[0] if number is None else f"{zero}{number}"
 
 
 def _clock(found: re.Match[str]) -> _Clock:

@@ -10,7 +10,7 @@ from datetime import date, datetime, time, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain import giving
-from services.activities.domain.clock_times import clock_times
+from services.activities.domain.clock_times import clock_times, is_clock
 from services.activities.domain.lifecycle import InThePast
 from shared.refusal import Invalid
 
@@ -20,6 +20,7 @@ Moment = tuple[date | None, str]
 """What a cell says of a time: the day, and the clock times as they are written."""
 ARCHIVE = "archive"
 MOST_SHIFTS = 200
+_ROUNDING_HOURS = 0.06  # 1:20 is often written as 1.3
 _ROLE = "志愿者"
 _SHARED = [
     "title",
@@ -41,6 +42,19 @@ class DayMissing(Invalid):
 class TimesDiffer(Invalid):
     zh = "同一行的几列写了不同的日期或时间。"
     en = "The columns of this row tell different days or times."
+
+
+class NotArchived(InThePast):
+    zh = "活动已结束。如需作为历史档案导入，请增加一列“已结束的活动”，填写“归档”。"
+    en = "This activity is in the past. To import it, add a column “past” with the value “archive”."
+
+
+class DurationDiffers(Invalid):
+    zh = "起止时间相隔{hours:g}小时，与时长不符。请更正或清空时长；中间休息的请分两行填写。"
+    en = (
+        "Start and end are {hours:g} hours apart, which is not the duration given. "
+        "Correct or clear the duration; for a break, use two rows."
+    )
 
 
 class TimeMissing(Invalid):
@@ -100,7 +114,7 @@ def activity_of(rows: Sequence[Values], zone: tzinfo, now: datetime) -> dict[str
     first, last = _days(rows, zone)
     archived = rows[0]["past"] == ARCHIVE and last <= now
     if last <= now and not archived:
-        raise InThePast(field="date")
+        raise NotArchived(field="date")
     timed = [row for row in rows if row["times"] or not archived]
     fields["shifts"] = _shifts(timed, zone, archived)
     if len(fields["shifts"]) > MOST_SHIFTS:
@@ -119,19 +133,35 @@ def _when(row: Values) -> dict[str, Any]:
     """Day, last day and clock times of a row, in whichever columns they stand."""
     nothing: Moment = (None, "")
     begins = [row[name] or nothing for name in ("date", "times", "starts")]
-    last_day, end = row["ends"] or row["end_date"] or nothing
-    days = {day for day, _ in begins if day}
-    clocks = {f"{clock}-{end}" if end else clock for _, clock in begins if clock}
+    ends = [row[name] or nothing for name in ("ends", "end_date")]
+    days, last_days = ({day for day, _ in moments if day} for moments in (begins, ends))
     if not days:
         raise DayMissing(field="date")
-    if len(days) > 1 or len(clocks) > 1:
+    if len(days) > 1 or len(last_days) > 1:
         raise TimesDiffer(field="times")
     try:
-        found = clock_times(clocks.pop()) if clocks else None
+        times = _agreed_times(
+            [clock for _, clock in begins if clock], [clock for _, clock in ends if clock]
+        )
     except Invalid as no:
         no.field = "times"
         raise
-    return {"date": days.pop(), "end_date": last_day, "times": found}
+    return {"date": days.pop(), "end_date": next(iter(last_days), None), "times": times}
+
+
+def _agreed_times(starts: Sequence[str], ends: Sequence[str]) -> list[time] | None:
+    """Return the start and end on which all columns agree. Raises TimesDiffer."""
+    readings = []
+    for text in starts:
+        start = text
+        if not ends or not is_clock(text):
+            readings.append(clock_times(text))
+            start = f"{readings[-1][0]:%H:%M}"
+        readings += [clock_times(f"{start}-{end}") for end in ends]
+    fullest = max(readings, key=len, default=[])
+    if any(reading != fullest[: len(reading)] for reading in readings):
+        raise TimesDiffer
+    return fullest or None
 
 
 def _same(rows: Sequence[Values], name: str) -> Any:
@@ -181,9 +211,13 @@ def _times(row: Values, zone: tzinfo) -> Times:
         raise TimeMissing(field="times")
     start = datetime.combine(row["date"], times[0], zone)
     if len(times) == 1:
-        return start, start + timedelta(minutes=round(hours * 60))
-    end = datetime.combine(row["date"], times[1], zone)
-    end += timedelta(days=end <= start)
+        end = start + timedelta(minutes=round(hours * 60))
+    else:
+        end = datetime.combine(row["date"], times[1], zone)
+        end += timedelta(days=end <= start)
+    span = (end - start) / timedelta(hours=1)
+    if hours and abs(span - hours) > _ROUNDING_HOURS:
+        raise DurationDiffers(field="hours", hours=round(span, 2))
     last = row["end_date"]
     if last is not None and last not in (row["date"], end.date()):
         raise PeriodNotShift(field="end_date", first=row["date"], last=last)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from services.activities.domain.clock_times import clock_times, is_clock, minutes_of
+from services.activities.domain.clock_times import clock_times, is_clock
 from services.activities.domain.imported import ARCHIVE, Moment
 from shared.imports.columns import (
     CellUnreadable,
@@ -15,8 +15,10 @@ from shared.imports.columns import (
     folded,
     up_to,
 )
-from shared.imports.days import MIDNIGHT, days_of, the_one
+from shared.imports.days import MIDNIGHT, days_of, fits_format, the_one
+from shared.numbers import HOURS, number_in
 
+_WITH_OFFSET = re.compile(r"(?:t\d\d:\d\d|t?\d\d:\d\d:\d\d(?:\.\d+)?)(?:z|[+-]\d\d:?\d\d)")
 _DAY_FIRST = re.compile(r"\d{2,4} ?年|\d{4} ?[-/.] ?\d\d? ?[-/.]|\d\d?[-/.]\d\d?[-/.]\d{4}")
 
 
@@ -32,6 +34,8 @@ def a_day(text: str, formats: Sequence[str] = ()) -> Moment:
     """A day, and the clock times that may stand behind it as they are written."""
     days, rest = days_of(text, formats)
     clock = "" if MIDNIGHT.fullmatch(rest) else rest.removeprefix("t").strip(" ,")
+    if clock and _WITH_OFFSET.fullmatch(rest):
+        raise CellUnreadable(zh="不带时差的当地时间", en="a local time without a UTC offset")
     if clock and not is_clock(clock):
         clock_times(clock)
     return the_one(days), clock
@@ -39,7 +43,7 @@ def a_day(text: str, formats: Sequence[str] = ()) -> Moment:
 
 def a_time(text: str, formats: Sequence[str] = ()) -> Moment:
     """Clock times, and the day that may stand before them."""
-    if _DAY_FIRST.match(folded(text)):
+    if _DAY_FIRST.match(folded(text)) or fits_format(text, formats):
         return a_day(text, formats)
     if not is_clock(text):
         clock_times(text)
@@ -48,9 +52,14 @@ def a_time(text: str, formats: Sequence[str] = ()) -> Moment:
 
 def a_length(text: str, _formats: Sequence[str] = ()) -> float:
     """Hours: 2.5, 2:30, 2小时30分, 90 min. Raises CellUnreadable."""
-    if clock := re.fullmatch(r"(\d{1,3})[:：](\d\d)", text):
+    if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?::00)?", text):
         return int(clock[1]) + int(clock[2]) / 60
-    return minutes_of(text) / 60 or a_number(text)
+    if "," not in text and (hours := number_in(text, HOURS)) is not None:
+        return float(hours)
+    try:
+        return a_number(text)  # a spreadsheet's 2,5
+    except CellUnreadable:
+        raise CellUnreadable(zh="时长，如 2.5", en="a duration such as 2.5") from None
 
 
 COLUMNS = (
@@ -66,13 +75,14 @@ COLUMNS = (
         also=("名称", "活动主题", "主题", "活动标题", "标题", "活动", "项目名称"),
     ),
     Column("kind", "活动类别", "Kind", "如 健康、助老。", "As health, the elderly.",
-           required=True, parse=up_to(50), example="健康",
+           required=True, parse=up_to(50), example="健康", keeps_none=True,
            also=("类别", "活动类型", "类型", "服务类别", "服务类型")),
     Column("description", "活动内容", "Description", "发布前必填。", "Needed before publication.",
-           parse=up_to(5000), also=("内容", "活动简介", "活动介绍", "简介", "服务内容")),
+           parse=up_to(5000), keeps_none=True,
+           also=("内容", "活动简介", "活动介绍", "简介", "服务内容")),
     Column("risks", "风险提示", "Risks", "发布前必填；没有风险也请写明。",
            "Needed before publication; say so when there are none.", parse=up_to(2000),
-           also=("风险", "安全提示", "注意事项")),
+           also=("风险", "安全提示", "注意事项"), keeps_none=True),
     Column("address", "活动地点", "Address", "发布前必填。", "Needed before publication.",
            example="幸福村文化广场", also=("地点", "地址", "活动地址", "服务地点")),
     Column("latitude", "纬度", "Latitude",
@@ -108,7 +118,7 @@ COLUMNS = (
            also=("招募人数", "需要人数", "需求人数", "计划人数", "志愿者人数", "名额")),
     Column("gives", "所得", "Gives", "服务计入爱心时长；培训和不计的没有时长。空白为服务。",
            "Only service earns hours; training and nothing do not. Empty for service.",
-           example="服务", also=("岗位性质", "性质"),
+           example="服务", keeps_none=True, also=("岗位性质", "性质"),
            choices={
                "service": ("服务", "service", "服务时长"),
                "training": ("培训", "training", "学习"),
