@@ -65,6 +65,8 @@ def number_in(text: str, unit: str = COUNT) -> Decimal | None:
         return None if _MULTIPLIERS.keys() & set(unit) & set(text) else _read_numeral(text)
     if unit == YUAN:
         text = _CURRENCY.sub("", text)
+        if re.fullmatch(r"[1-9]\d{0,2}\.\d{3}元?", text):
+            return None  # 1.200 is more likely a mistyped 1,200 than 1.20
     elif unit in (MINUTES, HOURS):
         text = re.sub("^半个?(?:小时|钟头)$", "30分", text)
         text = re.sub("个半(?:小时|钟头)$|(?:小时|钟头)半$", "小时30分", text)
@@ -91,7 +93,7 @@ def _sum_terms(text: str, sizes: Mapping[str, int]) -> Decimal | None:
         number = _read_numeral(numeral.removeprefix("零") or numeral)
         if number is None or not word or word not in sizes:
             return None
-        if previous and (max(number, 1) * sizes[word] >= previous or total % previous):
+        if previous and (max(number, Decimal(1)) * sizes[word] >= previous or total % previous):
             return None
         total, previous = total + number * sizes[word], sizes[word]
     return total

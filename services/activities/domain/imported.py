@@ -45,8 +45,11 @@ class TimesDiffer(Invalid):
 
 
 class NotArchived(InThePast):
-    zh = "活动已结束。如需作为历史档案导入，请增加一列“已结束的活动”，填写“归档”。"
-    en = "This activity is in the past. To import it, add a column “past” with the value “archive”."
+    zh = "只能发布将来的活动。如需导入历史档案，请增加一列“已结束的活动”，填写“归档”。"
+    en = (
+        "Only future activities can be published. "
+        "To import past ones, add a column “past” with the value “archive”."
+    )
 
 
 class DurationDiffers(Invalid):

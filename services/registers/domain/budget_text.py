@@ -12,7 +12,7 @@ from shared.refusal import Invalid
 class NoAmount(Invalid):
     """Raised when an item is not one name with one exact amount."""
 
-    zh = "第{number}行“{line}”应写明一个科目和一个确切的金额（整元），例如：场地 3000。"
+    zh = "第{number}行“{line}”应写明科目和金额（确切的整元数），每行一项，例如：场地 3000。"
     en = (
         "Line {number}: “{line}” should be one name and one amount in whole yuan, as in: Hall 3000."
     )
@@ -36,19 +36,19 @@ _HEADER = re.compile(
     re.I,
 )
 _TOTAL = re.compile(
-    r"(以上|预算|经费|费用|金额|项目)?(合计|总计|共计|总共|一共|共|总额|总金额|总预算|总费用|总经费)"
+    r"(以上|预算|经费|费用|金额|项目)?(合计|总计|共计|总共|一共|共|总额度?|总金额|总预算|总费用|总经费)"
     r"(金额|费用|经费)?|(grand)?total(cost|budget|amount)?|sum|(?P<partial>.*(小计|合计|subtotal))",
     re.I,
 )
 _NOTE = re.compile(r"[(（][^()（）]*[)）]")
 _NUMBER_IN_NAME = re.compile(
-    r"^\d++(?:[.·]\d++)?(?! ?[元块万千])"  # 3.8活动, 12338热线, a row number
+    r"^\d++(?:[.·]\d++)?(?![ 元块万千])|^\d\d? (?![元块万千])"  # 3.8活动, a row number
     r"|(?<=[A-Z第])\d+(?:\.\d)?|(?<!\d)(?:20\d\d年|1?\d月(?:\d\d?日)?|\d[号期届])"  # A4纸, 3月
     rf"|(?<![\d.])\d+ ?(?:{_QUANTITY_UNITS})$"  # 宣传册100份
     r"|(?i:phase|day|week|room|part) \d\d?\b"
 )
 _UNCLEAR_NAME = re.compile(
-    rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|^其中|^of which"
+    rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|[{_NUMERALS}][到至或]$|[负减]$|^其中|^of which"
     r"|(?:(?<![签预合节])约|近|各|每\w\w?|人均|单价|美元|港币|[$€£×*+~～−－/.]|\b(?:about|usd|eur|x))$",
     re.I,
 )
@@ -112,8 +112,8 @@ def _can_split(head: str, tail: str) -> bool:
 
 def _is_name(name: str) -> bool:
     words = _NUMBER_IN_NAME.sub("", _NOTE.sub("", strip_list_marker(name)).strip()).strip()
-    in_other_unit = re.search(r"[(（:：](?:[万千]元?|美元)[)）]", name)
-    return any(map(str.isalpha, words)) and not _UNCLEAR_NAME.search(words) and not in_other_unit
+    unclear_note = re.search(r"[(（:：](?:[万千]元?|美元)[)）]|\w[(（][\d,.]{2,}元?[)）].", name)
+    return any(map(str.isalpha, words)) and not _UNCLEAR_NAME.search(words) and not unclear_note
 
 
 def _read_amount(text: str) -> Decimal | None:

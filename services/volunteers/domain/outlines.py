@@ -27,7 +27,7 @@ _HEADING = re.compile(
     r"(?:[/、(（](?:街道|社区|市、区|区)[)）]?)?(?:名称?|代码)?",
     re.I,
 )
-_PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]*+(\d{6,})[)）]?")
+_PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]{0,4}(\d{6,})[)）]?")
 _SEVERAL_NAMES = re.compile(r"[;；|\n]|[镇乡道村区联会][、/\s]+(?!妇)\w")
 _ENDINGS = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}
 

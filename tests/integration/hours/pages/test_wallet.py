@@ -46,7 +46,7 @@ def test_what_cannot_be_given_is_said_beside_its_field(desk: Desk) -> None:
     assert wrong.html.select_one("#e-number")
     assert wrong.forms[0]["minutes"].value == "5"
     assert giving(desk, "transfer", number=NUMBERS[HER], minutes=5).status_int == 422
-    for amount in ("0", "-5", "1.5", "x", "²", "", "2小时"):
+    for amount in ("0", "-5", "1.5", "x", "²", "", "2天"):
         page = giving(desk, "transfer", number=NUMBERS[OTHER], minutes=amount)
         assert (page.status_int, bool(page.html.select_one("#e-minutes"))) == (422, True)
     much = giving(desk, "transfer", number=NUMBERS[OTHER], minutes=101)
@@ -56,6 +56,8 @@ def test_what_cannot_be_given_is_said_beside_its_field(desk: Desk) -> None:
 
 def test_two_hours_are_not_two_minutes(desk: Desk) -> None:
     """A number field of the browser would keep the 2 of “2小时” and drop the rest."""
+    giving(desk, "transfer", number=NUMBERS[OTHER], minutes="1个半小时").forms[0].submit()
+    assert wallets(desk.bank)[HERS] == 90
     fill(desk.bank, **{f"volunteer__{HER}": 100})
     page = desk.open().get("/hours/currency/transfer")
     assert page.html.select_one("#f-minutes")["type"] == "text"
