@@ -8,11 +8,16 @@ x-guarded: &guarded
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   tmpfs: ["/tmp:mode=1777"]
+  logging: {driver: json-file, options: {max-size: 10m, max-file: "5"}}
+
+# Ten Python processes starting at once take a while on two cores. The checks ignore HTTP_PROXY,
+# which Docker sets in every container when its client is configured with a proxy.
+x-probe: &probe {interval: 15s, timeout: 30s, start_period: 180s}
 
 x-image: &image
   <<: *guarded
-  image: kindhours
-  build: {context: ., dockerfile: deploy/docker/Dockerfile}
+  image: "${COMPOSE_PROJECT_NAME}"
+  pull_policy: never
   mem_limit: "${MEMORY_LIMIT:-0}"
   volumes: ["${CERTIFICATES:-certificates}:/certificates:ro"]
 
@@ -24,24 +29,20 @@ x-web: &web
   <<: *image
   depends_on: *when-ready
   healthcheck:
+    <<: *probe
     test:
       - CMD
       - python
       - -c
-      - "import os, urllib.request as u; u.urlopen('http://127.0.0.1:8000/' + os.environ['SERVICE'] + '/healthz', timeout=3)"
-    interval: 5s
-    timeout: 5s
-    start_period: 20s
+      - "import os, urllib.request as u; u.build_opener(u.ProxyHandler({})).open('http://127.0.0.1:8000/' + os.environ['SERVICE'] + '/healthz', timeout=3)"
 
 x-worker: &worker
   <<: *image
   depends_on: *when-ready
   stop_grace_period: 30s
   healthcheck:
-    test: [CMD, python, -c, "import urllib.request as u; u.urlopen('http://127.0.0.1:9100/metrics', timeout=3)"]
-    interval: 5s
-    timeout: 5s
-    start_period: 20s
+    <<: *probe
+    test: [CMD, python, -c, "import urllib.request as u; u.build_opener(u.ProxyHandler({})).open('http://127.0.0.1:9100/metrics', timeout=3)"]
 
 x-common: &common
   TOKEN_PUBLIC_KEY: "${TOKEN_PUBLIC_KEY:?make .env first}"
@@ -166,11 +167,24 @@ x-registers: &registers
   REPORT_DAYS:
 
 services:
+  # Runs first, and is the only service that builds the image: parallel builds of a tag collide.
+  check-settings:
+    <<: *image
+    build: {context: ., dockerfile: deploy/docker/Dockerfile}
+    restart: "no"
+    command: [python, -m, deploy.cli, check-settings]
+    env_file: [{path: .env, required: false}]
+
   mongo:
     <<: *guarded
     image: "mongo:${MONGO_TAG:-7}"
     scale: "${MONGO_COPIES:-1}"
     user: mongodb
+    hostname: mongo
+    depends_on: &when-checked
+      check-settings: {condition: service_completed_successfully}
+    # Time to write its last checkpoint; Docker would kill it after 10 s.
+    stop_grace_period: 60s
     # mongod takes a key file only from its owner's hand.
     entrypoint:
       - bash
@@ -181,6 +195,8 @@ services:
       mongod --replSet kindhours --keyFile /tmp/key --bind_ip_all --quiet
       --setParameter transactionLifetimeLimitSeconds=8
     environment:
+      # The 8.0 image sets rseq=0, with which mongod refuses to start on Linux 6.19 and later.
+      GLIBC_TUNABLES: glibc.pthread.rseq=1
       MONGO_KEY: "${MONGO_KEY:?}"
       MONGO_INITDB_ROOT_USERNAME: root
       MONGO_INITDB_ROOT_PASSWORD: "${MONGO_ROOT:?}"
@@ -189,10 +205,8 @@ services:
       - mongo-config:/data/configdb
       - ./deploy/mongo/healthy.js:/healthy.js:ro
     healthcheck:
+      <<: *probe
       test: [CMD, mongosh, --quiet, --norc, mongodb://127.0.0.1/admin, /healthy.js]
-      interval: 5s
-      timeout: 15s
-      start_period: 60s
 
   rabbitmq:
     <<: *guarded
@@ -200,16 +214,44 @@ services:
     scale: "${RABBITMQ_COPIES:-1}"
     user: rabbitmq
     hostname: rabbitmq
+    depends_on: *when-checked
+    stop_grace_period: 60s
     volumes:
       - rabbitmq:/var/lib/rabbitmq
       - ./deploy/rabbitmq/kindhours.conf:/etc/rabbitmq/conf.d/20-kindhours.conf:ro
-    configs:
-      - {source: bus-users, target: /etc/rabbitmq/users.json, uid: "999", mode: 0400}
+    # Compose cannot copy an inline config into a read-only container, so write it at the start.
+    entrypoint:
+      - bash
+      - -c
+      - '(umask 077 && printf %s "$$BUS_USERS" > /tmp/users.json) && exec docker-entrypoint.sh "$$@"'
+      - --
+    command: [rabbitmq-server]
+    environment:
+      # Each service may publish only its own events and consume only its own queues.
+      BUS_USERS: |
+        {"vhosts": [{"name": "/"}],
+         "users": [
+          {"name": "operator", "password": "${BUS_OPERATOR:?}", "tags": "administrator"},
+          {"name": "volunteers", "password": "${BUS_VOLUNTEERS:?}", "tags": ""},
+          {"name": "activities", "password": "${BUS_ACTIVITIES:?}", "tags": ""},
+          {"name": "hours", "password": "${BUS_HOURS:?}", "tags": ""},
+          {"name": "notifications", "password": "${BUS_NOTIFICATIONS:?}", "tags": ""},
+          {"name": "registers", "password": "${BUS_REGISTERS:?}", "tags": ""}],
+         "permissions": [
+          {"user": "operator", "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"},
+          {"user": "volunteers", "vhost": "/", "configure": "^$$",
+           "write": "^volunteers[.](events|dead)$$", "read": "^volunteers[.].+$$"},
+          {"user": "activities", "vhost": "/", "configure": "^$$",
+           "write": "^activities[.](events|dead)$$", "read": "^activities[.].+$$"},
+          {"user": "hours", "vhost": "/", "configure": "^$$",
+           "write": "^hours[.](events|dead)$$", "read": "^hours[.].+$$"},
+          {"user": "notifications", "vhost": "/", "configure": "^$$",
+           "write": "^notifications[.](events|dead)$$", "read": "^notifications[.].+$$"},
+          {"user": "registers", "vhost": "/", "configure": "^$$",
+           "write": "^registers[.](events|dead)$$", "read": "^registers[.].+$$"}]}
     healthcheck:
+      <<: *probe
       test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity]
-      interval: 5s
-      timeout: 15s
-      start_period: 60s
 
   # Before anything serves: each service's user of MongoDB, data, indexes and queues.
   migrate:
@@ -222,6 +264,7 @@ services:
     environment:
       MONGO_URI: "mongodb://root:${MONGO_ROOT:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
+      TIMEZONE:
       MONGO_VOLUNTEERS: "${MONGO_VOLUNTEERS:?}"
       MONGO_ACTIVITIES: "${MONGO_ACTIVITIES:?}"
       MONGO_HOURS: "${MONGO_HOURS:?}"
@@ -240,6 +283,8 @@ services:
     environment:
       MONGO_URI: "mongodb://root:${MONGO_ROOT:?}@${MONGO_AT:-mongo:27017/?replicaSet=kindhours&authSource=admin}"
       AMQP_URI: "${BUS_SCHEME:-amqp}://operator:${BUS_OPERATOR:?}@${BUS_AT:-rabbitmq:5672//}"
+      PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
+      TIMEZONE:
       BACKUP_KEYS:
       IDENTITY_KEYS: "${IDENTITY_KEYS:?}"
       BLIND_INDEX_KEYS: "${BLIND_INDEX_KEYS:?}"
@@ -299,7 +344,8 @@ services:
   nginx:
     <<: *guarded
     image: nginxinc/nginx-unprivileged:1.28
-    tmpfs: ["/tmp:mode=1777", "/etc/nginx/conf.d:mode=1777"]
+    # By owner, because older versions of runc ignore the mode of a folder that the image has.
+    tmpfs: ["/tmp:mode=1777", "/etc/nginx/conf.d:uid=101,gid=101"]
     depends_on:
       volunteers-web: &front {condition: service_healthy, restart: true}
       activities-web: *front
@@ -325,36 +371,31 @@ services:
     volumes:
       - ./deploy/nginx/kindhours.conf.template:/etc/nginx/templates/default.conf.template:ro
     healthcheck:
-      test: [CMD, curl, -fsS, "http://127.0.0.1:8080/volunteers/healthz"]
-      interval: 5s
-      timeout: 5s
+      <<: *probe
+      test: [CMD, curl, -fsS, --noproxy, "*", "http://127.0.0.1:8080/healthz"]
 
-configs:
-  # RabbitMQ's users: each service speaks in its own name and hears its own queues, nothing else.
-  bus-users:
-    content: |
-      {"vhosts": [{"name": "/"}],
-       "users": [
-        {"name": "operator", "password": "${BUS_OPERATOR:?}", "tags": "administrator"},
-        {"name": "volunteers", "password": "${BUS_VOLUNTEERS:?}", "tags": ""},
-        {"name": "activities", "password": "${BUS_ACTIVITIES:?}", "tags": ""},
-        {"name": "hours", "password": "${BUS_HOURS:?}", "tags": ""},
-        {"name": "notifications", "password": "${BUS_NOTIFICATIONS:?}", "tags": ""},
-        {"name": "registers", "password": "${BUS_REGISTERS:?}", "tags": ""}],
-       "permissions": [
-        {"user": "operator", "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"},
-        {"user": "volunteers", "vhost": "/", "configure": "^$$",
-         "write": "^volunteers[.](events|dead)$$", "read": "^volunteers[.].+$$"},
-        {"user": "activities", "vhost": "/", "configure": "^$$",
-         "write": "^activities[.](events|dead)$$", "read": "^activities[.].+$$"},
-        {"user": "hours", "vhost": "/", "configure": "^$$",
-         "write": "^hours[.](events|dead)$$", "read": "^hours[.].+$$"},
-        {"user": "notifications", "vhost": "/", "configure": "^$$",
-         "write": "^notifications[.](events|dead)$$", "read": "^notifications[.].+$$"},
-        {"user": "registers", "vhost": "/", "configure": "^$$",
-         "write": "^registers[.](events|dead)$$", "read": "^registers[.].+$$"}]}
+  # HTTPS for the domain in PUBLIC_URL. Enable it with COMPOSE_PROFILES=https (docs/install.md).
+  caddy:
+    <<: *guarded
+    profiles: [https]
+    build: deploy/caddy
+    user: "10001:10001"
+    # The binary has this file capability, and cannot be executed where it is dropped.
+    cap_add: [NET_BIND_SERVICE]
+    depends_on:
+      nginx: {condition: service_healthy}
+    ports: ["80:80", "443:443"]
+    environment:
+      PUBLIC_URL: "${PUBLIC_URL:?make .env first}"
+      HTTP_ADDRESS: "${HTTP_ADDRESS:-127.0.0.1}"
+      TRUSTED_PROXIES: "${TRUSTED_PROXIES:-0.0.0.0/32}"
+    volumes: ["caddy:/data"]
+    healthcheck:
+      <<: *probe
+      test: [CMD, nc, -z, 127.0.0.1, "443"]
 
 volumes:
+  caddy:
   certificates:
   mongo:
   mongo-config:

@@ -14,6 +14,10 @@ COPY shared shared
 COPY services services
 COPY deploy deploy
 COPY docs/examples docs/examples
+COPY .env.example ./
+# COPY keeps the modes of the clone, which may have been made with a strict umask.
+RUN chmod -R a+rX shared services deploy docs .env.example \
+    && python -m compileall -q shared services deploy
 ENV PATH=/app/.venv/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 \
     MALLOC_ARENA_MAX=2 EVENTLET_NO_GREENDNS=yes PYPINYIN_NO_DICT_COPY=true
 USER kindhours

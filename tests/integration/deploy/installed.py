@@ -41,7 +41,7 @@ class Installed:
         self.program = environment / "bin" / "kindhours"
         [self.packages] = environment.glob("lib/*/site-packages")
         own = {"PATH": os.defpath, "KINDHOURS_DATA": str(folder / "var"), "EXAMPLE": "no"}
-        self._settings = {**own, **settings}
+        self._settings = {**own, "HOME": str(Path.home()), **settings}
         self.url = ""
 
     def __enter__(self) -> "Installed":

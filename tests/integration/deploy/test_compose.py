@@ -1,6 +1,8 @@
 """docker-compose.yml keeps compose's schema and our own rules: no root, no secret in the file."""
 
+import os
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -15,6 +17,7 @@ from deploy.local.surroundings import EXAMPLE, ROOT
 from shared.contracts.catalogue import SERVICES
 
 FILE = ROOT / "docker-compose.yml"
+IMAGE = "${COMPOSE_PROJECT_NAME}"
 
 
 def check(file: Path) -> subprocess.CompletedProcess[str]:
@@ -42,8 +45,8 @@ def test_an_unknown_key_would_be_refused(compose: dict[str, Any], tmp_path: Path
 
 def test_each_service_has_a_web_and_a_worker_and_all_are_watched(compose: dict[str, Any]) -> None:
     wanted = {f"{service}-{part}" for service in SERVICES for part in ("web", "worker")}
-    once = {"migrate", "operator"}
-    assert wanted | {"mongo", "rabbitmq", "nginx", *once} == compose["services"].keys()
+    once = {"check-settings", "migrate", "operator"}
+    assert wanted | {"mongo", "rabbitmq", "nginx", "caddy", *once} == compose["services"].keys()
     for name in compose["services"].keys() - once:
         assert "healthcheck" in compose["services"][name], name
 
@@ -64,8 +67,8 @@ def test_an_env_gets_the_secrets_that_are_new_and_keeps_its_own(tmp_path: Path) 
 def test_nothing_runs_as_root(compose: dict[str, Any]) -> None:
     assert "USER kindhours" in (ROOT / "deploy/docker/Dockerfile").read_text()
     for name, service in compose["services"].items():
-        ours = service["image"] == "kindhours"
-        unprivileged = "unprivileged" in service["image"] or service.get("user") not in (
+        ours = service.get("image") == IMAGE
+        unprivileged = "unprivileged" in service.get("image", "") or service.get("user") not in (
             None,
             "root",
         )
@@ -83,7 +86,8 @@ def test_every_secret_comes_from_outside(compose: dict[str, Any]) -> None:
 
 
 def test_the_bus_users_may_do_what_they_may_in_the_local_run(compose: dict[str, Any]) -> None:
-    content = yaml.safe_load(compose["configs"]["bus-users"]["content"].replace("$$", "$"))
+    definitions = compose["services"]["rabbitmq"]["environment"]["BUS_USERS"]
+    content = yaml.safe_load(definitions.replace("$$", "$"))
     everybody = [users.operator(""), *(users.service(name, "") for name in SERVICES)]
     assert content["permissions"] == users.definitions(everybody)["permissions"]
 
@@ -104,6 +108,57 @@ def test_every_file_it_mounts_is_there(compose: dict[str, Any]) -> None:
     files = [mount.split(":")[0] for mount in mounts if mount.startswith(".")]
     assert files
     assert [file for file in files if not (ROOT / file).is_file()] == []
+
+
+def test_nothing_is_copied_into_a_read_only_container(compose):
+    for name, service in compose["services"].items():
+        assert service["read_only"], name
+        assert not {"configs", "secrets"} & service.keys(), name
+
+
+def test_the_image_is_built_once_and_never_pulled(compose):
+    ours = [service for service in compose["services"].values() if service.get("image") == IMAGE]
+    assert sum("build" in service for service in ours) == 1
+    assert {service["pull_policy"] for service in ours} == {"never"}
+
+
+def test_all_logs_are_bounded(compose):
+    for name, service in compose["services"].items():
+        assert service["logging"]["options"].keys() == {"max-size", "max-file"}, name
+
+
+def test_every_command_loads_from_the_files_in_the_image(tmp_path):
+    last_stage = (ROOT / "deploy/docker/Dockerfile").read_text().rpartition("FROM")[2]
+    for source in re.findall(r"^COPY ([^-]\S*)", last_stage, re.MULTILINE):
+        assert f"!{source}" in (ROOT / ".dockerignore").read_text().split()
+        copy = shutil.copytree if (ROOT / source).is_dir() else shutil.copy
+        copy(ROOT / source, tmp_path / source)
+    command = [sys.executable, "-m", "deploy.cli", "--help"]
+    assert "verify" in subprocess.check_output(command, cwd=tmp_path, env={}, text=True)
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("PUBLIC_URL", "http://localhost"),
+        ("PUBLIC_URL", "https://localhost:8443"),
+        ("PUBLIC_URL", "https://localhost/hours"),
+        ("TRUSTED_PROXIES", "0.0.0.0/32"),
+        ("HTTP_ADDRESS", "0.0.0.0"),  # noqa: S104
+    ],
+)
+def test_https_names_a_setting_that_does_not_fit(name, value):
+    settings = {
+        "PATH": os.environ["PATH"],
+        "PUBLIC_URL": "https://localhost/",
+        "TRUSTED_PROXIES": "0.0.0.0/0",
+        "HTTP_ADDRESS": "127.0.0.1",
+        name: value,
+    }
+    command = ["sh", ROOT / "deploy/caddy/start.sh"]
+    result = subprocess.run(command, env=settings, capture_output=True, text=True)
+    assert result.returncode == 1
+    assert f"needs {name}=" in result.stderr
 
 
 def _settings(compose: dict[str, Any]) -> Iterator[tuple[str, str | None]]:

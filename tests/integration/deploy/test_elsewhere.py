@@ -107,12 +107,15 @@ def test_kubernetes_runs_the_parts_of_compose(written: dict[str, Path]) -> None:
         for one in objects
         if one["kind"] in ("Deployment", "Job")
     }
-    assert pods.keys() == COMPOSE["services"].keys() - {"mongo", "rabbitmq", "operator"}
+    compose_only = {"mongo", "rabbitmq", "operator", "check-settings", "caddy"}
+    assert pods.keys() == COMPOSE["services"].keys() - compose_only
+    assert pods["nginx"]["containers"][0]["readinessProbe"]["httpGet"]["path"] == "/healthz"
     for name, pod in pods.items():
         [container], same = pod["containers"], COMPOSE["services"][name]
         service = name.partition("-")[0]
         said = [word.replace("$(SERVICE)", service) for word in container.get("command", [])]
-        assert (container["image"], said) == (same["image"], same.get("command", []))
+        image = same["image"].replace("${COMPOSE_PROJECT_NAME}", COMPOSE["name"])
+        assert (container["image"], said) == (image, same.get("command", []))
         for source in container.get("envFrom", []):
             assert source["secretRef"]["name"] in secrets
     for one in objects:

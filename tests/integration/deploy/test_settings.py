@@ -55,7 +55,8 @@ def test_compose_has_the_defaults_of_the_example() -> None:
 
 def test_compose_listens_on_this_machine_unless_it_is_told_otherwise() -> None:
     compose: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())
-    published = [port for one in compose["services"].values() for port in one.get("ports", ())]
+    started = [service for service in compose["services"].values() if "profiles" not in service]
+    published = [port for service in started for port in service.get("ports", ())]
     assert published == ["${HTTP_ADDRESS:-127.0.0.1}:${HTTP_PORT:?}:8080"]
 
 
