@@ -1,6 +1,6 @@
 # `make` alone lists what there is. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system browser faults lint bench pictures clean
+.PHONY: help setup run demo test system browser faults compose-test lint bench pictures clean
 PYTHON := .venv/bin/python
 ARGS ?=
 WITHOUT_BROWSER ?= skip
@@ -12,12 +12,12 @@ EVENTS ?= 50000
 
 help: ## this list
 	@echo 'Kindhours 爱心计时'
-	@sed -n 's/^\([a-z]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 16
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
 setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, nginx (done by every other target)
 	@sh deploy/setup.sh
 
-run: setup ## start everything on this machine; Ctrl-C ends it, the data stays in var/
+run: setup ## start everything on this machine; make run SETUP=yes for your own office
 	@$(PYTHON) -m deploy.cli run
 
 demo: setup ## play a county's season and check its hours; make demo VOLUNTEERS=300 for a small one
@@ -37,6 +37,9 @@ browser: setup ## walk every road in chromium: phone and desk, both languages, w
 
 faults: setup ## kill every part of a running season again and again; hours must still add up
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
+
+compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
+	@sh deploy/docker/smoke_test.sh
 
 lint: setup ## style, types and who may import whom
 	@$(PYTHON) -m ruff check .
