@@ -3,7 +3,7 @@
 from typing import Any
 
 from flask import Flask
-from webtest import TestApp
+from webtest import TestApp, TestResponse
 
 from shared.pages import cookies
 
@@ -18,3 +18,8 @@ def open_browser(app: Flask, token: str | None = None, language: str | None = No
     if language:
         browser.set_cookie(cookies.LANGUAGE, language)
     return browser
+
+
+def fields_of(form):
+    """Return the names and values that a browser submits for a parsed, untouched form."""
+    return TestResponse(str(form)).forms[0].submit_fields()

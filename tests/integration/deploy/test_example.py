@@ -29,6 +29,7 @@ from deploy.verify.reading import open_databases
 from deploy.verify.rest import verify_at_rest
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from tests.integration.deploy.tour import offers_tour, take_tour
 
 pytestmark = pytest.mark.timeout(600)
 OURS = ("新桥村妇联", "黄素云")  # an organisation and a person that somebody adds
@@ -134,6 +135,11 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
             people = client.kindhours_volunteers.people.count_documents({})
             assert people == len(county.RESIDENTS) + len(ACCOUNTS)
         found = json.loads((folder / "run.json").read_text())
+        for language in ("en", "zh"):
+            take_tour(found["url"], folder / "clock.json", language)
+        assert offers_tour(found["url"])
+        for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
+            assert not offers_tour(found["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})
         databases = open_databases(found["mongo_uri"])
         with databases.hours.client:
             verdict, _ = verify_at_rest(databases, found["amqp_uri"], Evidence())
@@ -154,6 +160,7 @@ def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
             until(lambda: client.kindhours_hours.people.find_one({"name": OURS[1]}))
             assert client.kindhours_hours.people.count_documents({}) == len(ACCOUNTS) + 1
             assert not client.kindhours_activities.activities.find_one()
+        assert not offers_tour(json.loads((folder / "run.json").read_text())["url"])
         run.send_signal(signal.SIGINT)
     assert "there is no example here" in said(folder, "example", "remove")
 
@@ -163,6 +170,13 @@ def test_an_installation_with_data_is_left_as_it_is(tmp_path: Path) -> None:
     hers.mkdir(parents=True)
     assert Beginning(tmp_path, wanted=True).prepare() == {}
     assert [*tmp_path.iterdir()] == [hers.parent]
+
+
+@pytest.mark.parametrize("setting", ["PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI"])
+def test_an_example_configured_for_real_use_has_no_tour(tmp_path, monkeypatch, setting):
+    assert "KINDHOURS_TOUR_FILE" in Beginning(tmp_path, wanted=True).prepare()
+    monkeypatch.setenv(setting, "set")
+    assert "KINDHOURS_TOUR_FILE" not in Beginning(tmp_path, wanted=True).prepare()
 
 
 def test_who_wants_none_after_a_cut_off_example_begins_empty(tmp_path: Path) -> None:

@@ -39,6 +39,19 @@ def test_when_somebody_was_quicker_both_are_shown_and_hers_may_win(office: Offic
     assert office.store.activities.require(old["activity_id"])["address"] == "文化广场2号"
 
 
+def test_a_shift_that_someone_else_added_survives_saving_again(office):
+    old = office.published()
+    path = f"/organise/{old['activity_id']}/edit"
+    stale, other = organiser(office).get(path), organiser(office).get(path)
+    longer = other.forms["sheet"].submit("do", value="add_shift")
+    longer.forms["sheet"].submit("do", value="save", status=303)
+    refused = fill(stale, address="文化广场2号").submit("do", value="save", status=412)
+    refused.forms["sheet"].submit("do", value="save", status=303)
+    saved = office.store.activities.require(old["activity_id"])
+    assert saved["address"] == "文化广场2号"
+    assert [shift["cancelled"] for shift in saved["shifts"]] == [None, None]
+
+
 def test_places_below_those_taken_are_refused_beside_the_field(office: Office) -> None:
     old = office.published(shifts=[shift_fields(office, places=3)])
     for person in office.volunteers(2):
