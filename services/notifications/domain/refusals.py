@@ -20,8 +20,8 @@ class NotSetUp(Conflict):
 class NoAddress(Conflict):
     """Raised when the person who asks for a test can't be reached that way."""
 
-    zh = "您的资料里还没有邮箱或手机号，请先在“我”中填写。"
-    en = "Your own record has no such address. Write it under “Me” first."
+    zh = "您的资料里还没有邮箱或手机号，请先在“我的资料”中填写。"
+    en = "Your own record has no such address. Write it under “My record” first."
 
 
 class NotTaken(Conflict):
