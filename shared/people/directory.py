@@ -15,6 +15,7 @@ from shared.people.matching import (
     Match,
     PersonNotFound,
     PersonUnclear,
+    differences,
     match_person,
 )
 from shared.refusal import Invalid
@@ -39,16 +40,18 @@ class Directory:
 
     def match(self, details: PersonDetails) -> Match:
         """Match the details. Similar names are offered as candidates, never matched."""
+        match = self.match_exact(details)
+        if match.person or match.candidates:
+            return match
+        return Match(candidates=self._find_in_scope(_similar_names(details), MAX_CANDIDATES))
+
+    def match_exact(self, details: PersonDetails) -> Match:
+        """Match among those who have the given number, name or phone."""
         records = self._find({"number": details.number}) if details.number else []
-        if details.phone:
-            records += self._find_in_scope([{"phone": details.phone}])
         if letters(details.name):
-            pattern = written(details.name)
-            pattern["$regex"] = rf"^\p{{P}}*{pattern['$regex']}[\p{{M}}\p{{P}}]*$"
-            records += self._find_in_scope([{"name": pattern}])
-        if not records:
-            similar = self._find_in_scope(_similar_names(details), MAX_CANDIDATES)
-            return Match(candidates=similar)
+            records += self._find_in_scope([{"name": _same_name(details.name)}])
+        if details.phone and all(differences(details, row, self.today) for row in records):
+            records += self._find_in_scope([{"phone": details.phone}])
         unique = {record["_id"]: record for record in records}
         return match_person(details, list(unique.values()), self.today)
 
@@ -90,6 +93,15 @@ class Directory:
         status = {} if self.include_former else {"status": {"$ne": "left"}}
         rows = self.people.find(query | status, {"outbox": 0}, limit=limit)
         return sorted(rows, key=lambda row: (row["name"], row["number"]))
+
+
+def _same_name(name: str) -> Document:
+    """Build the condition for a whole name, whatever its spacing, accents and case."""
+    condition = written(name)
+    condition["$regex"] = rf"^\p{{P}}*{condition['$regex']}[\p{{M}}\p{{P}}]*$"
+    if re.match(f"[{HAN}]", name):  # lets the index skip other surnames
+        condition |= {"$gte": name[0], "$lt": chr(ord(name[0]) + 1)}
+    return condition
 
 
 def _similar_names(details: PersonDetails) -> list[Document]:

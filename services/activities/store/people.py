@@ -28,6 +28,7 @@ COLLECTION = "people"
 INDEXES = [
     IndexModel([("number", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("name", ASCENDING)]),
+    IndexModel([("phone", ASCENDING)]),
     IndexModel([("team_ids", ASCENDING)]),
 ]
 _FIELDS = (

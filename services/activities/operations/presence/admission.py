@@ -193,7 +193,8 @@ class Admission:
         event = fact(PersonEntered, self._activity["_id"], data, at=self._context.clock())
         self._store.activities.tell(self._activity["_id"], event, session)
         # That write locked the activity, so a concurrent entry of the same person is visible now.
-        if (details := self._unsaved[person["_id"]]) and self._directory.match(details).person:
+        details = self._unsaved[person["_id"]]
+        if details and self._directory.match_exact(details).person:
             raise _EnteredMeanwhile
 
     def _check_attendance(
