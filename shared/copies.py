@@ -112,13 +112,6 @@ class Copies:
         """The person with this number."""
         return self.kept["people"].rows.find_one({"number": {"$in": spellings(typed)}})
 
-    def named(self, typed: str, paths: Iterable[str]) -> list[Document]:
-        """The person with this number; else up to five of this name in these subtrees."""
-        if found := self.numbered(typed):
-            return [found]
-        named = {"name": typed, "$or": within("organisation_path", paths)}
-        return list(self.kept["people"].rows.find(named, limit=5)) if named["$or"] else []
-
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
 

@@ -13,6 +13,7 @@ from shared.cases.shown import options_of
 from shared.cases.standing import place_of
 from shared.cases.taking import change, file
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.people.directory import Directory
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -65,29 +66,15 @@ def filing(form: Form, kind: Kind, here: OfficeForm, context: Any) -> Any:
     return typed and file(kind, typed, by=current(), context=context)
 
 
-def _typed(form: Form, kind: Kind, schema: Schema, context: Any) -> dict[str, Any] | None:
-    """What was typed, with the people it names; None: it is not clear whom."""
+def _typed(form: Form, kind: Kind, schema: Schema, context: Any) -> dict[str, Any]:
+    """Load the form and resolve the people it names. Raises PersonNotFound, PersonUnclear."""
     typed = form.load(schema)
     for field in kind.asked:
         is_new = typed.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
         if is_new and request.form.get(field.name) == "":
             raise field.missing(field=field.name)
     for one in (one for one in kind.asked if one.kind == "person" and typed.get(one.kept)):
-        said = typed[one.kept].strip()
-        people = context.store.copies.named(said, current().paths(kind.files))
-        if len(people) != 1:
-            form.wrong(one.name, _whom(said, [person["number"] for person in people]))
-            return None
-        typed[one.kept] = people[0]["_id"]
+        people, paths = context.store.copies.kept["people"].rows, current().paths(kind.files)
+        directory = Directory(people, paths, context.today, include_former=True)
+        typed[one.kept] = directory.require(typed[one.kept], one.name)["_id"]
     return typed
-
-
-def _whom(said: str, numbers: list[str]) -> str:
-    if not numbers:
-        return t(
-            f"没有找到“{said}”，请填写编号或姓名。", f"Nobody has this name or number: {said}."
-        )
-    several = "、".join(numbers)
-    return t(
-        f"“{said}”不止一位，请填写编号：{several}。", f"Which {said}? Give a number: {several}."
-    )

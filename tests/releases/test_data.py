@@ -48,6 +48,11 @@ def test_its_people_are_reached_by_sms(old: Installation) -> None:
     wait_for(lambda: phones.count_documents({}) == everybody > 10, "everybody's phone")
 
 
+def test_replicas_gain_the_fields_that_matching_compares(old: Installation) -> None:
+    people = old.databases.activities["people"]
+    wait_for(lambda: not people.find_one({"sex": {"$exists": False}}), "every volunteer's sex")
+
+
 def test_its_people_sign_in(old: Installation) -> None:
     for role in ROLES[:-1]:
         me = old.get("/api/v1/volunteers/me", role).json()

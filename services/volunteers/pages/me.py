@@ -27,7 +27,7 @@ _WORD_LISTS = ("qualifications", *(one.name for one in FIELDS if one.kind == "te
 
 
 class ContactPage(OwnFields):
-    """What may be changed; a phone there is always."""
+    """Contact details. A phone can be replaced but not removed."""
 
     phone = Phone(required=True)
 
@@ -96,7 +96,8 @@ def _contact(routes: Pages, mine: Any, context: Context) -> None:
         """Phone, e-mail, language, skills, kinds of service, area."""
         lock_for_edit(current().volunteer_id)
         form = EditForm(as_typed(mine()), record=context.store.people.get(current().volunteer_id))
-        if form.sent and form.attempt(lambda: _change(form, ContactPage(), context)):
+        schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
+        if form.sent and form.attempt(lambda: _change(form, schema, context)):
             answer = done("/me", "资料已更改。", "Your record was changed.")
             put(answer, LANGUAGE, form.result["language"], seconds=_YEAR)
             return answer
