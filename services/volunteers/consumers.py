@@ -1,7 +1,7 @@
-"""What this service hears: whom organisers have entered by name, and by what the office sends. All
-else of people, teams and the tree begins here."""
+"""Event consumers of the volunteers service."""
 
 from services.volunteers.context import Context
+from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
 from shared.copies import keeps
 from shared.messaging.batch import Batch, Handler
@@ -17,5 +17,8 @@ def handlers(context: Context) -> dict[str, Handler]:
 
     return {
         "volunteers.register_entered": Handler(entered),
+        "volunteers.log_hours_read": Handler(
+            lambda batch: log_hours_read(batch.events, context=context)
+        ),
         "volunteers.keep_sending": keeps(context.store.sending.keep),
     }

@@ -88,6 +88,7 @@ _OFFICE_FACTS: tuple[type[Contract], ...] = (
 
 HEARS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
+    "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
     "activities.keep_volunteer": _VOLUNTEER_FACTS,
     "activities.end_access": (volunteers.AccessEnded,),

@@ -38,6 +38,14 @@ class ObjectionDecided(ObjectionFact):
     type = "hours.objection_decided"
 
 
+class HoursViewed(Contract):
+    """A member of staff read the hours, wallet or service records of these people."""
+
+    type = "hours.hours_viewed"
+    reader_id = text()
+    volunteer_ids = fields.List(fields.String(), required=True)
+
+
 class PurseFact(Contract):
     """The time currency of ``volunteer_id``; the record of her service goes on."""
 

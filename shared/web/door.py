@@ -31,7 +31,7 @@ _GOOD_ID = re.compile(r"[A-Za-z0-9_-]{8,64}")
 def is_https(app: Flask, environ: Environ) -> bool:
     """Return whether the client uses HTTPS, according to PUBLIC_URL or nginx."""
     public_url: str = app.extensions["kindhours"].settings.public_url
-    scheme: str = environ.get("HTTP_X_FORWARDED_PROTO", environ["wsgi.url_scheme"])
+    scheme = environ.get("HTTP_X_FORWARDED_PROTO", environ["wsgi.url_scheme"])
     return public_url.lower().startswith("https:") or scheme == "https"
 
 

@@ -18,7 +18,7 @@ from services.hours.domain.rewards.records import (
     NoSuchRecord,
     must_be_possible,
 )
-from services.hours.views.balance import must_reach_volunteer
+from services.hours.views.access import authorise_read
 from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
@@ -73,7 +73,7 @@ def records_of(
 ) -> dict[str, Any]:
     """{items, next_cursor}: the latest first, also those revoked; for herself and the coordinators
     of her organisation. Raises NoSuchVolunteer, OutOfScope, CursorInvalid."""
-    must_reach_volunteer(volunteer_id, by, store=context.store)
+    authorise_read(volunteer_id, by, context=context)
     return rows_of(kind, context).page({"volunteer_id": volunteer_id}, cursor, limit)
 
 

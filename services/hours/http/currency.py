@@ -9,7 +9,7 @@ from services.hours.domain.ledger.currency import team_wallet, volunteer_wallet
 from services.hours.http import currency_schemas as schemas
 from services.hours.operations.ledger.donate_minutes import donate_for_team, donate_minutes
 from services.hours.operations.ledger.transfer_minutes import transfer_minutes
-from services.hours.views.balance import must_reach_volunteer
+from services.hours.views.access import authorise_read
 from services.hours.views.ledger.wallet import (
     must_reach_team,
     organisation_wallets,
@@ -35,7 +35,7 @@ def blueprint(context: Context) -> Blueprint:
 
 def _wallets(routes: Blueprint, context: Context) -> None:
     def wallet(volunteer_id: str) -> dict[str, Any]:
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         return wallet_of(volunteer_id, context.today, store=context.store)
 
     @routes.get("/me")
@@ -86,7 +86,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.response(200, schemas.CurrencyStatement())
     def get_statement(args: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
         """What moved a volunteer's: for herself and the coordinators of her organisation."""
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         return statement(volunteer_wallet(volunteer_id), args)
 
     @routes.get("/teams/<string:team_id>/statement")

@@ -36,7 +36,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.FindingInFull())
     def get_finding(finding_id: str) -> Plain:
         """A finding with the credits it rests on."""
-        return one_finding(finding_id, by=current(), store=context.store)
+        return one_finding(finding_id, by=current(), context=context)
 
     _settling(routes, context)
     return routes

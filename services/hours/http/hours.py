@@ -8,7 +8,8 @@ from services.hours.context import Context
 from services.hours.domain.periods import Period
 from services.hours.http import schemas
 from services.hours.store import Store
-from services.hours.views.balance import balance_of, must_reach_volunteer
+from services.hours.views.access import authorise_read
+from services.hours.views.balance import balance_of
 from services.hours.views.statement import statement_of
 from services.hours.views.totals import totals_by_month, totals_by_organisation
 from shared.web import allow, current
@@ -26,7 +27,7 @@ def blueprint(context: Context) -> Blueprint:
 
 def _balances(routes: Blueprint, context: Context) -> None:
     def balance(volunteer_id: str) -> dict[str, Any]:
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         return balance_of(volunteer_id, context.today, store=context.store)
 
     @routes.get("/me")
@@ -47,7 +48,7 @@ def _balances(routes: Blueprint, context: Context) -> None:
 
 def _statements(routes: Blueprint, context: Context) -> None:
     def statement(volunteer_id: str, args: dict[str, Any]) -> dict[str, Any]:
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         page = (args["cursor"], args["limit"])
         return statement_of(volunteer_id, *page, context=context, language=language())
 

@@ -10,7 +10,8 @@ from services.hours.cases import RECORDS
 from services.hours.cases.records import records_of
 from services.hours.context import Context
 from services.hours.pages.reading import LINES, Bar, cursor, on_month, onward, since_begun
-from services.hours.views.balance import balance_of, must_reach_volunteer
+from services.hours.views.access import authorise_read
+from services.hours.views.balance import balance_of
 from services.hours.views.certificates.mine import certificates_of
 from services.hours.views.ledger.wallet import wallet_of
 from services.hours.views.months import Month, months_of
@@ -31,7 +32,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def lines(volunteer_id: str) -> Response:
         """All her lines, page by page."""
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         name = (context.store.copies.person(volunteer_id) or {}).get("name", "")
         path = f"/hours/people/{volunteer_id}"
         found = statement_of(volunteer_id, cursor(), LINES, context=context, language=language())
@@ -49,7 +50,7 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def part(volunteer_id: str) -> Response:
         """What she has, what she was given, and her latest lines."""
-        must_reach_volunteer(volunteer_id, current(), store=context.store)
+        authorise_read(volunteer_id, current(), context=context)
         return fragment("hours/parts/person.html", **_account(volunteer_id, context))
 
     return routes

@@ -106,7 +106,7 @@ def _steps(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def one(key: str) -> Response:
         """One request and each step of it."""
-        return _shown(key, Form(), context.store)
+        return _shown(key, Form(), context)
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
@@ -129,7 +129,7 @@ def _changes(routes: Pages, context: Context) -> None:
             lambda: attach_proof(key, _needed(), by=current(), among=among, context=context)
         ):
             return done(f"{HREF}/{key}", "证明已上传。", "The proof was uploaded.")
-        return _shown(key, form, context.store)
+        return _shown(key, form, context)
 
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
@@ -140,7 +140,7 @@ def _changes(routes: Pages, context: Context) -> None:
             lambda: withdraw_filed(key, by=current(), among=among, store=context.store)
         ):
             return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
-        return _shown(key, form, context.store)
+        return _shown(key, form, context)
 
 
 def upload_of() -> Upload | None:
@@ -157,8 +157,9 @@ def _needed() -> Upload:
     raise ProofMissing(field="file")
 
 
-def _shown(key: str, form: Form, store: Store) -> Response:
-    found = one_filed(key, by=current(), among=store.corrections, store=store)
+def _shown(key: str, form: Form, context: Context) -> Response:
+    store = context.store
+    found = one_filed(key, by=current(), among=store.corrections, context=context)
     return show(
         "hours/correction.html",
         title=found["activity_title"],

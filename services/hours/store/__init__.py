@@ -6,7 +6,7 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rules import Rules
-from services.hours.store import cases, journals, late, ledger, notice, rewards
+from services.hours.store import cases, journals, late, ledger, notice, reads, rewards
 from services.hours.store.accounts import Accounts
 from services.hours.store.cases import Cases
 from services.hours.store.certificates import Certificates, issued
@@ -51,6 +51,7 @@ OUTBOXES = (
     *rewards.OUTBOXES,
     *cases.OUTBOXES,
     issued.COLLECTION,
+    reads.COLLECTION,
 )
 
 
@@ -90,6 +91,7 @@ class Store:
         self.presences = Presences(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)
+        self.reads = reads.Reads(database)
         self.waiting = Waiting(database)
         self.back_entries = Filed(database, BACK_ENTRIES)
         self.corrections = Filed(database, CORRECTIONS)

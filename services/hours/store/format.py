@@ -13,6 +13,7 @@ from services.hours.store import (
     late,
     ledger,
     notice,
+    reads,
     rewards,
     unidentified,
 )
@@ -30,7 +31,7 @@ FORMAT = Format(
         copies.INDEXES,
         {
             one.COLLECTION: one.INDEXES
-            for one in (journals, accounts, rows, approvals, unidentified)
+            for one in (journals, accounts, rows, approvals, reads, unidentified)
         },
         trials.INDEXES,
         certificates.INDEXES,

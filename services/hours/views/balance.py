@@ -3,10 +3,8 @@
 from datetime import date
 from typing import Any
 
-from services.hours.domain.refusals import NoSuchVolunteer
 from services.hours.store import Store
 from services.hours.views.stars import star_by_rules
-from shared.auth import Identity
 
 
 def balance_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
@@ -34,14 +32,3 @@ def balance_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any
         "next_star": further,
         "may_apply_for": star.reached if star.reached > star.held else None,
     }
-
-
-def must_reach_volunteer(volunteer_id: str, by: Identity, *, store: Store) -> None:
-    """Everybody reads her own hours, a coordinator those of her people (order 67, article 17:
-    nothing is disclosed without consent). Raises NoSuchVolunteer, OutOfScope."""
-    if volunteer_id == by.volunteer_id:
-        return
-    person = store.copies.person(volunteer_id)
-    if person is None:
-        raise NoSuchVolunteer
-    by.must_reach("coordinator", person["organisation_path"])

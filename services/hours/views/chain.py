@@ -6,7 +6,7 @@ from services.hours.context import Context
 from services.hours.domain.journals import entry_of
 from services.hours.domain.ledger.blocks import BLOCK
 from services.hours.domain.refusals import NoSuchJournal
-from services.hours.views.balance import must_reach_volunteer
+from services.hours.views.access import authorise_read
 from services.hours.views.notice.becoming_final import progress_of
 from services.hours.views.statement import line_of
 from shared.auth import Identity
@@ -26,7 +26,7 @@ def chain_of(journal_id: str, by: Identity, *, context: Context, language: str) 
     if not any(row["_id"] == journal_id for row in chain):
         raise NoSuchJournal
     volunteer_id = chain[0]["volunteer_id"]
-    must_reach_volunteer(volunteer_id, by, store=context.store)
+    authorise_read(volunteer_id, by, context=context)
     far = progress_of(chain, context=context)
     steps = [line_of(row, context.zone, language, far.get(row["_id"])) for row in chain]
     last = steps[-1]

@@ -6,6 +6,7 @@ from shared.watch.pages import pages as health_pages
 
 _WORK = {
     "volunteers.register_entered": Both("登记现场录入的人", "Registering people entered by name"),
+    "volunteers.log_hours_read": Both("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.keep_sending": Both("更新邮件与短信设置", "Keeping up with e-mail and SMS"),
 }
 

@@ -54,6 +54,7 @@ COLOURS = {
     "blue": Both("青蓝", "Blue"),
 }
 LOOKS = {
+    "hours": Both("查看了您的服务时长", "Viewed your hours"),
     "list": Both("在名单中看到您", "Saw you in a list"),
     "details": Both("查看了您的资料", "Looked at your record"),
     "change": Both("修改了您的资料", "Changed your record"),
@@ -64,6 +65,7 @@ LOOKS = {
 }
 
 USES = {
+    "hours": Both("查看服务时长", "Viewed hours"),
     "list": Both("看到名单", "Saw a list"),
     "details": Both("查看资料", "Looked at a record"),
     "change": Both("修改资料", "Changed a record"),

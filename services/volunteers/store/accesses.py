@@ -38,6 +38,11 @@ class Accesses:
         by = found["by"] if found else person.get("created_by")
         return {"sms": by, "email": by}
 
+    def note_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
+        """Store an entry that another service reported, unless ``key`` is stored already."""
+        entry = {"by": by, "about": list(about), "what": what, "at": at}
+        self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
+
     def note(
         self,
         by: str,

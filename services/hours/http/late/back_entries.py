@@ -10,7 +10,6 @@ from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.decline_back_entry import decline_back_entry
 from services.hours.operations.late.file_back_entry import file_back_entry
 from services.hours.operations.late.withdraw_filed import withdraw_filed
-from services.hours.store import Store
 from services.hours.views.late.filed import Wanted, filed_in_scope, one_filed, shown
 from shared.imports.http import Routes
 from shared.web import allow, current
@@ -21,7 +20,7 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "back_entries", __name__, url_prefix="/api/v1/back-entries", description="Back-entries"
     )
-    _reading(routes, context.store)
+    _reading(routes, context)
     _filing(routes, context)
     _deciding(routes, context)
     add_proofs(
@@ -30,7 +29,9 @@ def blueprint(context: Context) -> Routes:
     return routes
 
 
-def _reading(routes: Routes, store: Store) -> None:
+def _reading(routes: Routes, context: Context) -> None:
+    store = context.store
+
     @routes.get("")
     @allow("organiser")
     @routes.arguments(schemas.BackEntriesArgs(), location="query")
@@ -47,7 +48,7 @@ def _reading(routes: Routes, store: Store) -> None:
     @routes.response(200, schemas.BackEntry())
     def get_back_entry(key: str) -> dict[str, Any]:
         """One back-entry: for whose hours it is about, and for organisers in scope."""
-        return one_filed(key, by=current(), among=store.back_entries, store=store)
+        return one_filed(key, by=current(), among=store.back_entries, context=context)
 
 
 def _filing(routes: Routes, context: Context) -> None:

@@ -11,7 +11,6 @@ from services.hours.operations.late.check_correction import check_correction
 from services.hours.operations.late.decide_correction import decide_correction
 from services.hours.operations.late.file_correction import file_correction
 from services.hours.operations.late.withdraw_filed import withdraw_filed
-from services.hours.store import Store
 from services.hours.views.late.filed import (
     Wanted,
     filed_by_herself,
@@ -29,7 +28,7 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "corrections", __name__, url_prefix="/api/v1/corrections", description="Corrections"
     )
-    _reading(routes, context.store)
+    _reading(routes, context)
     _asking(routes, context)
     _answering(routes, context)
     answer = schemas.CorrectionRequest()
@@ -37,7 +36,9 @@ def blueprint(context: Context) -> Routes:
     return routes
 
 
-def _reading(routes: Routes, store: Store) -> None:
+def _reading(routes: Routes, context: Context) -> None:
+    store = context.store
+
     @routes.get("")
     @allow("organiser")
     @routes.arguments(schemas.CorrectionsArgs(), location="query")
@@ -63,7 +64,7 @@ def _reading(routes: Routes, store: Store) -> None:
     @routes.response(200, schemas.CorrectionRequest())
     def get_correction(key: str) -> dict[str, Any]:
         """One request: for her who filed it, and for organisers in scope."""
-        return one_filed(key, by=current(), among=store.corrections, store=store)
+        return one_filed(key, by=current(), among=store.corrections, context=context)
 
 
 def _asking(routes: Routes, context: Context) -> None:

@@ -38,7 +38,7 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(volunteer_id: str, day: str) -> Response:
         by, when = current(), _day(day)
-        row = one_long_day(volunteer_id, when, by=by, store=desk.store)
+        row = one_long_day(volunteer_id, when, by=by, context=desk)
         form = Form({"decision": "approve"})
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, when, desk)):
             rest = waiting_for(by, None, 2, store=desk.store)["items"]

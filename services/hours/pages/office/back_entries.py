@@ -68,7 +68,7 @@ def _one(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def one(key: str) -> Response:
         by, among = current(), desk.store.back_entries
-        entry = one_filed(key, by=by, among=among, store=desk.store)
+        entry = one_filed(key, by=by, among=among, context=desk)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _decided(forms, key, desk):
             rest = filed_in_scope(

@@ -59,7 +59,7 @@ def _one(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def one(key: str) -> Response:
         by, among = current(), desk.store.corrections
-        asked_for = one_filed(key, by=by, among=among, store=desk.store)
+        asked_for = one_filed(key, by=by, among=among, context=desk)
         times = {name: asked_for[name] for name in ("check_in_at", "check_out_at")}
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
         if state := _settled(forms, key, desk):

@@ -59,7 +59,7 @@ def _one(routes: Pages, desk: Desk) -> None:
     @allow("coordinator")
     def one(key: str) -> Response:
         by = current()
-        finding = one_finding(key, by=by, store=desk.store)
+        finding = one_finding(key, by=by, context=desk)
         people = [(one["volunteer_id"], _name(one)) for one in finding["people"]]
         first = {"volunteer_ids": [who for who, _ in people]}
         forms = {"dismiss": Form(name="dismiss"), "freeze": Form(first, name="freeze")}

@@ -3,9 +3,11 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from services.hours.context import Context
 from services.hours.domain.findings.explanations import explained
 from services.hours.store import Store
 from services.hours.store.findings.rows import Wanted
+from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -39,10 +41,12 @@ def findings_in_scope(
     return {"items": items, "next_cursor": further, "looked_at": store.findings.look().get("at")}
 
 
-def one_finding(key: str, *, by: Identity, store: Store) -> dict[str, Any]:
+def one_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
     """A finding with the credits it rests on. Raises NoSuchFinding, OutOfScope."""
+    store = context.store
     finding = store.findings.get(key)
     by.must_reach("coordinator", store.copies.path_of(finding))
+    log_read(finding["people"], by, context=context)
     services = store.journals.services(finding["evidence"])
     journals = [
         {"journal_id": one, **_service(services[one])}

@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from services.hours.context import Context
 from services.hours.domain.late.proofs import STATEMENT, ending_of
 from services.hours.domain.late.refusals import NoProof
 from services.hours.store import Store
 from services.hours.store.late.filed import Filed, within
+from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -50,14 +52,16 @@ def filed_by_herself(
     return _page({"volunteer_id": by.volunteer_id}, cursor, limit, among, store)
 
 
-def one_filed(key: str, *, by: Identity, among: Filed, store: Store) -> dict[str, Any]:
+def one_filed(key: str, *, by: Identity, among: Filed, context: Context) -> dict[str, Any]:
     """One of them: for whose hours it is about, and for organisers in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
     """
+    store = context.store
     record = among.get(key)
     if record["volunteer_id"] != by.volunteer_id:
         by.must_reach(READER, store.copies.path_of(record))
+    log_read([record["volunteer_id"]], by, context=context)
     return shown(record, store=store)
 
 

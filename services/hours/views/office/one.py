@@ -8,21 +8,24 @@ from services.hours.domain.refusals import NoSuchJournal
 from services.hours.domain.rules.refusals import NoSuchLongDay, NoSuchRule
 from services.hours.store import Store
 from services.hours.store.rules.approvals import day_key
+from services.hours.views.access import log_read
 from services.hours.views.office.lists import COORDINATOR, with_people, with_units
 from services.hours.views.statement import line_of
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def one_long_day(volunteer_id: str, day: date, *, by: Identity, store: Store) -> Document:
+def one_long_day(volunteer_id: str, day: date, *, by: Identity, context: Context) -> Document:
     """Somebody's day over its limit, for whoever may approve it, with names.
 
     Raises NoSuchLongDay, OutOfScope.
     """
+    store = context.store
     row = store.approvals.find(day_key(volunteer_id, day))
     if row is None:
         raise NoSuchLongDay
     by.must_reach(COORDINATOR, row["path"])
+    log_read([volunteer_id], by, context=context)
     deciders = [{"by": one["by"]} for one in row["decisions"]]
     people = with_people([{"by": volunteer_id}, *deciders], "by", store=store)[0]["people"]
     units = with_units(row["claims"], "organisation_id", store=store)
@@ -50,6 +53,7 @@ def one_credit(
     if journal is None:
         raise NoSuchJournal
     by.must_reach(COORDINATOR, context.store.copies.path_of(journal))
+    log_read([journal["volunteer_id"]], by, context=context)
     chain = context.store.journals.chains([journal["attendance_id"]])
     back = next((one for one in chain if one.get("reverses") == key), None)
     line = {**line_of(journal, context.zone, language), "reversed_by": back}

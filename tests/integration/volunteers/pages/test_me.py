@@ -37,6 +37,7 @@ def test_contact_and_skills_are_changed(house: House) -> None:
     assert form["skills"].value == "急救、手语"
     assert form["wants_email"].checked
     form["email"], form["wants_email"], form["skills"] = "", False, ""
+    form["password"] = PASSWORD
     form.submit()
     assert (house.who("volunteer")["email"], house.who("volunteer")["skills"]) == (None, [])
 

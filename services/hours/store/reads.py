@@ -1,0 +1,35 @@
+"""The collection ``reads``: the outbox of the access log, which the volunteers service stores.
+
+_id       derived from the reader, the people and the minute
+gone_at   when MongoDB removes the row, by the machine's clock
+outbox    the hours_viewed event
+"""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from pymongo import ASCENDING, IndexModel
+
+from shared.clock import system_clock
+from shared.contracts.hours_people import HoursViewed
+from shared.ids import id_from
+from shared.storage.mongo import Db
+from shared.storage.outbox import FIELD, fact, outbox_index
+
+COLLECTION = "reads"
+INDEXES = [outbox_index(), IndexModel([("gone_at", ASCENDING)], name="gone", expireAfterSeconds=0)]
+_RETENTION = timedelta(days=90)  # far longer than any broker outage
+
+
+class Reads:
+    """Staff reads of other people's hours."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def add(self, reader_id: str, volunteer_ids: Sequence[str], at: datetime) -> None:
+        """Record a read, once a minute: a single page reads several parts of an account."""
+        key = id_from("read", reader_id, *volunteer_ids, f"{at:%Y%m%d%H%M}")
+        data = {"reader_id": reader_id, "volunteer_ids": list(volunteer_ids)}
+        row = {"gone_at": system_clock() + _RETENTION, FIELD: [fact(HoursViewed, key, data, at=at)]}
+        self._rows.update_one({"_id": key}, {"$setOnInsert": row}, upsert=True)
