@@ -23,8 +23,8 @@ _TO_GROUP = {
     "en": ("A test", "From now on this group hears of new, moved and cancelled activities."),
 }
 _TEMPLATES = {
-    "notice": {"zh": "【通知模板】", "en": "Notice template. "},
-    "code": {"zh": "【验证码模板】", "en": "Code template. "},
+    "notice": {"zh": "【通知模板】", "en": "[Notice template] "},
+    "code": {"zh": "【验证码模板】", "en": "[Code template] "},
 }
 _SENT = {"zh": "已发送。", "en": "It was sent."}
 _SAMPLE_CODE = "000000"
