@@ -12,19 +12,19 @@ from werkzeug.exceptions import HTTPException
 
 from shared.context import command_key
 from shared.ids import id_from
-from shared.pages import cookies, refused
+from shared.pages import cookies, downloads, refused
 from shared.pages.addresses import inside
 from shared.refusal import Forbidden, Refusal
 from shared.tokens import NotSignedIn
 from shared.web import problems
 from shared.web.access import holder
+from shared.web.door import LARGEST_UPLOAD
 
 _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
     "connect-src 'self'; worker-src 'self'; manifest-src 'self'; form-action 'self'; "
     "base-uri 'none'; frame-ancestors 'none'"
 )
-LARGEST_UPLOAD = 11 * 1024 * 1024  # bytes: a proof of 10 MB and its form
 _HEADERS = {
     "Content-Security-Policy": _POLICY,
     "Vary": "Cookie, Accept-Language",
@@ -45,6 +45,7 @@ class Pages(Blueprint):
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
         self.before_request(_enter)
         self.after_request(_leave)
+        self.after_request(downloads.redirect_to_link)
         self.teardown_request(_forget)
         self.register_error_handler(NotSignedIn, refused.to_sign_in)
         self.register_error_handler(Refusal, refused.on_refusal)
@@ -60,7 +61,8 @@ def _enter() -> Any:
     if request.method == "POST":
         _must_be_ours()
         _name_command(request.form)
-    return None
+        return None
+    return downloads.serve_link()
 
 
 def _greet() -> Response | None:

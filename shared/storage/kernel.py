@@ -6,7 +6,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, WriteConcern
 
 from shared.clock import system_clock
-from shared.storage import endings
+from shared.storage import downloads, endings
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
@@ -19,6 +19,7 @@ _STALE = timedelta(seconds=15)
 # First answers go after a day. The history is kept; it has no index but
 # its ids, which grow with time: filling a queue again is rare, writing is not.
 INDEXES: Indexes = {
+    downloads.COLLECTION: downloads.INDEXES,
     endings.COLLECTION: endings.INDEXES,
     ANSWERS: [IndexModel([("at", ASCENDING)], expireAfterSeconds=KEEP_ANSWERS_SECONDS)],
 }

@@ -17,6 +17,7 @@ from shared.metrics import REQUESTS
 
 Environ = dict[str, Any]
 LARGEST_BODY = 1024 * 1024
+LARGEST_UPLOAD = 32 * 1024 * 1024  # a photo and its form; nginx's client_max_body_size
 _HEADERS = (
     ("X-Content-Type-Options", "nosniff"),
     ("Cache-Control", "no-store"),
@@ -79,7 +80,7 @@ class Door:
 
 def _take_the_rest(environ: Environ) -> None:
     """Read what is left of a body that was refused early. nginx would find its connection cut in
-    the middle of it, and say that the service is away. It lets 20 MB through."""
-    left = 21 * LARGEST_BODY if environ.get("wsgi.input_terminated") else 0
+    the middle of it, and say that the service is away."""
+    left = LARGEST_UPLOAD if environ.get("wsgi.input_terminated") else 0
     while left > 0 and (part := environ["wsgi.input"].read(LARGEST_BODY)):
         left -= len(part)

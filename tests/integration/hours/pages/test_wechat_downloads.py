@@ -1,0 +1,71 @@
+"""WeChat hands a download's URL to a browser that has none of its cookies."""
+
+import io
+import zipfile
+from datetime import timedelta
+
+import pytest
+
+from shared.storage import downloads, endings
+from shared.web import endings as revocations
+from tests.integration.hours.late.office import APPROVER, PDF
+
+WECHAT = {"User-Agent": "Mozilla/5.0 (Linux; Android 14) Mobile MicroMessenger/8.0.50"}
+PROOF = PDF + bytes(range(251)) * 9_000  # three parts
+
+
+@pytest.fixture
+def path(counter):
+    key = counter.file().json["back_entry_id"]
+    counter.prove(key, PROOF)
+    return f"/office/back-entries/{key}/proof"
+
+
+def test_the_link_gives_the_file_and_nothing_else(counter, path):
+    wechat = counter.open()
+    link = wechat.get(path, headers=WECHAT, status=303).location
+    button = wechat.get(link, headers=WECHAT).html.select_one("main a.btn")["href"]
+    assert wechat.get(button, headers=WECHAT).body == PROOF
+    handed_over = counter.api.get(link)
+    assert (handed_over.mimetype, handed_over.data) == ("application/pdf", PROOF)
+    assert "sandbox" in handed_over.headers["Content-Security-Policy"]
+    assert counter.api.get(path).location.startswith("/sign-in")
+    assert counter.api.get(link[:-1]).status_code == 404
+    stored = repr(list(counter.bank.database[downloads.COLLECTION].find()))
+    assert "signatures" not in stored
+    assert link.rpartition("=")[2] not in stored
+
+
+def test_an_export_requested_by_a_form(counter):
+    form = counter.open().get("/office/reports/export").forms["export-form"]
+    link = form.submit(headers=WECHAT, status=303).location
+    assert "xl/workbook.xml" in zipfile.ZipFile(io.BytesIO(counter.api.get(link).data)).namelist()
+
+
+def test_other_browsers_and_embedded_pictures_get_the_file_directly(counter, path):
+    for headers in ({}, {**WECHAT, "Accept": "image/webp,*/*"}):
+        assert counter.open().get(path, headers=headers).body == PROOF
+
+
+def test_links_expire_and_only_the_latest_are_kept(counter, path, monkeypatch):
+    monkeypatch.setattr(downloads, "MAX_FILES_PER_PERSON", 1)
+    links = [counter.open().get(path, headers=WECHAT).location for _ in range(2)]
+    assert [counter.api.get(link).status_code for link in links] == [404, 200]
+    counter.bank.clock.advance(minutes=5)
+    assert "下载链接已失效" in counter.api.get(links[1]).text
+
+
+def test_a_link_ends_with_its_owners_access(counter, path, monkeypatch):
+    monkeypatch.setattr(revocations, "LOOK_SECONDS", 0)
+    link = counter.open(APPROVER).get(path, headers=WECHAT).location
+    soon = (counter.bank.clock() + timedelta(seconds=1)).isoformat()
+    ended = {
+        "volunteer_id": APPROVER,
+        "session_id": None,
+        "before": soon,
+        "until": "2099-01-01T00:00Z",
+    }
+    endings.keep(counter.bank.database, [ended])
+    assert counter.api.get(link).status_code == 404
+    counter.bank.database[endings.COLLECTION].delete_many({})
+    assert counter.api.get(link).status_code == 200
