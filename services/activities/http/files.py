@@ -119,7 +119,7 @@ def _photos(routes: Routes, context: Context) -> None:
     @routes.arguments(PhotoForm(), location="files", unknown=None)
     @routes.response(201, PhotoAnswer())
     def add(form: dict[str, FileStorage], activity_id: str) -> Plain:
-        """Add a JPEG or PNG of up to 10 MB; it is made small, and what the phone noted goes."""
+        """Add a JPEG, PNG, HEIC or WebP of up to 30 MB; it is shrunk and its metadata removed."""
         message = AddPhoto(activity_id, form["photo"].read(), str(form["about"]), current())
         return add_photo(message, context=context)
 

@@ -15,7 +15,7 @@
   /* Why the server refused it, as its page says beside the field. */
   function reason(ask) {
     var page = new DOMParser().parseFromString(ask.responseText || "", "text/html");
-    var found = page.getElementById("e-photo") || page.getElementById("trouble");
+    var found = page.getElementById("e-photo") || page.getElementById("trouble") || (ask.status === 413 && page.querySelector("h1"));
     return found ? found.textContent.trim() : say("lost");
   }
   function send(file, then) {

@@ -6,11 +6,11 @@ from flask import Response, request
 
 from services.hours.context import Context
 from services.hours.domain.late.corrections import Asked
-from services.hours.domain.late.proofs import LARGEST, Upload, kind_of
+from services.hours.domain.late.proofs import Upload
 from services.hours.domain.late.refusals import ProofMissing
 from services.hours.http.late.proofs import as_download
 from services.hours.http.late.schemas import CorrectionBody
-from services.hours.operations.late.attach_proof import attach_proof
+from services.hours.operations.late.attach_proof import attach_proof, prepare_proof
 from services.hours.operations.late.file_correction import file_correction
 from services.hours.operations.late.withdraw_filed import withdraw_filed
 from services.hours.pages.reading import LINES, cursor, onward
@@ -18,6 +18,7 @@ from services.hours.store import Store
 from services.hours.views.late.filed import filed_by_herself, one_filed, proof_of
 from services.hours.views.late.subject import subject_of
 from shared.pages import Form, Pages, done, show, t
+from shared.pictures import LARGEST
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
@@ -36,7 +37,7 @@ def pages(context: Context) -> Pages:
 
 
 def take_files(routes: Pages, ends: tuple[str, ...]) -> None:
-    """Where a proof comes in, and nowhere else, a form may have ten megabytes and what is around
+    """Where a proof comes in, and nowhere else, a form may hold a whole photo and what is around
     it; said before anything reads the form."""
 
     @routes.url_value_preprocessor
@@ -68,7 +69,7 @@ def _ask(routes: Pages, context: Context) -> None:
         asked = Asked(**form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **about)
         upload = upload_of()
         if upload:
-            kind_of(upload)
+            upload = prepare_proof(upload)
         filed = file_correction(asked, by=current(), context=context)
         if upload:
             among = context.store.corrections

@@ -166,7 +166,7 @@ def test_what_nginx_says_itself_looks_as_the_pages_do(front: str, path: str) -> 
 
 def test_a_file_that_is_too_large_is_told_as_a_page_too(front: str) -> None:
     with socket.create_connection(("127.0.0.1", int(front.rpartition(":")[2])), 10) as line:
-        length = 30 * 1024 * 1024
+        length = 33 * 1024 * 1024
         line.sendall(f"POST /my/corrections/new HTTP/1.1\r\nHost: x\r\nContent-Length: {length}"
                      "\r\n\r\n".encode())  # fmt: skip
         answer = HTTPResponse(line)

@@ -107,8 +107,8 @@ class Settled(Conflict):
 class ProofMissing(Conflict):
     """Raised when something would be approved without proof."""
 
-    zh = "请先上传证明文件（PDF、JPEG 或 PNG）。"
-    en = "Upload a proof first: a PDF, JPEG or PNG file."
+    zh = "请先上传证明文件（PDF 或照片）。"
+    en = "Upload a proof first: a PDF or a photo."
 
 
 class NoProof(NotFound):
@@ -121,9 +121,12 @@ class NoProof(NotFound):
 class ProofKindWrong(Invalid):
     """Raised when a file is none of the kinds we take, or another than it says."""
 
-    zh = "文件须为 PDF、JPEG 或 PNG，且内容与文件名、类型一致；此文件内容为 {found}，自称 {said}。"
+    zh = (
+        "文件须为 PDF、JPEG、PNG、HEIC 或 WebP，且内容与文件名、类型一致；"
+        "此文件内容为 {found}，自称 {said}。"
+    )
     en = (
-        "Send a PDF, JPEG or PNG whose content is what its name and type say. "
+        "Send a HEIC, WebP, PDF, JPEG or PNG whose content is what its name and type say. "
         "This one holds {found} and says {said}."
     )
 
@@ -131,8 +134,8 @@ class ProofKindWrong(Invalid):
 class ProofTooLarge(TooLarge):
     """Raised when a proof has more than 10 MB."""
 
-    zh = "证明文件最大 {megabytes} MB，请降低扫描分辨率或另存为 JPEG 后重试。"
-    en = "A proof has at most {megabytes} MB. Scan it less finely, or save it as JPEG."
+    zh = "证明文件最大 {megabytes} MB（照片 30 MB），请降低扫描分辨率或另存为 JPEG 后重试。"
+    en = "A proof has at most {megabytes} MB (a photo 30). Scan it less finely, or save it as JPEG."
 
 
 class NoSuchCorrection(NotFound):

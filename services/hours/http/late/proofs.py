@@ -1,4 +1,4 @@
-"""How proofs come in and go out over HTTP: in by a form of 10 MB, out only as a download."""
+"""How proofs come in and go out over HTTP: in by a form, out only as a download."""
 
 from typing import Any
 
@@ -8,13 +8,14 @@ from werkzeug.datastructures import FileStorage
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import KINDS, LARGEST, MEGABYTES, Upload
+from services.hours.domain.late.proofs import KINDS, MEGABYTES, Upload
 from services.hours.domain.late.refusals import ProofTooLarge
 from services.hours.http.late import schemas
 from services.hours.operations.late.attach_proof import attach_proof
 from services.hours.store.late.filed import Filed
 from services.hours.views.late.filed import Download, proof_of, shown
 from shared.imports.http import Routes
+from shared.pictures import LARGEST
 from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.problems import on_http, on_refusal
@@ -29,7 +30,7 @@ def add_proofs(
     """``POST`` and ``GET`` of ``/{id}/proof``. ``answer``: the schema of a record; ``role``: of
     those who file."""
 
-    _take_ten_megabytes(routes)
+    _allow_large_body(routes)
 
     @routes.post("/<string:key>/proof")
     @allow(role)
@@ -63,7 +64,7 @@ def as_download(proof: Download) -> Response:
     return response
 
 
-def _take_ten_megabytes(routes: Routes) -> None:
+def _allow_large_body(routes: Routes) -> None:
     """Where a proof comes in, and nowhere else, a body may be as large."""
 
     @routes.before_request

@@ -42,7 +42,7 @@ class DeclineBody(Input):
 
 
 class ProofForm(Input):
-    """A PDF, JPEG or PNG of at most 10 MB."""
+    """A PDF of at most 10 MB, or a photo (JPEG, PNG, HEIC, WebP) of at most 30 MB."""
 
     file = File(required=True)
 

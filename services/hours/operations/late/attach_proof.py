@@ -6,12 +6,28 @@ from bson import ObjectId
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import Upload, kind_of
+from services.hours.domain.late.proofs import LARGEST, Upload, kind_of
 from services.hours.domain.late.steps import must_be_open, must_be_the_filer
 from services.hours.store.late.filed import Filed
+from shared import pictures
 from shared.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import marking
+
+_LONGEST_SIDE = 3000  # an A4 sheet at about 250 dpi
+
+
+def prepare_proof(upload: Upload) -> Upload:
+    """Validate a proof, converting to JPEG a photo that is oversized or not shown by all browsers.
+
+    Other files stay byte for byte. Raises the errors of ``small_photo`` and ``kind_of``.
+    """
+    kind = pictures.format_of(upload.data)
+    if kind in ("HEIC", "WebP") or (kind and len(upload.data) > LARGEST):
+        data, _ = pictures.small_photo(upload.data, _LONGEST_SIDE, field="file")
+        upload = Upload(data, "proof.jpg", "image/jpeg")
+    kind_of(upload)
+    return upload
 
 
 def attach_proof(
@@ -25,6 +41,7 @@ def attach_proof(
     ProofKindWrong, ProofTooLarge.
     """
     record = _hers(key, by, among)
+    upload = prepare_proof(upload)
     kind, sha256 = kind_of(upload), hashlib.sha256(upload.data).hexdigest()
     if record["proof"] and record["proof"]["sha256"] == sha256:
         return record

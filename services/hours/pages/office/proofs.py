@@ -2,14 +2,14 @@
 
 from flask import Response, request
 
-from services.hours.domain.late.proofs import LARGEST, MEGABYTES, Upload
-from services.hours.domain.late.refusals import ProofTooLarge
+from services.hours.domain.late.proofs import Upload
 from services.hours.http.late.proofs import as_download
 from services.hours.operations.late.attach_proof import attach_proof
 from services.hours.pages.office.desk import Desk
 from services.hours.store.late.filed import Filed
 from services.hours.views.late.filed import proof_of
 from shared.pages import Form, Pages, done, show, t
+from shared.pictures import LARGEST
 from shared.web import allow, current
 
 _LARGEST_BODY = LARGEST + 64 * 1024
@@ -44,8 +44,6 @@ def _widen() -> None:
 
 def _attach(key: str, among: Filed, desk: Desk) -> object:
     file = request.files.get("file")
-    data = file.read(LARGEST + 1) if file else b""
-    if len(data) > LARGEST:
-        raise ProofTooLarge(field="file", megabytes=MEGABYTES)
+    data = file.read() if file else b""
     upload = Upload(data, (file and file.filename) or "", (file and file.mimetype) or "")
     return attach_proof(key, upload, by=current(), among=among, context=desk)

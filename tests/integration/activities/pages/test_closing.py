@@ -177,7 +177,7 @@ def test_a_picture_of_too_many_pixels_is_not_opened(
     evening: Evening, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(pictures.MEGAPIXELS, "JPEG", 1)
-    assert "百万像素" in words(evening.upload(picture(), status=413))
+    assert "100万像素" in words(evening.upload(picture(), status=413))
 
 
 def test_an_activity_has_only_so_many_photos(evening: Evening) -> None:

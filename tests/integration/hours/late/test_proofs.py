@@ -15,6 +15,7 @@ from services.hours.store.late.proofs import Proofs
 from tests.contexts import context_of
 from tests.integration.hours.conftest import OWN
 from tests.integration.hours.late.office import FILER, ORGANISER, PDF, PNG, Office
+from tests.unit.shared.test_pictures import picture
 
 JPEG = b"\xff\xd8\xff\xe0\x00\x10JFIF" + b"a photograph" * 20
 PDF_TYPE, PNG_TYPE, JPEG_TYPE = "application/pdf", "image/png", "image/jpeg"
@@ -93,6 +94,15 @@ def test_ten_megabytes_are_taken_and_one_byte_more_is_not(office: Office, key: s
     assert office.prove(key, full).json["proof"]["bytes"] == LARGEST
     found = office.ask("GET", f"back-entries/{key}/proof", by=office.filer)
     assert hashlib.sha256(found.data).digest() == hashlib.sha256(full).digest()
+
+
+@pytest.mark.parametrize(("kind", "padding"), [("HEIC", 0), ("JPEG", 2 * LARGEST)])
+def test_a_phone_photo_is_stored_as_a_small_jpeg(office, key, kind, padding) -> None:
+    data = picture(kind) + bytes(padding)
+    proof = office.prove(key, data, f"IMG_1.{kind}", f"image/{kind.lower()}").json["proof"]
+    saved = office.ask("GET", f"back-entries/{key}/proof", by=office.filer)
+    assert (saved.mimetype, saved.data[:3]) == ("image/jpeg", b"\xff\xd8\xff")
+    assert proof["sha256"] == hashlib.sha256(saved.data).hexdigest()
 
 
 class Endless:

@@ -1,0 +1,70 @@
+"""Decode one uploaded picture in a process of its own; ``shared.pictures`` runs this file.
+
+Arguments: format, longest side, pixel limit. Reads the file from stdin and writes an upright sRGB
+PNG without metadata to stdout. A separate process can have a memory limit, returns its memory when
+it exits, and cannot take the web server down by crashing.
+"""
+
+import resource
+import sys
+from typing import Any
+
+MAX_MEMORY_BYTES = 640 * 1024 * 1024
+EXIT_TOO_LARGE, EXIT_UNREADABLE, EXIT_NO_MEMORY = 3, 4, 5
+
+
+def _shrink(data: bytes, kind: str, longest: int, max_pixels: int) -> bytes:
+    import pyvips
+
+    pyvips.block_untrusted_set(True)
+    try:
+        if kind == "HEIC":
+            small = _open_heic(data, max_pixels).thumbnail_image(longest, size="down")
+        else:
+            header = pyvips.Image.new_from_buffer(data, "", access="sequential")
+            _check_size(header.width, header.height, max_pixels)
+            small = pyvips.Image.thumbnail_buffer(
+                data, longest, size="down", option_string="fail_on=truncated"
+            )
+        if small.get_typeof("icc-profile-data"):  # phones use Display P3
+            small = small.icc_transform("srgb")
+        return bytes(small.colourspace("srgb").pngsave_buffer(compression=0, keep="none"))
+    except pyvips.Error as error:
+        raise ValueError(str(error)) from error
+
+
+def _open_heic(data: bytes, max_pixels: int) -> Any:
+    """Decode the primary image, which libheif also rotates. Our libvips has no HEVC decoder."""
+    import pi_heif
+    import pyvips
+
+    photo = pi_heif.open_heif(data)
+    _check_size(*photo.size, max_pixels)
+    pixels = bytes(photo.data)  # the view would dangle once ``photo`` is collected
+    bands = len(photo.mode)
+    image = pyvips.Image.new_from_memory(pixels, *photo.size, bands, "uchar")
+    image = image.copy(interpretation="srgb" if bands >= 3 else "b-w")
+    if profile := photo.info.get("icc_profile"):
+        image.set_type(pyvips.GValue.blob_type, "icc-profile-data", profile)
+    return image
+
+
+def _check_size(width: int, height: int, max_pixels: int) -> None:
+    if width * height > max_pixels:
+        sys.exit(EXIT_TOO_LARGE)
+
+
+def main() -> None:
+    """Convert stdin to stdout, or exit with one of the codes above."""
+    if sys.platform == "linux":  # other systems do not count mapped memory
+        resource.setrlimit(resource.RLIMIT_DATA, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
+    kind, longest, max_pixels = sys.argv[1:]
+    try:
+        png = _shrink(sys.stdin.buffer.read(), kind, int(longest), int(max_pixels))
+    except (MemoryError, EOFError, RuntimeError, SyntaxError, ValueError) as error:
+        sys.exit(EXIT_NO_MEMORY if "memory" in repr(error).lower() else EXIT_UNREADABLE)
+    sys.stdout.buffer.write(png)
+
+
+if __name__ == "__main__":
+    main()
