@@ -38,7 +38,8 @@ _BEFORE = {"identified": True}
 
 class Copy:
     """One collection: _id, ``fields`` and revision. In whatever order states come, the highest
-    revision wins; what the service itself writes beside them stays (``own``: how that begins)."""
+    revision wins; what the service itself writes beside them stays (``own``: how that begins).
+    ``derived``: aggregation expressions for fields computed from both in the same write."""
 
     def __init__(
         self,
@@ -47,7 +48,9 @@ class Copy:
         key: str,
         fields: Sequence[str],
         own: State | None = None,
+        derived: State | None = None,
     ) -> None:
+        self._derived = dict(derived or {})
         self.rows = database[collection]
         self._key, self._fields, self._own = key, (*fields, "revision"), dict(own or {})
 
@@ -65,7 +68,9 @@ class Copy:
         # Replaying the stored revision adds the fields that an earlier release did not copy.
         completed = {"$mergeObjects": ["$$ROOT", {"$literal": copy}, "$$ROOT"]}
         current = {"$cond": [{"$eq": [state["revision"], "$revision"]}, completed, "$$ROOT"]}
-        change = [{"$replaceWith": {"$cond": [newer, merged, current]}}]
+        change: list[Document] = [{"$replaceWith": {"$cond": [newer, merged, current]}}]
+        if self._derived:
+            change.append({"$set": self._derived})
         return UpdateOne({"_id": state[self._key]}, change, upsert=True)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document | None:

@@ -10,13 +10,16 @@ from functools import partial
 
 from services.activities.context import Context
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
+from services.activities.operations.courses.keep_revocation import keep_revocation
 from services.activities.operations.courses.settle_course import settle_course
 from services.activities.operations.keep_organisation import keep_organisation
 from services.activities.operations.keep_volunteer import keep_volunteer
 from services.activities.operations.presence.accept_correction import accept_correction
 from services.activities.operations.presence.keep_credit import keep_credit
+from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.sign_ups.apply_voiding import apply_voiding
 from services.activities.operations.sign_ups.cancel_sign_ups import cancel_sign_ups
+from services.activities.operations.sign_ups.recheck_eligibility import recheck_activity
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from shared import site
 from shared.copies import keeps
@@ -33,11 +36,15 @@ def handlers(context: Context) -> dict[str, Handler]:
 
     def organisations(batch: Batch) -> None:
         keep_organisation([event["data"] for event in batch.events], store=context.store)
+        follow_closures(
+            {event["data"]["organisation_id"] for event in batch.events}, context=context
+        )
 
     def changed(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             reschedule_sign_ups(activity_id, context=context)
             join_added_lessons(activity_id, context=context)
+            recheck_activity(activity_id, context=context)
         apply_voiding(batch.events, context=context)
 
     def cancelled(batch: Batch) -> None:
@@ -63,5 +70,8 @@ def handlers(context: Context) -> dict[str, Handler]:
         "activities.cancel_sign_ups": Handler(cancelled),
         "activities.accept_correction": Handler(accepted),
         "activities.settle_course": Handler(learned),
+        "activities.keep_revocation": Handler(
+            lambda batch: keep_revocation(batch.events, context=context)
+        ),
         "activities.keep_credit": Handler(lambda batch: keep_credit(batch.events, context=context)),
     }

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from services.activities.domain.eligibility import Record, Requirements
 from services.activities.domain.reminding import remind_at
 from shared.settings import environment
 
@@ -76,6 +77,9 @@ class ActivitySettings:
     def window(self) -> tuple[int, int]:
         """Minutes before a shift and after it in which people check in and out."""
         return self.check_in_opens_minutes, self.check_out_closes_minutes
+
+    def requirements_of(self, activity: Record) -> Requirements:
+        return Requirements(activity, self.zone, self.youngest_age)
 
     def remind_at(self, start: datetime, withdrawal_minutes: int) -> datetime | None:
         """When those are reminded who have a place."""

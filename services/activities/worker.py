@@ -9,8 +9,10 @@ from services.activities.operations.presence.close_forgotten import close_forgot
 from services.activities.operations.presence.mark_no_shows import mark_no_shows
 from services.activities.operations.publishing.close_activity import close_old
 from services.activities.operations.publishing.end_activities import end_activities
+from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.publishing.import_activities import import_activities
 from services.activities.operations.sign_ups.move_up import sweep_waitlists
+from services.activities.operations.sign_ups.recheck_eligibility import recheck_everyone
 from services.activities.operations.sign_ups.remind import remind
 from services.activities.store import OUTBOXES, Store
 from services.activities.store.format import FORMAT
@@ -36,6 +38,8 @@ def build(general: Settings) -> Parts:
             Job("remind", 60, lambda: remind(context=context)),
             Job("remind_of_end", 3600, lambda: remind_of_end(context=context)),
             Job("mark_no_shows", 10, lambda: mark_no_shows(context=context)),
+            Job("follow_closures", 600, lambda: follow_closures(context=context)),
+            Job("recheck_everyone", 3600, lambda: recheck_everyone(context=context)),
             Job("close_old", 600, lambda: close_old(context=context)),
         ),
     )

@@ -148,7 +148,7 @@ def take(
         if kind.ended(step.to):
             case.record.pop("standing", None)
         if step.undo:
-            undone = (one.kept for one in kind.steps if one.to == before["status"])
+            undone = (one.kept for one in kind.steps if one.to == kind.state_of(before))
             case.record |= dict.fromkeys(undone)
         if step.then:
             step.then(case)

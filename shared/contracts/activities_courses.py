@@ -30,6 +30,7 @@ class CoursePassed(Contract):
         metadata={"description": "The last day it holds; null: it does not end."},
     )
     void = fields.Boolean(required=True)
+    revoked = fields.Boolean(metadata={"description": "The office has revoked the training."})
     revision = whole()
 
 

@@ -65,6 +65,26 @@ class SignUpMovedUp(SignUpFact):
     """A place came free and the first of the waitlist has it."""
 
     type = "activities.sign_up_moved_up"
+    lessons_held = fields.Integer(
+        strict=True,
+        metadata={"description": "The learner's places, if fewer than the course has lessons."},
+    )
+    lessons_total = fields.Integer(strict=True, metadata={"description": "Sent with lessons_held."})
+    lessons_needed = fields.Integer(strict=True, metadata={"description": "To pass; likewise."})
+
+
+class SignUpEligibilityChanged(SignUpFact):
+    """The volunteer stopped meeting the activity's requirements, or meets them again (``unmet`` is
+    empty). The sign-up keeps its ``status``. For several shifts alike it is sent for the first."""
+
+    type = "activities.sign_up_eligibility_changed"
+    status = text()
+    unmet = fields.List(
+        fields.String(),
+        required=True,
+        metadata={"description": "not_in_team, too_young, too_old, qualification_missing."},
+    )
+    missing_qualifications = fields.List(fields.String(), required=True)
 
 
 class SignUpDeclined(SignUpFact):

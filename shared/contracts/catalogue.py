@@ -22,6 +22,7 @@ _SIGN_UP_FACTS: tuple[type[Contract], ...] = (
     activities_sign_ups.SignUpAccepted,
     activities_sign_ups.SignUpWaitlisted,
     activities_sign_ups.SignUpMovedUp,
+    activities_sign_ups.SignUpEligibilityChanged,
     activities_sign_ups.SignUpDeclined,
     activities_sign_ups.SignUpWithdrawn,
     activities_sign_ups.SignUpRescheduled,
@@ -33,6 +34,10 @@ _SIGN_UP_FACTS: tuple[type[Contract], ...] = (
 _COURSE_FACTS: tuple[type[Contract], ...] = (
     activities_courses.CoursePassed,
     activities_courses.QualificationDue,
+)
+_TRAINING_FACTS: tuple[type[Contract], ...] = (
+    hours_rewards.TrainingRevoked,
+    hours_rewards.TrainingReinstated,
 )
 _VOLUNTEER_FACTS: tuple[type[Contract], ...] = (
     volunteers.VolunteerRegistered,
@@ -100,6 +105,7 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
     "activities.accept_correction": (hours_people.CorrectionAccepted,),
     "activities.keep_case": (registers.CaseChanged,),
     "activities.settle_course": (activities.AttendanceRecorded, activities.ActivityClosed),
+    "activities.keep_revocation": _TRAINING_FACTS,
     "activities.keep_credit": (hours.HoursCredited, hours.HoursCorrected),
     "hours.keep_volunteer": _VOLUNTEER_FACTS,
     "hours.end_access": (volunteers.AccessEnded,),
@@ -124,6 +130,7 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
         *_ACCOUNT_FACTS,
         *_SIGN_UP_FACTS,
         *_COURSE_FACTS,
+        *_TRAINING_FACTS,
         *_HOURS_FACTS,
         *_RECORD_FACTS,
         *_REWARD_FACTS,

@@ -62,6 +62,28 @@ class HonourRevoked(HonourFact):
     reason = text()
 
 
+class TrainingDecision(Contract):
+    """The office's decision on a training record. The highest ``decision`` is current."""
+
+    training_id = text(metadata={"description": "For a course, the pass_id."})
+    volunteer_id = text()
+    title = text()
+    reason = text()
+    decision = whole(metadata={"description": "Counts the decisions on this record, from 1."})
+
+
+class TrainingRevoked(TrainingDecision):
+    """The office revoked a training, and with it any qualification that its course gave."""
+
+    type = "hours.training_revoked"
+
+
+class TrainingReinstated(TrainingDecision):
+    """The office undid its revocation of a training."""
+
+    type = "hours.training_reinstated"
+
+
 class StarDeclined(Contract):
     """A star she applied for is not given."""
 

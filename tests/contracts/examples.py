@@ -89,6 +89,7 @@ _CASE: dict[str, Any] = {
     "organisation_id": "o1", "organisation_path": "/o1/", "status": "open", "address": "青禾村8号",
     "place": {"latitude": 29.45, "longitude": 119.89, "radius": 100}, "revision": 1,
 }  # fmt: skip
+_TRAINING = {"training_id": "7a" * 12, "volunteer_id": _HONOUR["volunteer_id"], "title": "急救培训"}
 EXAMPLES: dict[str, dict[str, Any]] = {
     **OF_ACTIVITIES,
     "volunteers.volunteer_registered": _VOLUNTEER,
@@ -198,6 +199,8 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.offer_fetched": _RESERVATION,
     "hours.offer_returned": {**_RESERVATION, "reason": None},
     "hours.honour_awarded": _HONOUR,
+    "hours.training_revoked": {**_TRAINING, "reason": "他人代为上课", "decision": 1},
+    "hours.training_reinstated": {**_TRAINING, "reason": "经核实为本人", "decision": 2},
     "hours.honour_revoked": {**_HONOUR, "reason": "重复登记"},
     "hours.star_declined": {"volunteer_id": "v1", "star": 2, "reason": "材料不全"},
     "hours.record_due": {

@@ -91,6 +91,12 @@ OF_ACTIVITIES: dict[str, dict[str, Any]] = {
     "activities.sign_up_moved_up": _SIGN_UP,
     "activities.sign_up_declined": {**_SIGN_UP, "reason": None},
     "activities.sign_up_withdrawn": _SIGN_UP,
+    "activities.sign_up_eligibility_changed": {
+        **_SIGN_UP,
+        "status": "accepted",
+        "unmet": ["qualification_missing"],
+        "missing_qualifications": ["急救证"],
+    },
     "activities.sign_up_rescheduled": {**_SIGN_UP, "changes": ["address"]},
     "activities.sign_up_cancelled": {**_SIGN_UP, "reason": "台风"},
     "activities.sign_up_reminded": {**_SIGN_UP, "bring": "雨衣"},

@@ -64,6 +64,13 @@ def standing_in(rows: Iterable[Record], now: datetime) -> str:
     return next((one for one in ("accepted", "waitlisted", "applied") if one in had), "")
 
 
+def places_held(rows: Iterable[Record]) -> int:
+    """Count a learner's places in the course, past and future. Dropping in gives none."""
+    return sum(
+        row["status"] in ("accepted", "no_show") and "walk_in" not in row["marks"] for row in rows
+    )
+
+
 def _had(row: Record) -> str:
     """What she has, or had until the lesson was called off."""
     called_off = row["status"] == "cancelled" and row.get("ended")
@@ -170,8 +177,14 @@ def later(day: date, months: int) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
+def valid_passes(person: Record) -> list[dict[str, Any]]:
+    """Return the passed courses that neither a correction nor the office has taken back."""
+    entries = person.get("earned", ())
+    return [entry for entry in entries if not entry["void"] and not entry.get("revoked")]
+
+
 def holds(person: Record, day: date) -> set[str]:
     """The qualifications of a person on that day: those attested, and those of courses."""
-    earned = (one for one in person.get("earned", ()) if not one["void"] and one["qualification"])
+    earned = (one for one in valid_passes(person) if one["qualification"])
     valid = {one["qualification"] for one in earned if (one["until"] or "9") >= day.isoformat()}
     return valid | set(person["qualifications"])

@@ -4,12 +4,13 @@ Age, ability and health match the work (Regulations, article 15); some work need
 (article 16). The limits are the activity's own.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.courses import holds
-from shared.refusal import Conflict, Forbidden, Invalid
+from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 
 Record = Mapping[str, Any]
 
@@ -19,6 +20,11 @@ class NotOpen(Conflict):
 
     zh = "此活动目前不接受报名。"
     en = "This activity takes no sign-ups."
+
+
+class OrganisationClosed(Conflict):
+    zh = "主办单位已停用，不能再招募。请先启用该单位，或由其他单位重新发布。"
+    en = "The organisation is closed. Reopen it, or publish the activity under another one."
 
 
 class WindowNotOpen(Conflict):
@@ -122,21 +128,59 @@ def check_ahead(shift: Record, now: datetime) -> None:
         raise ShiftBegun()
 
 
-def check_person(
-    activity: Record, shift: Record, person: Record, zone: tzinfo, youngest: int
-) -> None:
-    """Raises NotActive, TooYoung, TooOld, QualificationMissing."""
-    check_active(person)
-    age = _age(shift, person, zone)
-    minimum = max(youngest, activity["minimum_age"] or 0)
-    if age < minimum:
-        raise TooYoung(minimum=minimum)
-    if activity["maximum_age"] is not None and age > activity["maximum_age"]:
-        raise TooOld(maximum=activity["maximum_age"])
-    held = holds(person, shift["start"].astimezone(zone).date())
-    missing = [one for one in activity["qualifications"] if one not in held]
-    if missing:
-        raise QualificationMissing(missing="、".join(missing))
+_REQUIREMENTS: dict[type[Refusal], str] = {
+    TeamsOnly: "not_in_team",
+    TooYoung: "too_young",
+    TooOld: "too_old",
+    QualificationMissing: "qualification_missing",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Requirements:
+    """An activity's demands on a volunteer: the one check behind every place given or kept.
+
+    ``row`` is the sign-up in question; ``youngest`` is the installation's minimum age.
+    """
+
+    activity: Record
+    zone: tzinfo
+    youngest: int
+
+    def check(self, person: Record, row: Record) -> None:
+        """Raises NotActive, TeamsOnly, TooYoung, TooOld, QualificationMissing."""
+        check_active(person)
+        for refusal in self._refusals(person, row):
+            raise refusal
+
+    def are_met(self, person: Record, row: Record) -> bool:
+        return person["status"] == "active" and not self.unmet(person, row)
+
+    def unmet(self, person: Record, row: Record) -> list[str]:
+        """Return the requirements that the volunteer fails, as rosters and events name them."""
+        return [_REQUIREMENTS[type(refusal)] for refusal in self._refusals(person, row)]
+
+    def missing_qualifications(self, person: Record, row: Record) -> list[str]:
+        held = holds(person, self._shift(row)["start"].astimezone(self.zone).date())
+        return [name for name in self.activity["qualifications"] if name not in held]
+
+    def _refusals(self, person: Record, row: Record) -> Iterator[Refusal]:
+        if not is_in_team(self.activity, person) and not is_team_waived(row):
+            yield TeamsOnly()
+        age = _age(self._shift(row), person, self.zone)
+        minimum = max(self.youngest, self.activity["minimum_age"] or 0)
+        maximum = self.activity["maximum_age"]
+        if age < minimum:
+            yield TooYoung(minimum=minimum)
+        if maximum is not None and age > maximum:
+            yield TooOld(maximum=maximum)
+        if missing := self.missing_qualifications(person, row):
+            yield QualificationMissing(missing="、".join(missing))
+
+    def _shift(self, row: Record) -> Record:
+        """Return the shift as it is now: the row may not have followed a change yet."""
+        shifts = self.activity["shifts"]
+        return next((shift for shift in shifts if shift["shift_id"] == row["shift_id"]), row)
 
 
 def check_active(person: Record) -> None:
@@ -145,11 +189,13 @@ def check_active(person: Record) -> None:
         raise NotActive()
 
 
-def check_team(activity: Record, person: Record) -> None:
-    """Raises TeamsOnly."""
-    wanted = set(activity["team_ids"])
-    if wanted and not wanted & set(person["team_ids"]):
-        raise TeamsOnly()
+def is_in_team(activity: Record, person: Record) -> bool:
+    return not activity["team_ids"] or bool({*activity["team_ids"]} & {*person["team_ids"]})
+
+
+def is_team_waived(row: Record) -> bool:
+    """Return whether an organiser admitted the volunteer from outside the activity's teams."""
+    return bool(row.get("team_waived", "word" in row or "walk_in" in row.get("marks", ())))
 
 
 def choose_role(shift: Record, role_id: str | None) -> Record:

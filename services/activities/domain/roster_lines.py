@@ -12,6 +12,7 @@ from services.activities.domain.attendance import minutes_of
 from services.activities.domain.eligibility import spoken
 from services.activities.domain.ending import was_removed
 from services.activities.domain.giving import gives
+from services.activities.domain.placing import LIVE
 from shared.contracts.activity_fields import GIVES
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
@@ -30,7 +31,14 @@ STATUS_WORDS = {
     "no_show": ("缺席", "no-show"),
 }
 REMOVED = ("已移出名单", "taken off the list")
+UNMET_WORDS = {
+    "qualification_missing": ("缺少所需资格", "qualification missing"),
+    "too_young": ("未达到年龄要求", "below the minimum age"),
+    "too_old": ("超过年龄上限", "above the maximum age"),
+    "not_in_team": ("不在指定服务队", "not in a required team"),
+}
 MARK_WORDS = {
+    **UNMET_WORDS,
     "forgotten_check_out": ("未签退", "forgot to check out"),
     "walk_in": ("现场登记", "walk-in"),
     "by_location": ("定位签到", "checked in by location"),
@@ -91,16 +99,22 @@ def minutes_credited(row: Row) -> int | None:
     return sum(told) if stood and len(told) == len(stood) else None
 
 
+def marks_of(row: Row) -> list[str]:
+    """Return the row's marks and, unless the sign-up has ended, its unmet requirements."""
+    return [*row["marks"], *(row.get("unmet", ()) if row["status"] in LIVE else ())]
+
+
 def line(row: Row, whole_phone: bool) -> dict[str, Any]:
     """A roster line for the API."""
     shown = (
         "activity_id", "activity_title", "shift_id", "start", "end", "role_id", "role",
-        "volunteer_id", "number", "name", "team_ids", "status", "marks", "signed_up_at",
+        "volunteer_id", "number", "name", "team_ids", "status", "signed_up_at",
     )  # fmt: skip
     return {field: row[field] for field in shown} | {
         **said(SAID, row),
         "sign_up_id": row["_id"],
         "gives": gives(row),
+        "marks": marks_of(row),
         "removed": was_removed(row),
         "phone": phone_as_shown(row["phone"], whole_phone),
         "present": row["open"] is not None,
@@ -158,7 +172,7 @@ def cells(
         told(row.get("first_in_at")),
         told(max(ends, default=None)),
         minutes_present(row),
-        "、".join(MARK_WORDS.get(mark, (mark, mark))[at] for mark in row["marks"]),
+        "、".join(MARK_WORDS.get(mark, (mark, mark))[at] for mark in marks_of(row)),
         minutes_credited(row),
         GIVES[gives(row)][at],
         *said(SAID, row).values(),

@@ -4,6 +4,8 @@ from typing import Any
 
 from flask import request
 from flask_smorest import Blueprint
+from marshmallow import Schema
+from marshmallow.fields import Boolean
 
 from services.activities.context import Context
 from services.activities.http.answers import ActivitiesAnswer, ActivityAnswer, EffectsAnswer
@@ -18,7 +20,7 @@ from services.activities.operations.publishing.draft_activity import (
     copy_activity,
     draft_activity,
 )
-from services.activities.operations.publishing.foresee_change import foresee_change
+from services.activities.operations.publishing.foresee_change import Effects, foresee_change
 from services.activities.store import Store
 from services.activities.views import activities as views
 from shared.refusal import Invalid
@@ -94,15 +96,20 @@ def _writing(routes: Blueprint, context: Context) -> None:
         return answer, 200, etag(answer)
 
 
+class EffectsArgs(Schema):
+    series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
+
+
 def _foreseeing(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:activity_id>/effects")
     @allow("organiser")
     @routes.arguments(ActivityFields())
+    @routes.arguments(EffectsArgs(), location="query")
     @routes.response(200, EffectsAnswer())
-    def effects(fields: Plain, activity_id: str) -> Plain:
+    def effects(fields: Plain, query: Plain, activity_id: str) -> Effects:
         """Whom a change would touch. Takes what PATCH takes, and writes nothing."""
         message = ChangeActivity(activity_id, revision_seen(), fields, current())
-        return foresee_change(message, context=context)
+        return foresee_change(message, context=context, whole_series=query["series"])
 
 
 def made(activity: Document, store: Store) -> Any:

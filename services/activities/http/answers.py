@@ -119,11 +119,23 @@ class OverlappedAnswer(Schema):
     end = Instant(required=True)
 
 
+class AffectedAnswer(Schema):
+    """A volunteer who would be notified; ``unmet``: requirements that would no longer be met."""
+
+    sign_up_id = fields.String(required=True)
+    name = fields.String(required=True)
+    start = Instant(required=True)
+    unmet = fields.List(fields.String(), required=True)
+
+
 class EffectsAnswer(Schema):
     """``people`` would be told of it; ``overlapping`` of them would have another place at the same
-    time and be asked. Up to 50 of these are ``named``."""
+    time and be asked. Up to 50 of these are ``named``. ``ineligible`` people would no longer
+    meet the requirements; ``affected`` names up to 50 people, those first."""
 
     people = fields.Integer(required=True)
+    ineligible = fields.Integer(required=True)
+    affected = fields.List(fields.Nested(AffectedAnswer()), required=True)
     overlapping = fields.Integer(required=True)
     named = fields.List(fields.Nested(OverlappedAnswer()), required=True)
 

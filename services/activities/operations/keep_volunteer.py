@@ -13,6 +13,8 @@ from services.activities.domain import facts, placing
 from services.activities.domain.ending import LEAVING, SUSPENSION, Ending
 from services.activities.operations import Means
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
+from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
+from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from services.activities.operations.sign_ups.restore_sign_ups import restore_sign_ups
 from services.activities.operations.sign_ups.withdraw import release
 from shared.storage.mongo import Document
@@ -42,6 +44,7 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
             ending = Ending("withdrawn", _CAUSES[person["status"]], why)
             _give_back(person, ending, context)
     _restore(people.values(), context)
+    recheck_people(active, context=context)
 
 
 def _give_back(person: Document, ending: Ending, context: Context) -> None:
@@ -78,4 +81,5 @@ def _restore(people: Iterable[Document], context: Context) -> None:
     for sign_up_ids in _by_activity(ended):
         context.store.transaction(partial(work, sign_up_ids))
     for activity_id in {row["activity_id"] for row in ended}:
+        reschedule_sign_ups(activity_id, context=context)  # it may have changed meanwhile
         join_added_lessons(activity_id, context=context)

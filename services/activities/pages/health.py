@@ -16,6 +16,7 @@ _WORK = {
     "activities.reschedule_sign_ups": Both("活动变更后更新报名", "Moving sign-ups with a change"),
     "activities.cancel_sign_ups": Both("活动取消后取消报名", "Cancelling sign-ups"),
     "activities.settle_course": Both("结算培训课程", "Settling courses"),
+    "activities.keep_revocation": Both("同步培训撤销", "Applying revoked trainings"),
     "activities.keep_credit": Both("记下已计入的时长", "Noting what hours were credited"),
     "activities.accept_correction": Both("按决定更正签到", "Correcting attendances as decided"),
 }

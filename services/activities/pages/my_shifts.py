@@ -8,6 +8,7 @@ from flask import Response, redirect, request
 from services.activities.context import Context
 from services.activities.domain.courses import missed
 from services.activities.domain.giving import SERVICE, gives
+from services.activities.domain.roster_lines import UNMET_WORDS, marks_of
 from services.activities.http.inputs import MineArgs
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.pages.sign_up_words import WAYS, Row, check_in_time, state
@@ -87,6 +88,7 @@ def _shown(sign_up_id: str, form: Form, context: Context) -> Response:
         mine=found,
         given=presence.given(found),
         ways=WAYS,
+        unmet=[t(*UNMET_WORDS[mark]) for mark in marks_of(found) if mark in UNMET_WORDS],
         form=form,
         state=state,
         at_the_door=check_in_time(found, now),

@@ -5,10 +5,12 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
+from services.activities.domain.closure import is_recruiting
 from services.activities.http.inputs import ActivitiesArgs
 from services.activities.views import activities as views
 from services.activities.views.my_activities import list_running
 from services.activities.views.waiting import waiting
+from shared.auth import OutOfScope
 from shared.pages import Pages, fragment
 from shared.web import allow, current
 
@@ -39,6 +41,18 @@ def pages(context: Context) -> Pages:
             now=now,
             early=context.settings.check_in_opens_minutes,
         )
+
+    @routes.get("/closure")
+    @allow("administrator")
+    def closure() -> Response:
+        """Render the activities that closing ``?organisation_id=`` would cancel."""
+        store, now = context.store, context.clock()
+        organisation = store.copies.organisation(request.args.get("organisation_id", ""))
+        if organisation is None or not current().reaches("administrator", organisation["path"]):
+            raise OutOfScope()
+        subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
+        rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
+        return fragment("activities/parts/closure.html", rows=rows[:_A_FEW], total=len(rows))
 
     @routes.get("/search")
     @allow("organiser")

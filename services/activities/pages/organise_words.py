@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
+from services.activities.domain.roster_lines import MARK_WORDS
 from services.activities.operations.publishing.repeat_weekly import Repeated
 from services.activities.pages.sign_up_words import state
 from shared.pages import Both, t
@@ -26,14 +27,7 @@ SIGN_UPS: Mapping[str, Both] = {
     "cancelled": Both("已取消", "Cancelled"),
     "no_show": Both("缺席", "Absent"),
 }
-MARKS: Mapping[str, Both] = {
-    "forgotten_check_out": Both("未签退", "forgot to check out"),
-    "walk_in": Both("现场登记", "walk-in"),
-    "by_location": Both("定位签到", "checked in by location"),
-    "corrected": Both("已更正", "corrected"),
-    "back_entry": Both("补录", "entered afterwards"),
-    "accompanied": Both("需陪同", "comes with a grown-up"),
-}
+MARKS: Mapping[str, Both] = {mark: Both(*words) for mark, words in MARK_WORDS.items()}
 __all__ = ["MARKS", "SIGN_UPS", "STATUS", "lines_done", "outcome", "state"]
 _WEEKS: Mapping[str, tuple[Both, str]] = {
     "done": (Both("已创建", "Made"), "success"),

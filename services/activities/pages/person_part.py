@@ -2,6 +2,7 @@
 
 from flask import Response
 
+from services.activities.domain.courses import valid_passes
 from services.activities.pages.sign_up_words import state
 from services.activities.store import Store
 from services.activities.views import presence
@@ -13,7 +14,7 @@ from shared.web import allow, current
 
 def _earned(person: Document) -> list[Document]:
     """What courses gave her."""
-    return [one for one in person.get("earned", ()) if one["qualification"] and not one["void"]]
+    return [one for one in valid_passes(person) if one["qualification"]]
 
 
 def pages(store: Store) -> Pages:

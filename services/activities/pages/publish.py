@@ -8,6 +8,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain import drafting, lifecycle, weeks
+from services.activities.domain.roster_lines import UNMET_WORDS
 from services.activities.http.inputs import NewActivity
 from services.activities.operations.publishing.change_series import following
 from services.activities.operations.publishing.draft_activity import (
@@ -172,6 +173,7 @@ def shown(sheet: Sheet, activity: Plain | None, copied: Plain | None, context: C
         kinds=store.organised.kinds(me.paths("organiser")),
         deadlines=sheet_words.deadlines(sheet.value("withdrawal_minutes")),
         gives=GIVES,
+        unmet_words=UNMET_WORDS,
         maps=[(system, t(*labels)) for system, labels in MAPS.items()],
         most_weeks=weeks.MOST_WEEKS,
         later=following(activity, store) if activity else [],

@@ -7,7 +7,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain.roll import Call, Outcome
-from services.activities.domain.roster_lines import line
+from services.activities.domain.roster_lines import UNMET_WORDS, line
 from services.activities.domain.undoing import undoable
 from services.activities.http.presence_schemas import CallInput
 from services.activities.operations.presence.call_roll import Roll, call_roll
@@ -142,6 +142,7 @@ def _lines(shift_id: str, context: Context, one: str = "") -> Plain:
     now = clock()
     people = [item | {"undo": _undo(item, now, own)} for item in found["items"]]
     return {
+        "unmet_words": UNMET_WORDS,
         "people": people,
         "next": found["next_cursor"],
         "q": asked,

@@ -12,6 +12,7 @@ from typing import Any
 from flask import request
 from werkzeug.datastructures import MultiDict
 
+from services.activities.operations.publishing.foresee_change import Effects
 from shared.pages import EditForm, Form, now, t, zone
 from shared.refusal import Refusal
 
@@ -27,7 +28,7 @@ class Sheet(Form):
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
         self.boxes = request.form.getlist("boxes")
-        self.touches: dict[str, Any] = {}
+        self.touches: Effects | None = None
         self.step = request.form.get("do", "") if self.sent else ""
         if self.sent:
             self._show_submitted()

@@ -27,6 +27,7 @@ shifts             [{shift_id, start, end, cancelled: str | None,
 starts_at, ends_at datetime, first start and last end of the shifts not cancelled
 reason             str | None, why it was cancelled
 cancelled_at       datetime; absent in what was not cancelled, and in older records
+by_closure         bool, it was cancelled because its organisation closed; absent in most
 before             {fields, revision, until}: how it was before the last change, which can be taken
                    back until then; absent or None where there is none
 summary            str, what was done, for the archive; absent until somebody wrote it
@@ -197,6 +198,16 @@ class Activities:
         if there:
             back = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(there)}}
             self.rows.update_many(back, {"$set": {"in_charge_gone": False}})
+
+    def unfinished(
+        self, now: datetime, organisation_ids: Iterable[str] | None = None
+    ) -> list[Document]:
+        """Return activities not yet over that are published or were cancelled by a closure."""
+        states = [{"status": "published"}, {"status": "cancelled", "by_closure": True}]
+        query: Document = {"$or": states, "ends_at": {"$gt": now}}
+        if organisation_ids is not None:
+            query["organisation_id"] = {"$in": [*organisation_ids]}
+        return list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
 
     def over(self, now: datetime) -> Iterable[Document]:
         """Published activities whose last shift is over."""

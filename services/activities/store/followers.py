@@ -1,6 +1,8 @@
 """Many sign-up rows at once: those that follow a change of their activity, person or unit."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from pymongo import UpdateOne
@@ -11,7 +13,22 @@ from services.activities.domain.courses import lessons
 from services.activities.domain.ending import ACTIVITY
 from services.activities.domain.following import held_shifts
 from services.activities.store import sign_ups
+from shared.copies import within
 from shared.storage.mongo import Db, Document
+
+
+@dataclass(frozen=True, slots=True)
+class Flagged:
+    """An activity and the number of its people who no longer meet its requirements."""
+
+    activity_id: str
+    title: str
+    start: datetime
+    people: int
+
+
+def _current(now: datetime) -> Document:
+    return {"end": {"$gt": now}, "status": {"$in": [*sign_ups.LIVE]}}
 
 
 class Followers:
@@ -40,6 +57,29 @@ class Followers:
         """All who have a place in the activity, wait or have applied."""
         wanted = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
         return self.rows.find(wanted, {"outbox": 0})
+
+    def live_of_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[Document]:
+        """Return these people's live sign-ups for shifts that are not over."""
+        query = {"volunteer_id": {"$in": [*volunteer_ids]}, **_current(now)}
+        return self.rows.find(query, {"outbox": 0})
+
+    def flagged(self, paths: Sequence[str], now: datetime, limit: int) -> list[Flagged]:
+        """Return the next activities in these subtrees that have ineligible people signed up."""
+        if not paths:
+            return []
+        query = {**sign_ups.FLAGGED, **_current(now), "$or": within("organisation_path", paths)}
+        by_activity = {
+            "_id": "$activity_id",
+            "title": {"$first": "$activity_title"},
+            "start": {"$min": "$start"},
+            "people": {"$addToSet": "$volunteer_id"},
+        }
+        steps: list[Document] = [{"$match": query}, {"$group": by_activity}]
+        steps += [{"$sort": {"start": 1}}, {"$limit": limit}]
+        return [
+            Flagged(group["_id"], group["title"], group["start"], len(group["people"]))
+            for group in self.rows.aggregate(steps, hint="flagged")
+        ]
 
     def counts(self, activity: Document, session: ClientSession) -> dict[str, dict[str, int]]:
         """How many rows of each status each counter (by its id) has. What comes back with its shift

@@ -83,13 +83,18 @@ class Places:
     def remove(self, place_ids: Iterable[str], session: ClientSession) -> None:
         self.rows.delete_many({"_id": {"$in": list(place_ids)}}, session=session)
 
-    def claim(self, place_id: str, session: ClientSession) -> Document:
+    def can_claim_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
+        """Return whether each of these roles has a free place and nobody waiting."""
+        counters = self.rows.find({"_id": {"$in": [*place_ids]}}, session=session)
+        return all(row["taken"] < row["places"] and not row["waiting"] for row in counters)
+
+    def claim(self, place_id: str, session: ClientSession, *, may_take: bool = True) -> Document:
         """Take a place, or where none is free or others wait already, the next queue number.
 
         Returns the counter as it is now; ``claimed`` says whether a place was taken.
         """
         free = {
-            "$and": [{"$lt": ["$taken", "$places"]}, {"$eq": ["$waiting", 0]}],
+            "$and": [may_take, {"$lt": ["$taken", "$places"]}, {"$eq": ["$waiting", 0]}],
         }
         wait = {"$cond": ["$claimed", 0, 1]}
         steps: list[dict[str, Any]] = [

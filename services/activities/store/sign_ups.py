@@ -34,6 +34,8 @@ The row is all a check-in needs and all a roster shows, so both touch one docume
     intervals           [{attendance_id, check_in_at, check_out_at, checked_in_by, checked_out_by,
                           revision, void, ...}], closed pairs; the hour bank's back-entries too
     marks               [str], what people should look at: "forgotten", "walk_in", ...
+    unmet               [str], requirements that the volunteer no longer meets; absent in older rows
+    team_waived         bool, an organiser admitted the volunteer from outside the activity's teams
     revision            int, grows with every sign-up fact of the row
     changed_at          datetime by MongoDB's clock, with every change of ``revision``; a row that
                         has never changed has none
@@ -61,6 +63,7 @@ from shared.storage.repeats import marked, marking
 COLLECTION = "sign_ups"
 LIVE = ("applied", "accepted", "waitlisted")
 MOST_AHEAD = 1000
+FLAGGED: Document = {"unmet": {"$type": "string"}}
 
 INDEXES = [
     IndexModel([("volunteer_id", ASCENDING), ("start", ASCENDING)]),
@@ -69,6 +72,7 @@ INDEXES = [
         name="waitlist",
         partialFilterExpression={"status": "waitlisted"},
     ),
+    IndexModel([("end", ASCENDING)], name="flagged", partialFilterExpression=FLAGGED),
     outbox_index(),
 ]
 

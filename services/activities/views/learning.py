@@ -23,7 +23,7 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
     activities = store.activities.get_many(rows)
     learning = [_course(one, rows[key], context, now) for key, one in activities.items()]
     person = store.people.get(volunteer_id) or {"qualifications": []}
-    earned = [one for one in person.get("earned", ()) if not one["void"]]
+    earned = courses.valid_passes(person)
     soon = (today + timedelta(days=60)).isoformat()
     for one in earned:
         ends = one["qualification"] and one["until"] and one["until"] <= soon
@@ -72,7 +72,14 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
     passed}, a cell is {standing, sign_up_id, attendance_id}; None in lessons before she joined."""
     lessons, least = courses.lessons(activity), context.settings.lesson_percent
     learners = []
-    for rows in _by(context.store.learners.rows(activity["_id"]), "volunteer_id").values():
+    by_volunteer = _by(context.store.learners.rows(activity["_id"]), "volunteer_id")
+    revoked = {
+        volunteer_id
+        for volunteer_id, person in context.store.people.those(by_volunteer).items()
+        for entry in person.get("earned", ())
+        if entry["activity_id"] == activity["_id"] and entry.get("revoked")
+    }
+    for volunteer_id, rows in by_volunteer.items():
         mine = {row["shift_id"]: row for row in rows if row["status"] != "declined"}
         pairs = [(lesson, mine.get(lesson["shift_id"])) for lesson in lessons]
         if not mine:
@@ -83,7 +90,7 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
                 **{name: rows[0][name] for name in ("name", "number", "volunteer_id")},
                 "cells": [_cell(lesson, row, context, now) for lesson, row in pairs],
                 "attended": found["attended"],
-                "passed": not found["void"],
+                "passed": not found["void"] and volunteer_id not in revoked,
             }
         )
     return {"lessons": lessons, "learners": learners}

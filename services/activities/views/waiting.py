@@ -4,8 +4,11 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.activities.store import Store
+from services.activities.store.followers import Flagged
 from shared.auth import Identity
 from shared.imports import jobs
+
+_MAX_FLAGGED = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,6 +19,7 @@ class Waiting:
     without_charge: int
     to_close: int
     imports: int
+    flagged: list[Flagged]
 
 
 def waiting(identity: Identity, *, store: Store, now: datetime) -> Waiting:
@@ -29,4 +33,5 @@ def waiting(identity: Identity, *, store: Store, now: datetime) -> Waiting:
         without_charge=store.overview.without_charge(paths),
         to_close=store.overview.count_ended(paths),
         imports=mine,
+        flagged=store.followers.flagged(paths, now, _MAX_FLAGGED),
     )

@@ -16,6 +16,7 @@ from services.hours.domain.rewards.records import (
     AboutOneself,
     AlreadyRevoked,
     NoSuchRecord,
+    NotRevoked,
     must_be_possible,
 )
 from services.hours.views.access import authorise_read
@@ -23,9 +24,15 @@ from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.standing import rows_of
-from shared.contracts.hours_rewards import HonourAwarded, HonourRevoked
+from shared.contracts.hours_rewards import (
+    HonourAwarded,
+    HonourRevoked,
+    TrainingReinstated,
+    TrainingRevoked,
+)
 from shared.ids import command_id, id_from
 from shared.storage.mongo import Document
+from shared.storage.repeats import is_repeat
 
 WHO = Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
 WHY = Field(
@@ -101,6 +108,44 @@ def _told(row: Record) -> dict[str, Any]:
     return {**told, "level": row.get("level")}
 
 
+def _revoke_training(case: Case) -> None:
+    case.record["reinstated"] = None
+    case.tell(TrainingRevoked, **_next_decision(case))
+
+
+def _reinstate_training(case: Case) -> None:
+    """Undo the office's revocation. A pass that the attendance does not support stays lapsed."""
+    if lapsed := case.record.get("lapsed"):
+        case.record |= {"status": "revoked", "revoked": lapsed}
+    case.tell(TrainingReinstated, **_next_decision(case))
+
+
+def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -> None:
+    if not (record.get("revoked") or {}).get("by") and not is_repeat(record):
+        raise NotRevoked()
+
+
+def _next_decision(case: Case) -> dict[str, Any]:
+    """Number the decision on a training and return the data of its event."""
+    record = case.record
+    record["decision"] = record.get("decision", 0) + 1
+    data = {name: record[name] for name in ("volunteer_id", "title", "decision")}
+    return {**data, "training_id": record["_id"], "reason": case.typed["reason"]}
+
+
+_REINSTATE = Step(
+    "reinstate",
+    "恢复",
+    "Reinstate",
+    to="stands",
+    since=("revoked",),
+    never={"volunteer_id": AboutOneself},
+    may=_check_revoked_by_office,
+    asks=(replace(WHY, zh="恢复的理由", en="why it is reinstated"),),
+    then=_reinstate_training,
+    mark="reinstated",
+    undo=True,
+)
 HONOURS = Kind(
     "honour",
     ("荣誉", "Honours"),
@@ -134,7 +179,11 @@ TRAININGS = Kind(
         Field(name="unit", zh="举办单位", en="who held it", asked=False),
         Field(name="content", zh="内容", en="content", asked=False),
     ),
-    steps=revoking(),
+    steps=(*revoking(_revoke_training), _REINSTATE),
+    about=(
+        "撤销课程的培训记录，其授予的资格同时失效，直到人工恢复。",
+        "Revoking a course's training also withdraws its qualification, until it is reinstated.",
+    ),
     files="organiser",
     **ALIKE,
 )  # fmt: skip

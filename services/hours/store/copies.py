@@ -35,8 +35,13 @@ _ACTIVITY = (
 )  # fmt: skip
 _TRAINING = (
     "volunteer_id", "title", "minutes", "date", "unit", "content", "organisation_id",
-    "organisation_path", "by", "at", "status", "revoked",
+    "organisation_path", "by", "at", "lapsed",
 )  # fmt: skip
+# A revocation by a person outlasts whatever the course reports afterwards. Records of earlier
+# releases lack ``lapsed`` until the course reports something new.
+_STAYS = {"$or": [{"$gt": ["$revoked.by", ""]}, {"$eq": [{"$type": "$lapsed"}, "missing"]}]}
+_REVOKED = {"$cond": [_STAYS, "$revoked", "$lapsed"]}
+_TRAINING_STATE = {"revoked": _REVOKED, "status": {"$cond": [_REVOKED, "revoked", "stands"]}}
 INDEXES = {
     **copies.INDEXES,
     "people": [
@@ -59,7 +64,9 @@ class Copies(copies.Copies):
     def __init__(self, database: Db) -> None:
         super().__init__(database, people=_PERSON)
         self.kept["activities"] = Copy(database, "activities", "activity_id", _ACTIVITY)
-        self.kept["trainings"] = Copy(database, TRAININGS, "pass_id", _TRAINING)
+        self.kept["trainings"] = Copy(
+            database, TRAININGS, "pass_id", _TRAINING, derived=_TRAINING_STATE
+        )
         self._people = self.kept["people"].rows
         self._organisations = self.kept["organisations"].rows
         self._activities = self.kept["activities"].rows

@@ -17,13 +17,14 @@ from services.hours.store import (
     rewards,
     unidentified,
 )
+from services.hours.store.rewards.records import publish_revocations
 from services.hours.store.rules import approvals, rows, trials
 from shared.storage import kernel
 from shared.storage.format import Format, Step
 from shared.storage.indexes import together
 from shared.watch import notes
 
-STEPS: tuple[Step, ...] = ()
+STEPS = (Step(2, "revoked trainings withdraw their qualification", publish_revocations),)
 FORMAT = Format(
     together(
         kernel.INDEXES,

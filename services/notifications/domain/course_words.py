@@ -37,6 +37,32 @@ COURSE_WORDS: dict[str, dict[str, Words]] = {
             "back. If that is wrong, please ask the organiser.",
         ),
     },
+    "course_passed.revoked": {
+        "zh": Words("考勤已更正：{activity}", "「{activity}」的考勤已更正，培训记录仍为已撤销。"),
+        "en": Words(
+            "Attendance corrected: {activity}",
+            "Your attendance at “{activity}” was corrected. The training remains revoked.",
+        ),
+    },
+    "training_revoked": {
+        "zh": Words(
+            "培训记录已撤销：{title}",
+            "您的培训记录「{title}」已被撤销，由此取得的资格（如有）同时失效。{because}",
+        ),
+        "en": Words(
+            "Training revoked: {title}",
+            "Your training “{title}” was revoked, along with any qualification it gave.{because}",
+        ),
+    },
+    "training_reinstated": {
+        "zh": Words(
+            "撤销决定已收回：{title}", "对您的培训记录「{title}」的撤销决定已收回。{because}"
+        ),
+        "en": Words(
+            "Revocation lifted: {title}",
+            "The office has lifted its revocation of your training “{title}”.{because}",
+        ),
+    },
     "qualification_due": {
         "zh": Words(
             "资格即将到期：{qualification}", "您的「{qualification}」{until}到期。{following}"

@@ -14,6 +14,10 @@ def variant(kind: str, data: Data) -> str:
     """Which words of its kind an event asks for; "" for the usual ones."""
     if data.get("restored"):
         return "restored"
+    if kind == "sign_up_eligibility_changed":
+        return str(data["status"]) if data["unmet"] else "met"
+    if kind == "course_passed" and data.get("revoked"):
+        return "revoked"
     if kind == "course_passed" and data["revision"] > 1:
         return "void" if data["void"] else "again"
     if kind == "sign_up_declined":
@@ -22,11 +26,13 @@ def variant(kind: str, data: Data) -> str:
 
 
 def sign_up_facts(data: Data, told_at: datetime, language: str, zone: tzinfo) -> dict[str, str]:
-    """Each is a whole sentence or nothing, but ``who``."""
+    """Each is a whole sentence or nothing, but ``who`` and ``unmet``."""
     facts = {
         "who": _who(data, language),
         "unless": _unless(data, told_at, language, zone),
-        "lessons": _lessons(data.get("lessons"), "was" in data, language),
+        "unmet": _unmet(data, language),
+        "lessons": _part_of_course(data, language)
+        or _lessons(data.get("lessons"), "was" in data, language),
         "clash": _clash(data.get("overlaps"), language),
         "again": _AGAIN[language] if data.get("again") else "",
         "bring": _bring(data.get("bring"), language),
@@ -67,6 +73,32 @@ def _lessons(number: int | None, ended: bool, language: str) -> str:
         return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
     all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
     return f"That is the first lesson: {all_of_them} {number}."
+
+
+def _part_of_course(data: Data, language: str) -> str:
+    if "lessons_held" not in data:
+        return ""
+    held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
+    if language == "zh":
+        return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能通过。"
+    return f"You have a place in {held} of the {total} lessons; passing takes {needed}."
+
+
+_UNMET = {
+    "qualification_missing": {"zh": "缺少资格「{}」", "en": "you need the qualification “{}”"},
+    "too_young": {"zh": "未达到年龄要求", "en": "you are below the minimum age"},
+    "too_old": {"zh": "超过年龄上限", "en": "you are above the maximum age"},
+    "not_in_team": {"zh": "不在指定服务队", "en": "you are not in a required team"},
+}
+
+
+def _unmet(data: Data, language: str) -> str:
+    comma = "，" if language == "zh" else ", "
+    missing = comma.join(data.get("missing_qualifications", ()))
+    return comma.join(
+        _UNMET[name][language].format(missing) if name in _UNMET else name
+        for name in data.get("unmet", ())
+    )
 
 
 def _clash(title: str | None, language: str) -> str:

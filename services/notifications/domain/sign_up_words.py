@@ -69,6 +69,38 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "{lessons}{unless}",
         ),
     },
+    "sign_up_eligibility_changed": {
+        "zh": Words(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。报名仍然保留，请联系负责人。",
+        ),
+        "en": Words(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You are still "
+            "signed up; please contact the organiser.",
+        ),
+    },
+    "sign_up_eligibility_changed.waitlisted": {
+        "zh": Words(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。"
+            "候补顺序保留，符合条件前暂不递补。",
+        ),
+        "en": Words(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You keep your "
+            "position on the waitlist, but cannot move up until you meet them.",
+        ),
+    },
+    "sign_up_eligibility_changed.met": {
+        "zh": Words(
+            "已符合报名条件：{activity}", "您已重新符合「{activity}」（{when}）的报名条件。"
+        ),
+        "en": Words(
+            "Requirements met again: {activity}",
+            "You meet the requirements of “{activity}” ({when}) again.",
+        ),
+    },
     "sign_up_declined": {
         "zh": Words(
             "未被录取：{activity}",

@@ -48,6 +48,7 @@ SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "sign_up_declined": _kind("未被录取", "Not chosen", _ACTIVITY),
             "sign_up_waitlisted": _kind("进入候补", "On the waitlist", _SHIFT),
             "sign_up_moved_up": _kind("候补成功", "Moved up from the waitlist", _SHIFT),
+            "sign_up_eligibility_changed": _kind("报名条件提醒", "Eligibility changes", _SHIFT),
             "sign_up_withdrawn": _kind("已退出报名", "Place given back", _ACTIVITY),
             "sign_up_rescheduled": _kind("活动有变更", "The activity has changed", _ACTIVITY),
             "sign_up_cancelled": _kind("活动取消", "The activity is cancelled", _ACTIVITY),
@@ -60,6 +61,8 @@ SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         Both("培训和资格", "Courses and qualifications"),
         {
             "course_passed": _kind("培训结果", "What a course gave you", _COURSES),
+            "training_revoked": _kind("培训记录撤销", "Training revoked", _HONOURS),
+            "training_reinstated": _kind("培训记录恢复", "Training reinstated", _HONOURS),
             "qualification_due": _kind("资格即将到期", "Qualifications that end", _COURSES),
         },
     ),

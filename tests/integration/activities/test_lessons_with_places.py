@@ -7,8 +7,7 @@ from tests.integration.activities.test_courses import course, give_back, told_of
 
 
 @pytest.mark.parametrize("free", [[0], [1, 2], [1]])
-def test_she_hears_of_her_places_and_of_her_waiting(office: Office, free: list[int]) -> None:
-    """Else she stays away where she is expected, or comes where she has no place."""
+def test_a_newcomer_waits_for_the_whole_course(office: Office, free: list[int]) -> None:
     made = course(office)
     one, other, her = office.volunteers(3)
     for someone in (one, other):
@@ -17,11 +16,7 @@ def test_she_hears_of_her_places_and_of_her_waiting(office: Office, free: list[i
         give_back(office, made, lesson, one)
     office.publish_events()
     office.sign_up(ids(made)[0], her)
-    places, waits = len(free), 3 - len(free)
-    assert told_of_lessons(office.publish_events()) == [
-        ("sign_up_accepted", her, places if places > 1 else None),
-        ("sign_up_waitlisted", her, waits if waits > 1 else None),
-    ]
+    assert told_of_lessons(office.publish_events()) == [("sign_up_waitlisted", her, 3)]
 
 
 def test_who_waits_again_for_a_course_is_told_once(office: Office) -> None:

@@ -30,12 +30,12 @@ def test_whole_years(born: str, day: str, age: int) -> None:
 
 def test_the_day_is_the_offices() -> None:
     """16:30 in Greenwich is past midnight in Shanghai: there she is 18."""
-    late = {"start": datetime(2026, 11, 22, 16, 30, tzinfo=UTC)}
+    late = {"shift_id": "late", "start": datetime(2026, 11, 22, 16, 30, tzinfo=UTC)}
     person = ADULT | {"birth_date": "2008-11-23"}
     held = activity(minimum_age=18)
-    eligibility.check_person(held, late, person, ZONE, youngest=6)
+    eligibility.Requirements(held, ZONE, youngest=6).check(person, late)
     with pytest.raises(eligibility.TooYoung):
-        eligibility.check_person(held, late, person, ZoneInfo("Europe/London"), youngest=6)
+        eligibility.Requirements(held, ZoneInfo("Europe/London"), youngest=6).check(person, late)
 
 
 def test_young_children_are_marked() -> None:

@@ -6,7 +6,7 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, following, placing
+from services.activities.domain import courses, eligibility, following, placing
 from services.activities.operations.sign_ups.move_up import told_of_place
 from services.activities.operations.sign_ups.save_row import row_of, save_row
 from services.activities.operations.sign_ups.sign_up import EVENTS
@@ -14,6 +14,8 @@ from services.activities.operations.sign_ups.take_place import Road, take_place
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from shared.storage.outbox import fact
+
+_ROADS: dict[str, Road] = {"applied": "organiser_chooses", "waitlisted": "waitlist"}
 
 
 def join_added_lessons(activity_id: str, *, context: Context) -> None:
@@ -51,11 +53,11 @@ def _join(activity_id: str, volunteer_id: str, context: Context) -> None:
             return
         keys = [id_from(one["shift_id"], volunteer_id) for one in courses.lessons(activity)]
         rows = store.sign_ups.those(keys, session)
-        applied = courses.standing_in(rows, now) == "applied"
-        road: Road = "organiser_chooses" if applied else "first_come"
+        road = _ROADS.get(courses.standing_in(rows, now), "first_come")
         found: list[tuple[Document, dict[str, Any]]] = []
         for shift, role in courses.added(activity, rows, now):
             row = row_of(None, activity, shift, role, person, None, now, settings)
+            row["team_waived"] = any(map(eligibility.is_team_waived, rows))
             placed = take_place(row, None, road, store=store, session=session)
             row |= {"status": placed.status, "queue": placed.queue}
             more: dict[str, Any] = {"done_by": "organiser"}

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from services.activities.context import Context
+from services.activities.domain.courses import valid_passes
 from shared.contracts.activities_courses import QualificationDue
 from shared.storage.outbox import fact
 
@@ -15,13 +16,13 @@ def remind_of_end(*, context: Context) -> None:
     today, now = context.today, context.clock()
     last = (today + timedelta(days=_DAYS)).isoformat()
     for person in context.store.learners.ending(today.isoformat(), last, _MOST):
-        for entry in person["earned"]:
+        for entry in valid_passes(person):
             name = entry["qualification"]
             ends = entry["until"] and today.isoformat() <= entry["until"] <= last
-            if not (name and ends) or entry["void"] or entry.get("reminded"):
+            if not (name and ends) or entry.get("reminded"):
                 continue
-            same = [one for one in person["earned"] if one["qualification"] == name]
-            renewed = any(not one["void"] and (one["until"] or "9") > last for one in same)
+            same = [one for one in valid_passes(person) if one["qualification"] == name]
+            renewed = any((one["until"] or "9") > last for one in same)
             renewed = renewed or name in person["qualifications"]
             following = context.store.learners.next_course(name, now)
             told = {

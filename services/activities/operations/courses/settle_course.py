@@ -7,6 +7,7 @@ from services.activities.context import Context
 from services.activities.domain import courses
 from services.activities.domain.giving import TRAINING
 from services.activities.domain.taking_back import is_over
+from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.envelope import Event
 from shared.ids import id_from
@@ -62,10 +63,12 @@ def settle(activity: Document, volunteer_ids: Collection[str] = (), *, context: 
             "organisation_path": activity["organisation_path"],
             "unit": unit["name"],
             **{name: entry[name] for name in _TOLD},
+            **({"revoked": True} if entry.get("revoked") else {}),
         }
         event = fact(CoursePassed, key, told, at=context.clock())
         if not context.store.learners.earn(key, entry, before, event):
             raise Hold(f"the course {activity['_id']} is being settled")
+    recheck_people(people, context=context)
 
 
 _TOLD = (

@@ -22,6 +22,7 @@ from services.activities.operations.publishing.draft_activity import (
     check_known,
     organisation_path,
 )
+from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.operations.publishing.publish_activity import in_scope
 from services.activities.store import Store
 from services.activities.store.titles import searchable
@@ -89,6 +90,7 @@ def checked_change(old: Document, message: ChangeActivity, context: Context) -> 
     lifecycle.check_status(old, "draft", "published")
     new = merged(old, message, context.store)
     new |= changing.window_follows(old, new, context.clock())
+    check_organisation_open(new, context)
     drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
     return new
 

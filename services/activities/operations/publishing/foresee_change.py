@@ -1,46 +1,96 @@
 """Whom a change would touch: seen before it is saved."""
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.domain import drafting, facts, following, lifecycle, placing
+from services.activities.domain import facts, following, lifecycle, placing, series_edits
 from services.activities.operations.courses.join_added_lessons import joining
-from services.activities.operations.publishing.change_activity import ChangeActivity, merged
+from services.activities.operations.publishing import change_series
+from services.activities.operations.publishing.change_activity import ChangeActivity, checked_change
 from services.activities.operations.publishing.publish_activity import in_scope
 from services.activities.settings import ActivitySettings
-from shared.refusal import Changed
+from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 _MOST_NAMED = 50
 
 
-def foresee_change(message: ChangeActivity, *, context: Context) -> dict[str, Any]:
-    """{people, overlapping, named}: how many would be told; how many of them would then have
-    another place at the same time, and up to 50 of these: {sign_up_id, name, activity_title, start,
-    end}.
+@dataclass(frozen=True, slots=True)
+class Affected:
+    """A volunteer who would be notified, and the requirements that would newly be unmet."""
+
+    sign_up_id: str
+    name: str
+    start: datetime
+    unmet: list[str]
+
+
+@dataclass(slots=True)
+class Effects:
+    """The effects of a change: full counts, and up to 50 names in each list.
+
+    ``named`` holds the overlaps: {sign_up_id, name, activity_title, start, end}.
+    """
+
+    people: int = 0
+    ineligible: int = 0
+    affected: list[Affected] = field(default_factory=list)
+    overlapping: int = 0
+    named: list[Document] = field(default_factory=list)
+
+
+def foresee_change(
+    message: ChangeActivity, *, context: Context, whole_series: bool = False
+) -> Effects:
+    """Return who would be notified, become ineligible or be double-booked.
 
     Nothing is written. Raises what change_activity raises, but for what the people in it forbid.
     """
     old = in_scope(message.activity_id, message.by, context.store)
     if is_repeat(old):
-        return {"people": 0, "overlapping": 0, "named": []}
-    if old["revision"] != message.revision:
-        raise Changed()
-    lifecycle.check_status(old, "draft", "published")
-    new = merged(old, message, context.store)
-    drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
-    rows = [
-        (row, _target(row, new, context.settings))
-        for row in context.store.followers.live(old["_id"])
-    ]
-    touched = [(row, target) for row, target in rows if following.changes(row, target)]
-    held = {row["volunteer_id"] for row, _ in touched if row["status"] == "accepted"}
-    people = context.store.people.those(held) if held else {}
-    found = [clash for row, target in touched if (clash := _overlap(row, target, new, people))]
-    told = {row["volunteer_id"] for row, _ in touched} | {*joining(new, context=context)}
-    return {"people": len(told), "overlapping": len(found), "named": found[:_MOST_NAMED]}
+        return Effects()
+    weeks = [checked_change(old, message, context)]
+    for week in change_series.following(old, context.store) if whole_series else ():
+        edit = series_edits.carry_over(message.fields, old, weeks[0], week, context.zone)
+        change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
+        with suppress(Refusal):  # that week would stay as it is
+            message.by.must_reach("organiser", week["organisation_path"])
+            weeks.append(checked_change(week, change, context))
+    effects = [effect for week in weeks for effect in _effects_on(week, context)]
+    overlaps = [overlap for _, _, overlap in effects if overlap]
+    people: dict[str, Affected] = {}
+    for row, unmet, _ in sorted(effects, key=lambda effect: (not effect[1], effect[0]["start"])):
+        affected = Affected(row["_id"], row["name"], row["start"], unmet)
+        people.setdefault(row["volunteer_id"], affected)
+    return Effects(
+        people=len(people),
+        ineligible=sum(bool(person.unmet) for person in people.values()),
+        affected=[*people.values()][:_MOST_NAMED],
+        overlapping=len(overlaps),
+        named=overlaps[:_MOST_NAMED],
+    )
+
+
+def _effects_on(
+    new: Document, context: Context
+) -> Iterator[tuple[Document, list[str], Document | None]]:
+    """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
+    rows = list(context.store.followers.live(new["_id"]))
+    people = context.store.people.those({row["volunteer_id"] for row in rows})
+    requirements, now = context.settings.requirements_of(new), context.clock()
+    for row in rows:
+        target, person = _target(row, new, context.settings), people.get(row["volunteer_id"])
+        before = row.get("unmet", [])
+        unmet = requirements.unmet(person, row) if person and row["end"] > now else before
+        if following.changes(row, target) or unmet != before:
+            newly_unmet = [name for name in unmet if name not in before]
+            yield {**row, **target}, newly_unmet, _overlap(row, target, new, people)
+    if learners := joining(new, context=context):
+        yield from ((row, [], None) for row in context.store.learners.rows(new["_id"], learners))
 
 
 def _target(row: Document, new: Document, settings: ActivitySettings) -> Document:

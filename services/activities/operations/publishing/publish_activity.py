@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import drafting, facts, lifecycle
 from services.activities.domain.missing import NoSuchActivity
+from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityPublished
@@ -39,6 +40,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
         )
         changes = {"status": "published", "published_at": now}
         published = {**activity, **changes, "revision": activity["revision"] + 1}
+        check_organisation_open(published, context)
         event = fact(ActivityPublished, activity["_id"], facts.activity_data(published), at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()

@@ -6,6 +6,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import changing, facts, placing, taking_back
+from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.operations.publishing.publish_activity import in_scope
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
@@ -40,6 +41,7 @@ def take_back(message: TakeBack, *, context: Context) -> Document:
         fields = taking_back.without_added(before, activity, taken, now)
         changes = {**fields, "before": None}
         back = {**activity, **changes, "revision": activity["revision"] + 1}
+        check_organisation_open(back, context)
         changing.check_places(back, counters)
         names = [name for name in ("status", *BY_NAME) if name in fields]
         event = fact(

@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import courses, eligibility, placing
-from services.activities.domain.ending import Ending
+from services.activities.domain.ending import Ending, was_removed
 from services.activities.domain.giving import TRAINING, gives
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.missing import NoSuchSignUp
@@ -48,11 +48,11 @@ class Decline:
 
 
 def accept(message: Accept, *, context: Context) -> Document:
-    """Give an applicant a place, or take a refusal back. Of a course she gets one in each lesson
-    she asked for and that has one; she is told once.
+    """Give an applicant a place, or take a refusal back. For a course that is a place in every
+    lesson applied for that has one, provided these are enough to pass.
 
     Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull,
-    TimesOverlap, NotActive.
+    TimesOverlap, and the refusals of the activity's requirements.
     """
 
     def work(session: ClientSession) -> Document:
@@ -61,18 +61,27 @@ def accept(message: Accept, *, context: Context) -> Document:
         if is_repeat(row) or _is_decided(row, "accepted"):
             return row
         placing.check_application(row)
-        lessons = 1
-        for other in _other_lessons(row, activity, means):
-            try:
-                _accept(other, activity, 0, means, context.zone)
-            except Changed:
-                raise
-            except Refusal:  # it stays an application
-                continue
-            lessons += 1
+        lessons = 1 + _accept_other_lessons(row, activity, means, context.zone)
         return _accept(row, activity, lessons, means, context.zone)
 
     return context.store.transaction(work)
+
+
+def _accept_other_lessons(row: Document, activity: Document, means: Means, zone: tzinfo) -> int:
+    """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
+    others, refusals = _other_lessons(row, activity, means), []
+    for other in others:
+        try:
+            _accept(other, activity, 0, means, zone)
+        except Changed:
+            raise
+        except Refusal as refusal:  # this lesson stays an application
+            refusals.append(refusal)
+    if refusals and (terms := courses.terms_of(activity)):
+        rows = means.store.learners.rows(activity["_id"], [row["volunteer_id"]], means.session)
+        if 1 + courses.places_held(rows) < courses.needed(terms, len(courses.lessons(activity))):
+            raise refusals[0]
+    return len(others) - len(refusals)
 
 
 def _accept(
@@ -84,14 +93,14 @@ def _accept(
     eligibility.check_held(activity, shift)
     eligibility.check_ahead(shift, now)
     person = store.people.require(row["volunteer_id"], session)
-    eligibility.check_active(person)
+    means.settings.requirements_of(activity).check(person, row)
     busy = placing.occupy(person["busy"], row, now, zone)
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
     turn = {"applied": -1} if row["status"] == "applied" else {}
     if not store.places.take(place_id, session, **turn):
         raise placing.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
-    fields = {"status": "accepted", "bound_at": now, "reason": None, "ended": None}
+    fields = {"status": "accepted", "bound_at": now, "reason": None, "ended": None, "unmet": []}
     more: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
     more |= {"lessons": lessons} if lessons > 1 else {}
     told = told_of_place({**row, **fields}, activity, means.settings, **more)
@@ -129,11 +138,17 @@ def _is_decided(row: Document, status: str) -> bool:
 
 def _other_lessons(row: Document, activity: Document, means: Means) -> list[Document]:
     """The other applications of a learner for this course."""
-    if row["status"] != "applied" or gives(row) != TRAINING:
+    if not _is_application(row) or gives(row) != TRAINING:
         return []
     keys = [id_from(one, row["volunteer_id"]) for one in courses.ahead(activity, means.now)]
     found = means.store.sign_ups.those(keys, means.session)
-    return [one for one in found if one["status"] == "applied" and one["_id"] != row["_id"]]
+    alike = (other for other in found if other["status"] == row["status"])
+    return [other for other in alike if _is_application(other) and other["_id"] != row["_id"]]
+
+
+def _is_application(row: Document) -> bool:
+    """Return whether the row is an open or a declined application."""
+    return row["status"] in ("applied", "declined") and not was_removed(row)
 
 
 def _in_scope(

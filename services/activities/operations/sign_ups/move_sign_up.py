@@ -140,7 +140,8 @@ def _another_shift(
         raise placing.AlreadySignedUp()
     person = store.people.require(row["volunteer_id"], session)
     new = row_of(me, activity, shift, role, person, old, now, means.settings)
-    new |= {"status": "accepted", "queue": None}
+    new |= {"status": "accepted", "queue": None, "team_waived": eligibility.is_team_waived(row)}
+    means.settings.requirements_of(activity).check(person, new)
     if row.get("shows_code"):
         new["shows_code"] = True
     left, events = None, []

@@ -1,15 +1,16 @@
 """Give free places to those who wait, the first first.
 
-Who has another place at that time is passed over and keeps her turn; a job asks again.
+A volunteer who is busy then, or does not meet the requirements, is passed over but keeps the
+position; a job checks again. A course is joined for all its remaining lessons or not at all.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import islice, starmap
-from operator import itemgetter
 from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import courses, facts, placing
+from services.activities.domain.giving import TRAINING, gives
 from services.activities.domain.lifecycle import find_shift
 from services.activities.operations import Means
 from services.activities.settings import ActivitySettings
@@ -36,8 +37,7 @@ def move_up(place_id: str, *, context: Context) -> int:
 
 
 def fill(place_id: str, means: Means) -> bool:
-    """Give one free place to the first who can take it, and one in each other lesson of a course:
-    who waits for all of them is told once. False: none free or nobody can."""
+    """Promote the first volunteer who can take a free place; return whether there was one."""
     store, now, session = means.store, means.now, means.session
     counter = store.places.get(place_id, session)
     if counter is None or not _is_free(counter):
@@ -48,16 +48,28 @@ def fill(place_id: str, means: Means) -> bool:
     shift = find_shift(activity, counter["shift_id"])
     if shift["cancelled"] is not None or shift["start"] <= now:
         return False
-    if (first := _lift(counter, means)) is None:
-        return False
     role = next(one for one in shift["roles"] if one["role_id"] == counter["role_id"])
     keys = starmap(placing.counter_id, courses.further(activity, shift["shift_id"], role, now))
-    others = [one for key in keys if (one := store.places.get(key, session)) and _is_free(one)]
-    moved = [first, *(row for one in others if (row := _lift(one, means)))]
-    moved.sort(key=itemgetter("start"))
-    for row in moved:
-        _save(row, courses.told_of(moved)[row["_id"]], activity, means)
-    return True
+    counters = [counter, *filter(None, (store.places.get(key, session) for key in keys))]
+    is_free = {lesson["role_id"]: _is_free(lesson) for lesson in counters}
+    requirements = means.settings.requirements_of(activity)
+    for person, rows in _candidates(counter, means):
+        waiting = [
+            row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
+        ]
+        possible = [
+            row
+            for row in waiting
+            if is_free[row["role_id"]]
+            and requirements.are_met(person, row)
+            and not placing.clash(person["busy"], row)
+        ]
+        held = courses.places_held(rows)  # a learner already in the course may add single lessons
+        takes_this_place = any(row["role_id"] == role["role_id"] for row in possible)
+        if takes_this_place and (held or len(possible) == len(waiting)):
+            _promote(person, possible, held, activity, means)
+            return True
+    return False
 
 
 def _is_free(counter: Document) -> bool:
@@ -65,31 +77,40 @@ def _is_free(counter: Document) -> bool:
     return bool(counter["waiting"] and counter["taken"] < counter["places"])
 
 
-def _lift(counter: Document, means: Means) -> Document | None:
-    """Take the place for the first who waits, is active and not busy then; her row as it was."""
+def _candidates(counter: Document, means: Means) -> Iterator[tuple[Document, list[Document]]]:
+    """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
     store, session = means.store, means.session
-    rows, some = iter(store.sign_ups.waiting(counter["shift_id"], counter["role_id"], session)), 1
-    while waiting := list(islice(rows, some)):
-        people = store.people.those([row["volunteer_id"] for row in waiting], session)
-        for row in waiting:
-            person = people.get(row["volunteer_id"])
-            if person and person["status"] == "active" and not placing.clash(person["busy"], row):
-                busy = placing.with_place(person["busy"], row, means.now)
-                store.people.set_busy(person["_id"], busy, session)
-                store.places.take(counter["_id"], session, waiting=-1)
-                return row
-        some = min(4 * some, _MOST_AT_ONCE)
-    return None
+    rows, size = iter(store.sign_ups.waiting(counter["shift_id"], counter["role_id"], session)), 1
+    while batch := list(islice(rows, size)):
+        by_volunteer: dict[str, list[Document]] = {row["volunteer_id"]: [] for row in batch}
+        if gives(batch[0]) == TRAINING:
+            batch = store.learners.rows(counter["activity_id"], by_volunteer, session)
+        for row in batch:
+            by_volunteer[row["volunteer_id"]].append(row)
+        people = store.people.those(by_volunteer, session)
+        yield from ((people[key], own) for key, own in by_volunteer.items() if key in people)
+        size = min(4 * size, _MOST_AT_ONCE)
 
 
-def _save(row: Document, lessons: int, activity: Document, means: Means) -> None:
-    """``lessons``: how many she is told of; 0: that is done with another row. Raises Changed."""
-    fields = {"status": "accepted", "queue": None, "bound_at": means.now}
-    more: dict[str, Any] = {"lessons": lessons} if lessons > 1 else {}
-    told = told_of_place({**row, **fields}, activity, means.settings, **more)
-    events = [fact(SignUpMovedUp, row["_id"], told, at=means.now)] if lessons else []
-    if not means.store.sign_ups.save(Change(row, fields, events), means.session):
-        raise Changed()
+def _promote(
+    person: Document, rows: Sequence[Document], held: int, activity: Document, means: Means
+) -> None:
+    """Accept the rows, with one event for the first. ``held``: other places in the course."""
+    store, session, busy = means.store, means.session, person["busy"]
+    fields: Document = {"status": "accepted", "queue": None, "bound_at": means.now, "unmet": []}
+    more: dict[str, Any] = {"lessons": len(rows)} if len(rows) > 1 else {}
+    total, terms = len(courses.lessons(activity)), courses.terms_of(activity)
+    if terms and gives(rows[0]) == TRAINING and held + len(rows) < total:
+        more |= {"lessons_held": held + len(rows), "lessons_total": total}
+        more["lessons_needed"] = courses.needed(terms, total)
+    data = told_of_place({**rows[0], **fields}, activity, means.settings, **more)
+    for row in rows:
+        events = [fact(SignUpMovedUp, row["_id"], data, at=means.now)] if row is rows[0] else []
+        if not store.sign_ups.save(Change(row, fields, events), session):
+            raise Changed()
+        store.places.take(placing.counter_id(row["shift_id"], row["role_id"]), session, waiting=-1)
+        busy = placing.with_place(busy, row, means.now)
+    store.people.set_busy(person["_id"], busy, session)
 
 
 def told_of_place(

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.activities.domain import courses, eligibility, placing
+from services.activities.domain.giving import TRAINING, gives
 from services.activities.domain.lifecycle import find_shift
 from services.activities.operations import Means
 from services.activities.operations.sign_ups.move_up import told_of_place
@@ -18,7 +19,17 @@ def restore_sign_ups(sign_up_ids: Iterable[str], cause: str, means: Means) -> No
     """Those of somebody in one activity; of a course she is told once. Nothing happens where the
     shift is no longer ahead, or she has another place then."""
     rows = means.store.sign_ups.those(sign_up_ids, means.session)
-    found = [(row, placed) for row in rows if (placed := _restored(row, cause, means))]
+    lesson_places = [
+        placing.counter_id(row["shift_id"], row["role_id"])
+        for row in rows
+        if gives(row) == TRAINING
+    ]
+    course_free = means.store.places.can_claim_all(lesson_places, means.session)
+    found = [
+        (row, placed)
+        for row in rows
+        if (placed := _restored(row, cause, means, may_take=course_free or gives(row) != TRAINING))
+    ]
     lessons = courses.told_of(({**row, **placed} for row, placed in found), apart=True)
     for row, placed in found:
         number, position = lessons[row["_id"]], placed.pop("position", None)
@@ -33,7 +44,7 @@ def restore_sign_ups(sign_up_ids: Iterable[str], cause: str, means: Means) -> No
             raise Changed()
 
 
-def _restored(row: Document, cause: str, means: Means) -> Document | None:
+def _restored(row: Document, cause: str, means: Means, *, may_take: bool) -> Document | None:
     """What she has again, as ``_place`` says; None: nothing."""
     store, session, now = means.store, means.session, means.now
     if (row.get("ended") or {}).get("by") != cause:
@@ -49,7 +60,8 @@ def _restored(row: Document, cause: str, means: Means) -> Document | None:
         return None
     if placing.clash(person["busy"], row):
         return None
-    placed = _place(row, means)
+    is_eligible = means.settings.requirements_of(activity).are_met(person, row)
+    placed = _place(row, means, may_take=may_take and is_eligible)
     busy = person["busy"]
     if placed["status"] == "accepted":
         busy = placing.with_place(busy, row, now)
@@ -57,13 +69,13 @@ def _restored(row: Document, cause: str, means: Means) -> Document | None:
     return placed
 
 
-def _place(row: Document, means: Means) -> Document:
+def _place(row: Document, means: Means, *, may_take: bool) -> Document:
     """What she had, as far as it is free: {status, queue, position}."""
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
     if row["ended"]["was"] == "applied":
         means.store.places.count(place_id, means.session, applied=1)
         return {"status": "applied", "queue": None}
-    counter = means.store.places.claim(place_id, means.session)
+    counter = means.store.places.claim(place_id, means.session, may_take=may_take)
     if counter["claimed"]:
         return {"status": "accepted", "queue": None}
     return {

@@ -33,6 +33,7 @@ def row_of(
         **facts.person_of(person),
         "remind_at": settings.remind_at(shift["start"], activity["withdrawal_minutes"]),
         "marks": eligibility.marks(shift, person, settings.zone, settings.accompanied_below_age),
+        "unmet": [],
         "signed_up_at": now,
         "signed_up_by": by or person["_id"],
         "bound_at": now,

@@ -90,7 +90,8 @@ def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSes
     if old and is_repeat(old):
         return old
     wanted = [message, *_lessons(message, activity, context.store, now, session)]
-    placed = [_place(one, activity, context, now, session) for one in wanted]
+    road = _road(activity, wanted, context.store, session)
+    placed = [_place(one, road, activity, context, now, session) for one in wanted]
     rows = sorted((one.row for one in placed), key=itemgetter("start"))
     lessons = courses.told_of(rows, apart=True)
     first, *_ = [_save(x, lessons[x.row["_id"]], activity, context, session) for x in placed]
@@ -134,7 +135,12 @@ class _Placed:
 
 
 def _place(
-    message: SignUp, activity: Document, context: Context, now: datetime, session: ClientSession
+    message: SignUp,
+    road: Road,
+    activity: Document,
+    context: Context,
+    now: datetime,
+    session: ClientSession,
 ) -> _Placed:
     person = context.store.people.get(message.volunteer_id, session)
     if person is None:
@@ -143,11 +149,14 @@ def _place(
     old = context.store.sign_ups.get(id_from(message.shift_id, person["_id"]), session)
     hers = old["role_id"] if old and old["status"] in placing.LIVE else None
     role = eligibility.choose_role(shift, message.role_id or hers)
-    _check(message, activity, shift, person, message.came_at or now, context.settings)
-    placing.check_again(old, walk_in=message.walk_in or message.entered is not None)
+    _check_time(message, activity, shift, message.came_at or now, context.settings)
     row = row_of(message.signed_up_by, activity, shift, role, person, old, now, context.settings)
+    is_admitted = message.walk_in or message.entered is not None
+    row["team_waived"] = is_admitted and not eligibility.is_in_team(activity, person)
+    context.settings.requirements_of(activity).check(person, row)
+    placing.check_again(old, walk_in=is_admitted)
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
-    placed = take_place(row, old, _road(activity, message), store=context.store, session=session)
+    placed = take_place(row, old, road, store=context.store, session=session)
     held = placed.status == "accepted"
     busy = placing.occupy(person["busy"], row, now, context.zone) if held else person["busy"]
     context.store.people.set_busy(person["_id"], busy, session)
@@ -170,15 +179,14 @@ def _save(
     return save_row(row, one.old, event if lessons else None, store=context.store, session=session)
 
 
-def _check(
+def _check_time(
     message: SignUp,
     activity: Document,
     shift: Mapping[str, Any],
-    person: Document,
     now: datetime,
     settings: ActivitySettings,
 ) -> None:
-    """Raises the refusals of eligibility."""
+    """Refuse unless the shift takes this kind of sign-up now."""
     if message.entered:
         eligibility.check_held(activity, shift)
         eligibility.check_goes_on(shift, now)
@@ -187,8 +195,6 @@ def _check(
         eligibility.check_walk_in(activity, shift, now, early)
     else:
         eligibility.check_window(activity, shift, now, settings.zone)
-        eligibility.check_team(activity, person)
-    eligibility.check_person(activity, shift, person, settings.zone, settings.youngest_age)
 
 
 def _activity(shift_id: str, store: Store, session: ClientSession) -> Document:
@@ -199,7 +205,17 @@ def _activity(shift_id: str, store: Store, session: ClientSession) -> Document:
     return activity
 
 
-def _road(activity: Document, message: SignUp) -> Road:
+def _road(activity: Document, wanted: list[SignUp], store: Store, session: ClientSession) -> Road:
+    """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
+    message = wanted[0]
     if message.walk_in or message.entered:
         return "over_places" if message.over_places else "walk_in"
-    return "organiser_chooses" if activity["mode"] == "organiser_chooses" else "first_come"
+    if activity["mode"] == "organiser_chooses":
+        return "organiser_chooses"
+    if len(wanted) == 1:
+        return "first_come"
+    place_ids = []
+    for lesson in wanted:
+        role = eligibility.choose_role(find_shift(activity, lesson.shift_id), lesson.role_id)
+        place_ids.append(placing.counter_id(lesson.shift_id, role["role_id"]))
+    return "first_come" if store.places.can_claim_all(place_ids, session) else "waitlist"

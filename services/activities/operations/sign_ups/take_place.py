@@ -12,7 +12,7 @@ from services.activities.domain import placing
 from services.activities.store import Store
 from shared.storage.mongo import Document
 
-Road = Literal["first_come", "organiser_chooses", "walk_in", "over_places"]
+Road = Literal["first_come", "waitlist", "organiser_chooses", "walk_in", "over_places"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,8 +37,8 @@ def take_place(
             return _walk_in(row, old, store, session, over_places=by == "over_places")
         case "organiser_chooses":
             return _apply(row, store, session)
-        case "first_come":
-            return _claim(row, store, session)
+        case "first_come" | "waitlist":
+            return _claim(row, store, session, may_take=by == "first_come")
 
 
 def _apply(row: Document, store: Store, session: ClientSession) -> Placed:
@@ -47,9 +47,10 @@ def _apply(row: Document, store: Store, session: ClientSession) -> Placed:
     return Placed("applied")
 
 
-def _claim(row: Document, store: Store, session: ClientSession) -> Placed:
+def _claim(row: Document, store: Store, session: ClientSession, *, may_take: bool) -> Placed:
     """A place of the counter, or a number on its waitlist."""
-    counter = store.places.claim(placing.counter_id(row["shift_id"], row["role_id"]), session)
+    place_id = placing.counter_id(row["shift_id"], row["role_id"])
+    counter = store.places.claim(place_id, session, may_take=may_take)
     if counter["claimed"]:
         return Placed("accepted")
     return Placed("waitlisted", counter["queued"], counter["waiting"])

@@ -37,6 +37,13 @@ class AlreadyRevoked(Conflict):
     en = "This record was revoked already."
 
 
+class NotRevoked(Conflict):
+    """Raised when a training is to be reinstated that the office has not revoked."""
+
+    zh = "该培训记录不是人工撤销的，不能在此恢复。因到课不足而失效的，请更正考勤。"
+    en = "Nobody revoked this training. If it lapsed for too few lessons, correct the attendance."
+
+
 class NoSuchActivity(NotFound):
     """Raised when there is no activity of that id."""
 

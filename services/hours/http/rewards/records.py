@@ -47,7 +47,8 @@ def _routes(kind: Kind, context: Context) -> Blueprint:
         _train(made, context, one)
     else:
         add_filing(made, kind, context, one)
-    add_step(made, kind, context, "revoke", one)
+    for address in kind.addresses():
+        add_step(made, kind, context, address, one)
     return made
 
 

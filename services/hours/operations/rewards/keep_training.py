@@ -25,6 +25,5 @@ def _training(event: Event) -> Mapping[str, Any]:
         "content": lessons + qualification,
         "by": "",
         "at": at,
-        "status": "revoked" if data["void"] else "stands",
-        "revoked": {"by": "", "at": at, "reason": _WHY} if data["void"] else None,
+        "lapsed": {"by": "", "at": at, "reason": _WHY} if data["void"] else None,
     }

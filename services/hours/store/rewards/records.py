@@ -5,7 +5,9 @@ Of all: _id, volunteer_id, organisation_id, organisation_path (who recorded it),
 ("2026-11-21"), by, at, revoked: None | {by, at, reason}, commands
 
 honours      title, unit (who gives it), outbox
-trainings    title, content, minutes, unit (who held it)
+trainings    title, content, minutes, unit (who held it), outbox, reinstated (as revoked),
+             decision (counts revocations and reinstatements); from a course also revision and
+             lapsed: None | {by: "", at, reason}, set while the attendance is too low to pass
 evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by (of those served),
              score (1 to 5), text, due ("2026-12-04": ten working days after the activity),
              late (recorded after that), standing (while it is not revoked: one of a kind),
@@ -19,7 +21,10 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rewards.records import NoSuchRecord
+from shared.contracts.hours_rewards import TrainingRevoked
+from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
+from shared.storage.outbox import fact
 from shared.storage.rows import Rows, indexes_by
 
 HONOURS, TRAININGS, EVALUATIONS = "honours", "trainings", "evaluations"
@@ -32,7 +37,7 @@ _STANDING = IndexModel(
 )
 INDEXES = {
     HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
-    TRAININGS: [*indexes_by("volunteer_id"), _BY_DAY],
+    TRAININGS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
     EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, _STANDING],
 }
 _MOST_SHOWN = 100
@@ -97,6 +102,19 @@ class Records(Rows):
 
     def _group(self, query: Document, by: Document) -> list[Document]:
         return list(self._rows.aggregate([{"$match": query}, {"$group": by}]))
+
+
+def publish_revocations(database: Db, progress: Progress) -> None:
+    """Migration: announce course passes that the office revoked before an event said so."""
+
+    def with_event(row: Document) -> Document:
+        data = {"training_id": row["_id"], "decision": 1, "reason": row["revoked"]["reason"]}
+        data |= {name: row[name] for name in ("volunteer_id", "title")}
+        event = fact(TrainingRevoked, row["_id"], data, at=row["revoked"]["at"])
+        return {"$set": {"decision": 1}, "$push": {"outbox": event}}
+
+    unpublished = {"by": "", "revoked.by": {"$gt": ""}, "decision": None}
+    rewrite(database[TRAININGS], unpublished, with_event, progress)
 
 
 def _valid(organisation_ids: Sequence[str], first: str, last: str) -> Document:

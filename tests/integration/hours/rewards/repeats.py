@@ -54,6 +54,11 @@ def evaluate(bank: Bank) -> Call:
     return Call("/evaluations", ROUTES["evaluating"].body, PATH, "organiser")
 
 
+def reinstate(bank: Bank) -> Call:
+    path = f"/trainings/{prepare(bank)['revoked_training']}/reinstate"
+    return Call(path, {"reason": "撤销有误"}, SCOPE)
+
+
 def revoke(kind: str) -> Make:
     def make(bank: Bank) -> Call:
         return Call(f"/{kind}/{prepare(bank)[kind]}/revoke", {"reason": "重复登记"}, SCOPE)
@@ -80,6 +85,7 @@ COMMANDS: Commands = {
     "POST /trainings": ("id", [train]),
     "POST /evaluations": ("id", [evaluate]),
     "POST /honours/<key>/revoke": ("mark", [revoke("honours")]),
+    "POST /trainings/<key>/reinstate": ("mark", [reinstate]),
     "POST /trainings/<key>/revoke": ("mark", [revoke("trainings")]),
     "POST /evaluations/<key>/revoke": ("mark", [revoke("evaluations")]),
     "POST /offers": ("id", [make_offer]),

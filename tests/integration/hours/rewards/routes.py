@@ -8,7 +8,7 @@ from services.hours.cases.stars import STARS as APPLICATIONS
 from services.hours.operations.rewards.make_offer import make_offer
 from services.hours.operations.rewards.reserve_offer import reserve_offer
 from shared.auth import Grant, Identity
-from shared.cases import file
+from shared.cases import file, take
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import NUMBERS
 from tests.integration.hours.matrix import HER, OTHER, TOWN, Route
@@ -101,6 +101,12 @@ RECORDS = RECORDING | {
         ),
     }.items()
 }
+RECORDS["reinstating a training"] = Route(
+    "POST",
+    "/api/v1/trainings/{revoked_training}/reinstate",
+    [401, 403, 403, 403, 403, 200, 403, 200, 403],
+    {"reason": "撤销有误"},
+)
 REPORTS = {
     "the export": Route(
         "GET",
@@ -151,6 +157,9 @@ def _record(bank: Bank) -> dict[str, str]:
     given = {"volunteer_id": HER, "title": "优秀志愿者", "date": "2026-05-03", "unit": None}
     honour = file(RECORDED["honours"], given, **by)
     [trained] = record_training({**TRAINING, "unit": None}, [HER], **by)
+    [revoked] = record_training({**TRAINING, "unit": None}, [HER], **by)
+    kind = RECORDED["trainings"]
+    take(kind.step("revoke"), revoked["_id"], {"reason": "重复登记"}, kind=kind, **by)
     keep_activity(bank)
     if bank.database["journals"].find_one({"activity_id": ACTIVITY}) is None:
         bank.hear(attend(HER))
@@ -158,7 +167,12 @@ def _record(bank: Bank) -> dict[str, str]:
     words = {"kind": "served", "score": 5, "text": "很细心", "said_by": "张奶奶"}
     about = {"activity_id": ACTIVITY, "volunteer_id": HER, **words}
     said = file(RECORDED["evaluations"], about, **by)
-    return {"honours": honour["_id"], "trainings": trained["_id"], "evaluations": said["_id"]}
+    return {
+        "honours": honour["_id"],
+        "trainings": trained["_id"],
+        "evaluations": said["_id"],
+        "revoked_training": revoked["_id"],
+    }
 
 
 def _apply(bank: Bank) -> str:

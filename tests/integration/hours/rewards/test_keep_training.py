@@ -4,6 +4,7 @@ from itertools import permutations
 from typing import Any
 
 from services.hours.consumers import handlers
+from services.hours.store.rewards.records import publish_revocations
 from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
@@ -11,7 +12,7 @@ from shared.ids import new_id
 from shared.messaging.batch import settle
 from shared.messaging.outcomes import Done
 from tests.contracts.examples import AT, EXAMPLES
-from tests.integration.hours.matrix import HER
+from tests.integration.hours.matrix import HER, PATH, TOWN
 from tests.integration.hours.rewards.office import Shop
 
 
@@ -34,3 +35,41 @@ def test_it_stands_among_her_trainings_whatever_comes_when(shop: Shop) -> None:
     settle("hours.keep_training", handler, [taken])
     [mine] = shop.ask("GET", "trainings/me").json["items"]
     assert "考勤更正后" in mine["revoked"]["reason"]
+
+
+def report(shop, **state):
+    event = passed(organisation_id=TOWN, organisation_path=PATH, pass_id="7a" * 12, **state)
+    settle("hours.keep_training", handlers(shop.bank.context)["hours.keep_training"], [event])
+    return shop.ask("GET", "trainings/me").json["items"][0]["status"]
+
+
+def decide(shop, step):
+    return shop.ask("POST", f"trainings/{'7a' * 12}/{step}", {"reason": "已核实"}, by=shop.officer)
+
+
+def test_only_a_person_undoes_a_revocation(shop):
+    report(shop)
+    decide(shop, "revoke")
+    assert [report(shop, revision=2, void=True), report(shop, revision=3)] == ["revoked"] * 2
+    assert decide(shop, "reinstate").json["status"] == "stands"
+    assert report(shop, revision=3) == "stands"
+    assert shop.told("trainings") == ["training_reinstated", "training_revoked"]
+
+
+def test_reinstating_does_not_pass_a_learner_with_too_few_lessons(shop):
+    report(shop)
+    decide(shop, "revoke")
+    report(shop, revision=2, void=True)
+    assert decide(shop, "reinstate").json["status"] == "revoked"
+    assert decide(shop, "reinstate").json["type"].endswith("not-revoked")
+    assert report(shop, revision=3) == "stands"
+
+
+def test_the_migration_publishes_an_earlier_revocation_once(shop):
+    report(shop)
+    decide(shop, "revoke")
+    added = dict.fromkeys(("decision", "lapsed", "outbox"), "")
+    shop.bank.database["trainings"].update_many({}, {"$unset": added})
+    for _ in range(2):
+        publish_revocations(shop.bank.database, lambda *_: None)
+    assert shop.told("trainings") == ["training_revoked"]

@@ -1,0 +1,90 @@
+"""Flag sign-ups whose volunteer no longer meets the requirements, and clear the flag again.
+
+Nobody loses a place here: the volunteer is notified and the organiser decides. Flags are derived
+from the current records, so events may repeat or arrive in any order.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.domain import eligibility, facts, placing
+from services.activities.store.sign_ups import Change
+from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import fact
+
+
+def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
+    if volunteer_ids:
+        _recheck(context.store.followers.live_of_people(volunteer_ids, context.clock()), context)
+
+
+def recheck_activity(activity_id: str, *, context: Context) -> None:
+    _recheck(context.store.followers.live(activity_id), context)
+
+
+def recheck_everyone(*, context: Context) -> None:
+    """Catch up on what no event announces: an upgrade, or a new minimum age in the settings."""
+    for activity in context.store.activities.unfinished(context.clock()):
+        recheck_activity(activity["_id"], context=context)
+
+
+def _recheck(sign_ups: Iterable[Document], context: Context) -> None:
+    """Find outdated rows with plain reads, then correct them per volunteer and activity."""
+    store, rows = context.store, list(sign_ups)
+    if not rows:
+        return
+    people = store.people.those({row["volunteer_id"] for row in rows})
+    activities = store.activities.get_many({row["activity_id"] for row in rows})
+    outdated: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    for row in rows:
+        person = people.get(row["volunteer_id"])
+        if person and _corrections(row, person, activities[row["activity_id"]], context):
+            outdated[row["volunteer_id"], row["activity_id"]].append(row["_id"])
+    for (volunteer_id, activity_id), sign_up_ids in outdated.items():
+        store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
+
+
+def _corrections(row: Document, person: Document, activity: Document, context: Context) -> Document:
+    """Return the fields of the row that are out of date."""
+    is_current = row["status"] in placing.LIVE and row["end"] > context.clock()
+    if not is_current or activity["status"] != "published":
+        return {}
+    settings = context.settings
+    marks = [mark for mark in row["marks"] if mark != "accompanied"]
+    marks += eligibility.marks(row, person, settings.zone, settings.accompanied_below_age)
+    fields = {"unmet": settings.requirements_of(activity).unmet(person, row), "marks": marks}
+    return {name: value for name, value in fields.items() if {*value} != {*row.get(name, ())}}
+
+
+def _update(
+    volunteer_id: str,
+    activity_id: str,
+    sign_up_ids: list[str],
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Correct the rows. The same news about several shifts is sent once, for the first."""
+    store = context.store
+    person = store.people.require(volunteer_id, session)
+    activity = store.activities.require(activity_id, session)
+    store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
+    requirements, notified = context.settings.requirements_of(activity), []
+    for row in store.sign_ups.those(sign_up_ids, session):
+        fields, events = _corrections(row, person, activity, context), []
+        if "unmet" in fields and fields["unmet"] not in notified:
+            notified.append(fields["unmet"])
+            data = facts.sign_up_data(
+                {**row, "revision": row["revision"] + 1},
+                status=row["status"],
+                unmet=fields["unmet"],
+                missing_qualifications=requirements.missing_qualifications(person, row),
+            )
+            events.append(fact(SignUpEligibilityChanged, row["_id"], data, at=context.clock()))
+        if fields and not store.sign_ups.save(Change(row, fields, events), session):
+            raise Changed()
