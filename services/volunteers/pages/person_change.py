@@ -42,7 +42,7 @@ def pages(context: Context) -> Pages:
 
 def _details(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/change", methods=["GET", "POST"])
-    @allow("coordinator")
+    @allow("coordinator", secret=True)
     def details(volunteer_id: str) -> Response:
         """Everything but the document."""
         lock_for_edit(volunteer_id)
