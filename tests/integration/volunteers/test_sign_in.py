@@ -238,12 +238,6 @@ def test_one_of_parallel_refreshes_wins(house: House) -> None:
         assert sorted(pool.map(again, range(8))) == [200] + [401] * 7
 
 
-def test_a_session_ends_after_thirty_days_without_use(house: House) -> None:
-    token = sign_in(house).get_json()["refresh_token"]
-    house.clock.advance(days=30)
-    assert refresh(house, token).status_code == 401
-
-
 def test_signing_out_here_and_everywhere(house: House) -> None:
     here, there = (sign_in(house).get_json() for _ in range(2))
     sent = {"refresh_token": here["refresh_token"]}

@@ -78,6 +78,7 @@ def test_a_wrong_password_is_told_and_the_phone_stays(house: House) -> None:
     assert answer.forms[0]["phone"].value == "13900000004"
     assert answer.forms[0]["password"].value == ""
     assert "wrong password" not in answer.text
+    assert answer.html.select("input[type=password][autocomplete=current-password]")
 
 
 def test_waiting_is_told_in_seconds(house: House) -> None:
