@@ -48,7 +48,8 @@ _NUMBER_IN_NAME = re.compile(
     r"|(?i:phase|day|week|room|part) \d\d?\b"
 )
 _UNCLEAR_NAME = re.compile(
-    rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|[{_NUMERALS}][到至或]$|[负减]$|^其中|^of which"
+    rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|[{_NUMERALS}][到至或]$"
+    r"|[负减]$|^其中|^of which"
     r"|(?:(?<![签预合节])约|近|各|每\w\w?|人均|单价|美元|港币|[$€£×*+~～−－/.]|\b(?:about|usd|eur|x))$",
     re.I,
 )
