@@ -66,7 +66,7 @@ class Asked:
             return None
         if figure.share:
             whole = self._count(WHOLES[figure.share])
-            if self.hides(WHOLES[figure.share], whole):
+            if found and self.hides(WHOLES[figure.share], whole):
                 return None
             found = 100 * found / whole if whole else 0
         return figure.natural(found)

@@ -205,3 +205,16 @@ def test_few_people_in_trouble_are_not_told_apart(
 )
 def test_addresses_nobody_means(her: Any, address: str, status: int) -> None:
     assert her.get(address, expect_errors=True).status_code == status
+
+
+def test_a_rate_does_not_reveal_small_numbers(client, bearer):
+    village, town = bearer("0" * 24, [("coordinator", PATH)]), bearer("1" * 24, GRANTS)
+    body = {"organisation_id": VILLAGE, "day": "2026-05-01", "paper": "登记本"}
+    for fact, number in (("calls", 3), ("handled", 2)):
+        client.post(
+            "/api/v1/reported", json=body | {"fact": fact, "number": number}, headers=village
+        )
+    assert client.post("/api/v1/reports/2026/send", headers=village).status_code == 200
+    url = f"{YEAR}?organisation_id={VILLAGE}"
+    assert "66.67" in client.get(url, headers=village).text
+    assert "66.67" not in client.get(url, headers=town).text
