@@ -65,7 +65,7 @@ def _make(index: int, names: Names, random: Random, where: Where, taken: set[str
         number = identity_number(random.choice(where.districts), birth_date, sex, random)
     taken.add(number)
     phone = phone_of(index)
-    password = f"ai-xin-{random.randrange(10**8):08d}"
+    password = f"rehearsal-kite-{random.randrange(10**8):08d}"
     registration: dict[str, Any] = {
         "name": name,
         "sex": sex,
