@@ -14,6 +14,18 @@ Plain = dict[str, Any]
 View = TypeVar("View", bound=Callable[..., Any])
 PROBLEM = "application/problem+json"
 _WHO = {"public": "For everybody.", "volunteer": "For everybody signed in."}
+_IF_MATCH = {
+    "in": "header",
+    "name": "If-Match",
+    "description": "The ETag you read. The response is 412 if the record has changed since.",
+    "schema": {"type": "string"},
+}
+
+
+def documents_if_match(view: View) -> View:
+    """Add the If-Match header to the parameters that the framework derives for a route."""
+    documented: View = Blueprint.doc(if_match=True)(view)
+    return documented
 
 
 def sends(routes: Blueprint, *kinds: str) -> Callable[[View], View]:
@@ -84,6 +96,8 @@ class _Truth(BasePlugin):
                 operation["security"] = []
             for one in operation.get("parameters", ()):
                 _without_null(one.get("schema", {}))
+            if operation.pop("if_match", False):
+                operation["parameters"] = [*operation.get("parameters", ()), dict(_IF_MATCH)]
             if "requestBody" in operation:
                 operation["requestBody"]["required"] = self._must_be_sent(operation["requestBody"])
 

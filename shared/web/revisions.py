@@ -12,25 +12,19 @@ from typing import Any, TypeVar, cast
 
 import orjson
 from flask import current_app, g, request
-from flask_smorest import Blueprint
 from pymongo.errors import PyMongoError
 
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.storage import leases, outbox, repeats
 from shared.storage.mongo import PATIENCE_SECONDS, Busy
+from shared.web.openapi import documents_if_match
 
 View = TypeVar("View", bound=Callable[..., Any])
 Tagged = tuple[Mapping[str, Any], dict[str, str]]
 """A response body with its ETag header."""
 
 _LOCK_SECONDS = 20  # the lock of a process that died expires after this long
-IF_MATCH = {
-    "in": "header",
-    "name": "If-Match",
-    "description": "The ETag you read. The response is 412 if the record has changed since.",
-    "schema": {"type": "string"},
-}
 
 
 def etag(record: Mapping[str, Any]) -> dict[str, str]:
@@ -66,7 +60,7 @@ def if_match(
                     raise Changed
             return view(*args, **path)
 
-        return cast(View, Blueprint.doc(parameters=[IF_MATCH])(conditional))
+        return documents_if_match(cast(View, conditional))
 
     return decorate
 

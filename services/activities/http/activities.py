@@ -26,7 +26,8 @@ from services.activities.views import activities as views
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
-from shared.web.revisions import IF_MATCH, etag
+from shared.web.openapi import documents_if_match
+from shared.web.revisions import etag
 
 Plain = dict[str, Any]
 
@@ -85,7 +86,7 @@ def _writing(routes: Blueprint, context: Context) -> None:
 
     @routes.patch("/<string:activity_id>")
     @allow("organiser")
-    @routes.doc(parameters=[IF_MATCH])
+    @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, ActivityAnswer())
     def change(fields: Plain, activity_id: str) -> Any:

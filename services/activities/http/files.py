@@ -22,7 +22,8 @@ from services.activities.views.activities import shown
 from shared.imports.http import File, Routes
 from shared.pictures import LARGEST
 from shared.web import allow, current, sends
-from shared.web.revisions import IF_MATCH, etag
+from shared.web.openapi import documents_if_match
+from shared.web.revisions import etag
 from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
 
 Plain = dict[str, Any]
@@ -84,7 +85,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.put("/<string:activity_id>/summary")
     @allow("volunteer")
-    @routes.doc(parameters=[IF_MATCH])
+    @documents_if_match
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
     def summary(body: Plain, activity_id: str) -> Plain:
@@ -95,7 +96,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.put("/<string:activity_id>/results")
     @allow("volunteer")
-    @routes.doc(parameters=[IF_MATCH])
+    @documents_if_match
     @routes.arguments(ResultsInput())
     @routes.response(200, ActivityAnswer())
     def results(body: Plain, activity_id: str) -> Any:

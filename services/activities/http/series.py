@@ -19,8 +19,8 @@ from services.activities.operations.publishing.repeat_weekly import (
     repeat_weekly,
 )
 from shared.web import allow, current
+from shared.web.openapi import documents_if_match
 from shared.web.problems import language
-from shared.web.revisions import IF_MATCH
 from shared.web.schemas import Input, Instant, WholeNumber, YesNo
 
 Plain = dict[str, Any]
@@ -74,7 +74,7 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.patch("/<string:activity_id>/series")
     @allow("organiser")
-    @routes.doc(parameters=[IF_MATCH])
+    @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, WeeksAnswer())
     def change(body: Plain, activity_id: str) -> Plain:
