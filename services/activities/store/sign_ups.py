@@ -201,4 +201,5 @@ def as_read(row: Document) -> Document:
         "revision": row["revision"],
         **({"open.attendance_id": opened["attendance_id"]} if opened else {"open": None}),
         "intervals": {"$size": len(row["intervals"])},
+        "voided": {"$ne": None} if row.get("voided") else None,
     }

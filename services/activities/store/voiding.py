@@ -71,7 +71,7 @@ class Voiding:
         writes = []
         for row, update, events in updates:
             change = sign_ups.Change(row, update.fields, events).update()
-            change["$inc"] = {"revision": 1}
+            del change["$inc"]  # the revision counts sign-up events, and these are none
             if update.first_in_at:
                 change["$set"]["first_in_at"] = update.first_in_at
             else:

@@ -7,6 +7,7 @@ import pytest
 from services.activities.operations.presence.mark_no_shows import mark_no_shows
 from services.activities.operations.publishing.end_activities import end_activities
 from services.activities.operations.sign_ups import apply_voiding
+from services.activities.store.sign_ups import Change
 from services.notifications.domain.group_words import group_message_of
 from services.registers.domain.lines.activities import lines_of
 from tests.integration.activities.pages.organising import organiser
@@ -69,6 +70,15 @@ def test_void_and_restore_with_redelivery(office, site):
     assert office.hear() == []
     assert [site.row(n)["status"] for n in range(4)] == ["accepted"] * 3 + ["no_show"]
     assert problem(step(site, "restore")) == "not-voided"
+
+
+def test_voiding_rejects_stale_writes_without_an_unpublished_revision(office, site):
+    """``verify`` expects a sign-up event for every revision of a sign-up."""
+    before = site.row()
+    step(site, "void")
+    office.hear()
+    assert site.row()["revision"] == before["revision"]
+    assert not office.store.sign_ups.save(Change(before, {"status": "no_show"}))
 
 
 def test_an_interrupted_voiding_resumes(office, site, monkeypatch):
