@@ -136,6 +136,8 @@ def test_a_service_that_is_away_is_a_503_with_retry_after(front: str) -> None:
 def test_an_address_of_nobody_is_a_404_problem(front: str, path: str) -> None:
     answer = get(front + path)
     assert (answer.status_code, answer.json()["status"]) == (404, 404)
+    assert "frame-ancestors 'none'" in answer.headers["Content-Security-Policy"]
+    assert answer.headers["Referrer-Policy"] == "same-origin"
 
 
 def test_people_are_told_as_people(front: str) -> None:
