@@ -18,7 +18,11 @@ from services.activities.operations.publishing.cancel_activity import (
     cancel_activity,
     cancel_shift,
 )
-from services.activities.operations.publishing.close_activity import CloseActivity, close_activity
+from services.activities.operations.publishing.close_activity import (
+    CloseActivity,
+    close_activity,
+    reopen_activity,
+)
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
     publish_activity,
@@ -56,7 +60,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
     def cancel(body: Plain, activity_id: str) -> Any:
-        """Cancel the activity; everybody signed up is told the reason."""
+        """Cancel the activity; everybody signed up is told the reason.
+
+        An activity that was only logged afterwards is voided.
+        """
         message = CancelActivity(activity_id, body["reason"], current())
         return _taken(cancel_activity(message, context=context), context.store)
 
@@ -67,6 +74,13 @@ def blueprint(context: Context) -> Blueprint:
         """Close an activity that is over."""
         message = CloseActivity(activity_id, current())
         return _taken(close_activity(message, context=context), context.store)
+
+    @routes.post("/activities/<string:activity_id>/reopen")
+    @allow("organiser")
+    @routes.response(200, ActivityAnswer())
+    def reopen(activity_id: str) -> Any:
+        """Reopen a closed activity to correct its summary or photos."""
+        return _taken(reopen_activity(activity_id, current(), context=context), context.store)
 
     _shifts(routes, context)
     _afterwards(routes, context)

@@ -7,6 +7,7 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.http.files import PhotoForm
 from services.activities.operations.publishing.add_photo import AddPhoto, add_photo
+from services.activities.operations.publishing.close_activity import reopen_activity
 from services.activities.operations.publishing.keep_file import describe_photo, remove_photo
 from services.activities.pages import closing
 from services.activities.pages import organise_words as words
@@ -104,6 +105,12 @@ def _about() -> str:
 
 
 def _keeping(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/reopen")
+    @allow("organiser")
+    def reopen(activity_id: str) -> Response:
+        reopen_activity(activity_id, current(), context=context)
+        where = f"/organise/{activity_id}/close"
+        return done(where, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
     @allow("volunteer")

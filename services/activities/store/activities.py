@@ -36,6 +36,7 @@ summary_revision, results_revision   int, the revision by which that was written
                    older records
 search             [str], the title in lower case without spaces, and in pinyin
 created_by, created_at, published_at, ended_at
+reopened_at        datetime, when a closing was last undone; absent in most
 copied_from        str | None
 series             str, the first activity of the series it is a week of; see store/series.py
 exceptions         [str], what was edited in this week alone; repeated shifts and roles also have an
@@ -214,5 +215,10 @@ class Activities:
         return self.rows.find({"status": "published", "ends_at": {"$lte": now}}, {"outbox": 0})
 
     def ended_before(self, moment: datetime) -> Iterable[Document]:
-        """Activities that ended so long ago and are not closed."""
-        return self.rows.find({"status": "ended", "ends_at": {"$lte": moment}}, {"outbox": 0})
+        """Activities that ended so long ago, are not closed and were not reopened since."""
+        query = {
+            "status": "ended",
+            "ends_at": {"$lte": moment},
+            "reopened_at": {"$not": {"$gt": moment}},
+        }
+        return self.rows.find(query, {"outbox": 0})

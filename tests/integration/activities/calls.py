@@ -70,6 +70,12 @@ def close(office: Office) -> Call:
     return Call(f"/activities/{site.activity_id}/close", None, office.organiser())
 
 
+def reopen(office: Office) -> Call:
+    call = close(office)
+    assert office.ask("POST", call.path, by=call.by).status_code == 200
+    return Call(call.path.replace("/close", "/reopen"), None, call.by)
+
+
 def void(office: Office) -> Call:
     call = close(office)
     return Call(call.path.replace("/close", "/void"), {"reason": "未举办"}, call.by)

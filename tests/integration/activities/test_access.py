@@ -45,6 +45,7 @@ TABLE = {
     "POST /activities/{published}/take-back": "-xxxooo",
     "POST /activities/{draft}/publish": "-xxxooo",
     "POST /activities/{published}/copy": "-xxxooo",
+    "POST /activities/{published}/reopen": "-xxxooo",
     "POST /activities/{published}/void": "-xxxooo",
     "POST /activities/{published}/restore": "-xxxooo",
     "POST /activities/{published}/cancel": "-xxxooo",

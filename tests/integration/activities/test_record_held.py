@@ -2,8 +2,10 @@
 
 from typing import Any
 
+from services.activities.operations.publishing.close_activity import close_old
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.organising import organiser
+from tests.integration.activities.pages.reading import form_to
 from tests.integration.activities.samples import COUNTY, OTHER, problem
 
 TASK = "d1" * 12
@@ -66,3 +68,19 @@ def test_photos_may_follow(office: Office) -> None:
     assert "上传" in page.text
     [told] = office.publish_events()
     assert (told["type"], told["data"]["status"]) == ("activities.activity_changed", "ended")
+
+
+def test_a_closed_activity_is_reopened_and_closes_itself_again_later(office: Office) -> None:
+    key = office.ask("POST", "/activities/held", talk(office), by=office.organiser()).json[
+        "activity_id"
+    ]
+    office.clock.now = office.at(days=200)
+    page = form_to(organiser(office).get(f"/organise/{key}/archive"), "/reopen").submit().follow()
+    close_old(context=office.context)
+    form = form_to(page, "/summary")
+    form["summary"] = "补写的总结"
+    form.submit(status=303)
+    office.clock.now = office.at(days=200)
+    close_old(context=office.context)
+    activity = office.store.activities.require(key)
+    assert (activity["status"], activity["summary"]) == ("closed", "补写的总结")

@@ -1,4 +1,4 @@
-"""Close an activity that is over: its file is complete."""
+"""Close an activity that is over: its file is complete. Reopen it to correct the file."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from services.activities.operations.publishing.keep_file import news
 from services.activities.operations.publishing.publish_activity import in_scope
 from services.activities.store import Store
 from shared.auth import Identity
-from shared.contracts.activities import ActivityClosed
+from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Changed
 from shared.storage.mongo import Document
 from shared.storage.outbox import fact
@@ -42,6 +42,26 @@ def close_activity(message: CloseActivity, *, context: Context) -> Document:
     if closed is None:
         raise Changed()
     return closed
+
+
+@again
+def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Document:
+    """Undo a closing, so that the summary and photos can change. Figures stay as they are.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus.
+    """
+    activity, now = in_scope(activity_id, by, context.store), context.clock()
+    if is_repeat(activity):
+        return activity
+    lifecycle.check_status(activity, "closed")
+    changes = {"status": "ended", "reopened_at": now}
+    reopened = {**activity, **changes, "revision": activity["revision"] + 1}
+    event = fact(
+        ActivityChanged, activity_id, facts.activity_data(reopened, changes=["status"]), at=now
+    )
+    if not context.store.activities.save(activity, changes, [event]):
+        raise Changed()
+    return reopened
 
 
 def close_old(*, context: Context) -> None:
