@@ -39,7 +39,8 @@ def _open_heic(data: bytes, max_pixels: int) -> Any:
     import pyvips
 
     photo = pi_heif.open_heif(data)
-    _check_size(*photo.size, max_pixels)
+    width, height = photo.size
+    _check_size(width, height, max_pixels)
     pixels = bytes(photo.data)  # the view would dangle once ``photo`` is collected
     bands = len(photo.mode)
     image = pyvips.Image.new_from_memory(pixels, *photo.size, bands, "uchar")

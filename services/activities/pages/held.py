@@ -27,23 +27,23 @@ def pages(context: Context) -> Pages:
     def held() -> Any:
         form = Form(_usual(context))
         if form.sent and form.attempt(lambda: _record(form, context)):
-            where, en = (
-                f"/organise/{form.result['_id']}",
-                "Recorded: registers and reports count it.",
-            )
-            where += "/archive" if form.result["status"] == "closed" else "/close#photos"
-            return done(where, "已记下，并计入台账和总结。", en)
+            return form.result
         return _shown(form, context)
 
     return routes
 
 
 def _record(form: Form, context: Context) -> Any:
+    """Save and return the redirect; or flag the form and return the activity that it duplicates."""
     said = form.load(HeldInput(exclude=["results", "closed"]))
-    duplicate = context.store.voiding.duplicate_of(
-        said["organisation_id"], said["title"], said["start"], said["end"]
-    )
-    if duplicate and duplicate["_id"] != command_id() and not form.ticked("separate"):
+    results, others = typed(form), []
+    if not form.ticked("separate"):
+        similar = context.store.voiding.duplicates_of(
+            said["organisation_id"], said["title"], said["start"], said["end"]
+        )
+        others = [activity for activity in similar if activity["_id"] != command_id()]
+    duplicate = next((other for other in others if other.get("results") in (None, results)), None)
+    if duplicate:
         current().must_reach("organiser", duplicate["organisation_path"])
         form.wrong(
             "separate",
@@ -55,7 +55,12 @@ def _record(form: Form, context: Context) -> Any:
         )
         return duplicate
     closed = request.form.get("do") != "photos"
-    return recorded({**said, "results": typed(form), "closed": closed}, context)
+    activity = recorded({**said, "results": results, "closed": closed}, context)
+    zh, en = "已记下，并计入台账和总结。", "Recorded: registers and reports count it."
+    if others:
+        zh += "注意：同一时间还有一场同名活动，数字不同。如是同一场，请作废其中一条。"
+        en += " Another has the same title and time but other numbers. If they are one, void one."
+    return done(f"/organise/{activity['_id']}/{'archive' if closed else 'close#photos'}", zh, en)
 
 
 def _usual(context: Context) -> dict[str, Any]:

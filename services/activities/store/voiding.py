@@ -29,10 +29,10 @@ class Voiding:
         self._activities = database[activities.COLLECTION]
         self._sign_ups = database[sign_ups.COLLECTION]
 
-    def duplicate_of(
+    def duplicates_of(
         self, organisation_id: str, title: str, start: datetime, end: datetime
-    ) -> Document | None:
-        """Return a counted activity of this organisation and title that overlaps the times."""
+    ) -> list[Document]:
+        """Return the counted activities of this organisation and title that overlap the times."""
         overlaps = {"cancelled": None, "start": {"$lt": end}, "end": {"$gt": start}}
         query = {
             "status": {"$in": ["published", "ended", "closed"]},
@@ -41,7 +41,7 @@ class Voiding:
             "search": squeezed(title),
             "shifts": {"$elemMatch": overlaps},
         }
-        return self._activities.find_one(query, {"outbox": 0})
+        return list(self._activities.find(query, ["organisation_path", "results"]))
 
     def attendees(self, activity_id: str) -> int:
         """Count the people with any attendance record at an activity."""

@@ -179,6 +179,8 @@ def test_the_pages_notice_a_duplicate_and_void_it(office):
         form["title"], form["kind"], form["organisation_id"] = "普法讲座", "宣讲", COUNTY
         page = form.submit(status=status)
     assert "查看已有的记录" in page.text
+    form["guests"] = "40"
+    assert "还有一场同名活动" in form.submit().follow().text
     page.forms[0]["separate"] = True
     page = page.forms[0].submit().follow().click("看报名名单")
     for link, status in (("作废活动", "已作废"), ("恢复活动", "已结项")):
