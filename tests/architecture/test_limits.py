@@ -16,6 +16,7 @@ from services.volunteers.domain import organisations, teams
 from services.volunteers.domain.volunteers import MOST_WORDS
 from shared import pictures
 from shared.imports.examination import MOST_PROBLEMS
+from shared.storage import downloads
 from shared.tables.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNFOLDED
 from shared.web.door import LARGEST_BODY
 from tests.architecture.sources import ROOT
@@ -29,7 +30,9 @@ OWN = ActivitySettings()
 LIMITS = {
     "a request": [LARGEST_BODY // 10**6],
     "a list to import": [MAX_BYTES // 10**6, MAX_ROWS, MAX_COLUMNS, MAX_UNFOLDED // 10**6],
-    "a proof, a photo": [proofs.MEGABYTES, pictures.MEGABYTES],
+    "a PDF as proof": (proofs.MEGABYTES,),
+    "a [photo](#photos)": (pictures.MEGABYTES, *pictures.MEGAPIXELS.values()),
+    "download links for WeChat": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
     "problems of an import": [MOST_PROBLEMS],
     "shifts of an activity": [MOST_SHIFTS, sheet.MOST_SHIFTS, sheet.MOST_ROLES],
     "length of a shift": [OWN.longest_shift_hours],

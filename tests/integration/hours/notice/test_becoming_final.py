@@ -201,3 +201,12 @@ def test_a_line_under_objection_stays_until_it_is_decided(office: Office) -> Non
     office.settle()
     assert office.wallet() == 296
     assert office.batches() == []
+
+
+def test_a_restored_attendance_earns_its_currency_again(office: Office) -> None:
+    for revision, is_void, balance in ((1, False, 148), (2, True, 0), (3, False, 148)):
+        office.bank.hear(attendance(revision=revision, void=is_void))
+        office.show()
+        office.bank.clock.advance(days=9)
+        office.settle()
+        assert office.wallet() == balance
