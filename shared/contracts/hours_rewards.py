@@ -65,7 +65,7 @@ class HonourRevoked(HonourFact):
 class TrainingDecision(Contract):
     """The office's decision on a training record. The highest ``decision`` is current."""
 
-    training_id = text(metadata={"description": "For a course, the pass_id."})
+    training_id = text(metadata={"description": "The pass_id of the course."})
     volunteer_id = text()
     title = text()
     reason = text()
@@ -73,13 +73,13 @@ class TrainingDecision(Contract):
 
 
 class TrainingRevoked(TrainingDecision):
-    """The office revoked a training, and with it any qualification that its course gave."""
+    """The office revoked a course's training, and with it any qualification it gave."""
 
     type = "hours.training_revoked"
 
 
 class TrainingReinstated(TrainingDecision):
-    """The office undid its revocation of a training."""
+    """The office undid its revocation of a course's training."""
 
     type = "hours.training_reinstated"
 

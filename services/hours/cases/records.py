@@ -27,6 +27,7 @@ from shared.cases.standing import rows_of
 from shared.contracts.hours_rewards import (
     HonourAwarded,
     HonourRevoked,
+    TrainingDecision,
     TrainingReinstated,
     TrainingRevoked,
 )
@@ -110,14 +111,14 @@ def _told(row: Record) -> dict[str, Any]:
 
 def _revoke_training(case: Case) -> None:
     case.record["reinstated"] = None
-    case.tell(TrainingRevoked, **_next_decision(case))
+    _publish_decision(case, TrainingRevoked)
 
 
 def _reinstate_training(case: Case) -> None:
     """Undo the office's revocation. A pass that the attendance does not support stays lapsed."""
     if lapsed := case.record.get("lapsed"):
         case.record |= {"status": "revoked", "revoked": lapsed}
-    case.tell(TrainingReinstated, **_next_decision(case))
+    _publish_decision(case, TrainingReinstated)
 
 
 def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -> None:
@@ -125,12 +126,14 @@ def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -
         raise NotRevoked()
 
 
-def _next_decision(case: Case) -> dict[str, Any]:
-    """Number the decision on a training and return the data of its event."""
+def _publish_decision(case: Case, contract: type[TrainingDecision]) -> None:
+    """Number and publish a decision on a course's training."""
     record = case.record
+    if record["by"]:  # recorded by hand, so no qualification depends on it
+        return
     record["decision"] = record.get("decision", 0) + 1
     data = {name: record[name] for name in ("volunteer_id", "title", "decision")}
-    return {**data, "training_id": record["_id"], "reason": case.typed["reason"]}
+    case.tell(contract, **data, training_id=record["_id"], reason=case.typed["reason"])
 
 
 _REINSTATE = Step(

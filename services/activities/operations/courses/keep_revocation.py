@@ -10,7 +10,7 @@ from shared.ids import id_from
 
 
 def keep_revocation(events: Sequence[Event], *, context: Context) -> None:
-    """Apply the highest decision on each pass. Trainings recorded by hand qualify nobody."""
+    """Apply the highest decision on each pass, then recheck the learners' sign-ups."""
     people = context.store.people.those({event["data"]["volunteer_id"] for event in events})
     for event in events:
         data, revoked = event["data"], event["type"] == TrainingRevoked.type
