@@ -5,7 +5,7 @@ before she joined count in that share, but she is absent in none of them.
 """
 
 from calendar import monthrange
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
 from typing import Any
@@ -62,6 +62,21 @@ def standing_in(rows: Iterable[Record], now: datetime) -> str:
     some = [row for row in signed if row["start"] > now] or signed[-1:]
     had = {"accepted" if row["status"] == "no_show" else _had(row) for row in some}
     return next((one for one in ("accepted", "waitlisted", "applied") if one in had), "")
+
+
+def open_to_newcomers(shifts: Sequence[Record], now: datetime) -> list[dict[str, Any]]:
+    """Return counted shifts in which a course has only the places free in every lesson ahead."""
+    free: dict[str, int] = {}
+    for lesson in lessons({"shifts": shifts}):
+        for role in lesson["roles"]:
+            if lesson["start"] > now and gives(role) == TRAINING:
+                free[role["name"]] = min(role["free"], free.get(role["name"], role["free"]))
+
+    def offered(role: Record) -> Record:
+        is_course = gives(role) == TRAINING and role["name"] in free
+        return {**role, "free": free[role["name"]]} if is_course else role
+
+    return [{**shift, "roles": [*map(offered, shift["roles"])]} for shift in shifts]
 
 
 def places_held(rows: Iterable[Record]) -> int:

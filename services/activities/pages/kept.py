@@ -13,6 +13,7 @@ from marshmallow import ValidationError
 from werkzeug.exceptions import BadRequest
 
 from services.activities.context import Context
+from services.activities.domain.roster_lines import UNMET_WORDS
 from services.activities.domain.taps import STEADY, Tap
 from services.activities.http.presence_answers import slug_of
 from services.activities.operations.presence.prepare_roster import prepare_roster
@@ -75,6 +76,8 @@ def _talk(routes: Pages, context: Context) -> None:
     def prepare(shift_id: str) -> Response:
         """The roster to take along."""
         roster = prepare_roster(shift_id, current(), context=context)
+        for person in roster["people"]:
+            person["unmet"] = [t(*UNMET_WORDS[name]) for name in person["unmet"]]
         moments = ("at", "start", "end", "opens_at", "until")
         told = {name: roster[name].isoformat(timespec="milliseconds") for name in moments}
         return answer(roster | told)

@@ -91,6 +91,7 @@
     }
     who.appendChild(make("br"));
     who.appendChild(make("span", "text-muted", [person.role, person.number, person.tail && "…" + person.tail].filter(Boolean).join(" · ")));
+    (person.unmet || []).forEach(function (text) { who.appendChild(make("span", "badge badge-danger", text)); });
     row.appendChild(who);
     var side = make("div", "taps");
     if (now.queued) {

@@ -20,8 +20,17 @@ from shared.storage.repeats import marking
 _SHIFT = "roster_shift_id_status"
 _LONGEST_MILLISECONDS = 3000
 _TAKEN_ALONG = (
-    "volunteer_id", "number", "name", "pinyin", "phone", "role", "status", "open", "intervals",
-)  # fmt: skip
+    "volunteer_id",
+    "number",
+    "name",
+    "pinyin",
+    "phone",
+    "role",
+    "status",
+    "open",
+    "intervals",
+    "unmet",
+)
 _COUNTED = ("accepted", "no_show")
 
 

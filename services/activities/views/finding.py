@@ -11,6 +11,7 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from services.activities.context import Context
+from services.activities.domain.courses import open_to_newcomers
 from services.activities.domain.placing import counter_id
 from services.activities.store import Store
 from services.activities.store.series import series_of
@@ -121,7 +122,7 @@ def card(
     item: Plain, now: datetime, since: datetime, until: datetime | None = None
 ) -> Plain | None:
     """None: no shift of it is ahead. ``until``: only shifts that begin before it count."""
-    held = [one for one in item["shifts"] if one["cancelled"] is None]
+    held = [one for one in open_to_newcomers(item["shifts"], now) if one["cancelled"] is None]
     ahead = [one for one in held if one["end"] > max(since, now)]
     if not ahead:
         return None

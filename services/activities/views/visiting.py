@@ -25,6 +25,8 @@ def visit(activity_id: str, identity: Identity | None, *, context: Context, now:
     rows = context.store.mine.in_activity(identity.volunteer_id, activity_id) if identity else {}
     told = sign_ups.many_shown(list(rows.values()), context=context, now=now)
     mine = {one["shift_id"]: {**one, "again": _may_return(one)} for one in told}
+    if not courses.places_held(row for row in rows.values() if gives(row) == TRAINING):
+        shown["shifts"] = courses.open_to_newcomers(shown["shifts"], now)
     shifts = [
         {**shift, "over": shift["end"] <= now, "begun": shift["start"] <= now}
         | {"mine": mine.get(shift["shift_id"])}

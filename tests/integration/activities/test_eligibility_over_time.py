@@ -71,6 +71,8 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(office, chang
     [message] = messages(office)
     assert "cannot move up" in message
     give_back(office, activity, 0, third)
+    page = browser(office, first).get(f"/activities/{activity['activity_id']}")
+    assert "还有 1 个名额" in words(page)
     office.volunteer(second, revision=3, **ELIGIBLE)
     sweep_waitlists(context=office.context)
     assert roster(office, activity)[second] == ("accepted", [])
@@ -165,6 +167,14 @@ def test_a_course_place_moves_whole(office):
     assert office.sign_up(ids(activity, 1)[0], learner).json["status"] == "accepted"
     office.ask("POST", f"/activities/{activity['activity_id']}/sign-ups/withdraw", by=learner)
     assert statuses(office, waiting) == ["accepted"] * 4
+
+
+def test_one_free_lesson_is_offered_only_to_the_learners(office):
+    activity, learner, _ = full_course(office)
+    give_back(office, activity, 1, learner)
+    newcomer, path = browser(office, office.volunteer()), f"/activities/{activity['activity_id']}"
+    assert "还有 1 个名额" not in words(newcomer.get(path)) + words(newcomer.get("/"))
+    assert "还有 1 个名额" in words(browser(office, learner).get(path))
 
 
 def test_a_late_promotion_says_how_much_of_the_course_is_left(office):

@@ -18,12 +18,12 @@ def half_way(monkeypatch: pytest.MonkeyPatch, meanwhile: Callable[[], Any]) -> l
     """Let ``meanwhile`` happen once, when a sign-up has read everything and written nothing."""
     whole, done = Places.claim, []
 
-    def claim(*args: Any) -> Any:
+    def claim(*args: Any, **options: Any) -> Any:
         if not done:
             done.append(None)
             with ThreadPoolExecutor(1) as other:  # a request of its own
                 done[0] = other.submit(meanwhile).result()
-        return whole(*args)
+        return whole(*args, **options)
 
     monkeypatch.setattr(Places, "claim", claim)
     return done

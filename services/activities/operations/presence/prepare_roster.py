@@ -69,6 +69,7 @@ def _person(row: Document, marks: list[str]) -> dict[str, Any]:
         "role": row["role"],
         "status": row["status"],
         "marks": marks,
+        "unmet": row.get("unmet", []),
         "in": row["open"] is not None,
         "out": row["open"] is None and bool(row["intervals"]),
     }

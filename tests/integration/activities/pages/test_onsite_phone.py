@@ -53,7 +53,7 @@ def test_the_roster_holds_what_is_needed_and_no_more(office: Office) -> None:
     assert datetime.fromisoformat(roster["at"]) == office.clock.now
     [person, *_] = roster["people"]
     assert set(person) == {
-        "id", "name", "pinyin", "number", "tail", "role", "status", "marks", "in", "out",
+        "id", "name", "pinyin", "number", "tail", "role", "status", "marks", "unmet", "in", "out",
     }  # fmt: skip
     assert person["tail"] == "8000"
     assert "13800138000" not in str(roster)
