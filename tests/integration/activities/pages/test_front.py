@@ -67,7 +67,7 @@ def test_news_wait_for_their_time(office: Office) -> None:
     ("wrong", "said"),
     [
         ({"title": " "}, "必填"),
-        ({"picture": Upload("a.jpg", b"name,phone")}, "只能上传 JPEG 或 PNG"),
+        ({"picture": Upload("a.jpg", b"name,phone")}, "只能上传 JPEG、PNG、HEIC 或 WebP"),
     ],
 )
 def test_what_is_wrong_is_said_and_what_was_typed_stays(
