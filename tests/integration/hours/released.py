@@ -19,6 +19,7 @@ from typing import Any
 from bson import json_util
 from flask.testing import FlaskClient
 
+from services.hours.store.reads import COLLECTION as ACCESS_LOG
 from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
@@ -69,6 +70,7 @@ class Released:
         """[status, told, events]; afterwards all is as it was."""
         headers = self._bearer(*WHO[who], "en")
         if method != "GET":
+            self._database[ACCESS_LOG].delete_many({})  # events of the reads before this command
             headers |= {"Idempotency-Key": id_from("asked", json.dumps(body, sort_keys=True))}
         if not path.startswith("/api/"):
             browser = self._api.application.test_client()
