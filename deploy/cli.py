@@ -1,4 +1,4 @@
-"""``kindhours``: the command line. Each command is a file of its own in commands/."""
+"""The ``kindhours`` command line. Each command has its own module in commands/."""
 
 import pkgutil
 import ssl
@@ -13,11 +13,11 @@ from shared.version import VERSION
 
 
 class Commands(click.Group):
-    """Finds ``command`` in commands/<name>.py, and imports only the one that is called."""
+    """A command group that lazily imports ``command`` from commands/<name>.py."""
 
     def list_commands(self, _: click.Context) -> list[str]:
-        found = (module.name for module in pkgutil.iter_modules(commands.__path__))
-        return sorted(name.rstrip("_").replace("_", "-") for name in found)
+        names = (module.name for module in pkgutil.iter_modules(commands.__path__))
+        return sorted(name.rstrip("_").replace("_", "-") for name in names)
 
     def get_command(self, context: click.Context, name: str) -> click.Command | None:
         if name not in self.list_commands(context):
@@ -28,35 +28,40 @@ class Commands(click.Group):
         return command
 
     def invoke(self, context: click.Context) -> Any:
-        """Run the command; a server that is away is told in one line."""
+        """Run the command, reporting an unreachable server in one line."""
         try:
             return super().invoke(context)
-        except _server_troubles() as trouble:
-            raise click.ClickException(f"a server does not answer: {_reason(trouble)}") from None
+        except _server_troubles() as error:
+            raise click.ClickException(f"a server is not responding: {_reason(error)}") from None
 
 
-def _reason(trouble: Exception) -> str:
-    """A server that does not trust our certificate may hang up before it has said so."""
-    if isinstance(trouble.__cause__ or trouble, ssl.SSLEOFError):
-        return "it closed the TLS connection. Does it know who signed the certificate shown to it?"
-    return str(trouble)
+def _reason(error: Exception) -> str:
+    """Explain a connection error. A server may reject a certificate by just disconnecting."""
+    if isinstance(error.__cause__ or error, ssl.SSLEOFError):
+        return (
+            "it closed the TLS connection. Check that it trusts the issuer of the client "
+            "certificate."
+        )
+    return str(error)
 
 
 def _server_troubles() -> tuple[type[Exception], ...]:
-    """The errors of the libraries the command has imported; the others cannot have raised."""
+    """Return the connection error types of the libraries that the command has imported."""
     names = (
         ("kombu.exceptions", "OperationalError"),
         ("amqp.exceptions", "AMQPError"),
         ("pymongo.errors", "PyMongoError"),
     )
-    found = [getattr(sys.modules[module], name) for module, name in names if module in sys.modules]
-    return (ConnectionError, TimeoutError, ssl.SSLError, *found)
+    error_types = [
+        getattr(sys.modules[module], name) for module, name in names if module in sys.modules
+    ]
+    return (ConnectionError, TimeoutError, ssl.SSLError, *error_types)
 
 
 @click.group(cls=Commands)
 @click.version_option(VERSION, message="kindhours %(version)s")
 def main() -> None:
-    """Run Kindhours on this machine and look after it."""
+    """Run and administer Kindhours."""
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
-"""The topology of the bus, made from the catalogue.
+"""Declare the RabbitMQ exchanges and queues from the event catalogue.
 
-``python -m deploy.declare`` waits for the broker at ``AMQP_URI`` (a user who may declare); run
-again, it changes nothing. ``kindhours migrate`` does it too.
+``python -m deploy.declare`` waits for the broker at ``AMQP_URI``, whose user needs configure
+permission. It is idempotent, and ``kindhours migrate`` includes it.
 """
 
 import os
@@ -22,22 +22,23 @@ Found = TypeVar("Found")
 
 
 def declare(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> list[str]:
-    """Declare exchanges, queues and bindings; returns the queues.
+    """Declare exchanges, queues and bindings, and return the queue names.
 
-    Raises OSError when the broker stays away for ``patience`` seconds or a certificate is refused.
+    Raises OSError if the broker is unreachable for ``patience`` seconds or a certificate is
+    rejected.
     """
     return _with(amqp_uri, patience, topology.declare)
 
 
 def missing(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> list[str]:
-    """The queues that ``declare`` would make."""
+    """Return the queues that do not exist yet."""
     return _with(
         amqp_uri, patience, lambda bus: [name for name in HEARS if not _is_there(bus, name)]
     )
 
 
 def forget(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> None:
-    """Delete the queues of all handlers, with what waits in them."""
+    """Delete every handler's queue and its messages."""
 
     def delete(bus: Connection) -> None:
         for name in HEARS:
@@ -47,7 +48,7 @@ def forget(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> None:
 
 
 def _is_there(connection: Connection, queue: str) -> bool:
-    """The broker closes the channel of who asks for a queue that is not there."""
+    """Check for a queue on a new channel, which the broker closes if the queue is missing."""
     try:
         connection.channel().queue_declare(queue, passive=True)
     except amqp.exceptions.NotFound:
@@ -62,7 +63,7 @@ def _with(amqp_uri: str, patience: float, work: Callable[[Connection], Found]) -
             with connection_to(amqp_uri) as connection:
                 connection.connect()
                 return work(connection)
-        except ssl.SSLError:  # a certificate does not become another by waiting
+        except ssl.SSLError:  # retrying cannot fix a certificate
             raise
         except OSError:
             if time.monotonic() > deadline:

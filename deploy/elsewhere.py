@@ -1,7 +1,7 @@
-"""What systemd or Kubernetes needs to run every part: units or manifests, and to each its settings.
+"""Generate systemd units or Kubernetes manifests, and a settings file for each service.
 
-One ``.env`` says all, as for compose; each service finds its own secrets in its file and nobody
-else's. The files read the same to both: no line has quotes, an escape or a second line.
+The input is one ``.env``, as for Compose. Each service receives only its own secrets. Values have
+no quotes, escapes or line breaks, so that systemd and Kubernetes parse them alike.
 """
 
 import json
@@ -28,56 +28,65 @@ _ASKED = (
 
 
 class Unfit(Exception):
-    """Raised when a setting is missing or cannot be written down."""
+    """Raised when a setting is missing or cannot be written to a settings file."""
 
 
 def write(kind: str, folder: Path, known: Mapping[str, str]) -> None:
-    """Fill ``folder`` for ``kind`` from the settings in ``known``. Repeatable. Raises Unfit."""
+    """Write the deployment files for ``kind`` to ``folder``. Idempotent. Raises Unfit."""
     if missing := [name for name in _ASKED if not known.get(name)]:
         raise Unfit(f"not set: {', '.join(missing)}")
-    files = {f"{name}/settings.env": _lines(of) for name, of in settings(kind, known).items()}
-    everybody = [users.operator(known["BUS_OPERATOR"])]
-    everybody += [users.service(name, known[f"BUS_{name.upper()}"]) for name in SERVICES]
-    files["rabbitmq-users.json"] = json.dumps(users.definitions(everybody), indent=1)
+    files = {
+        f"{name}/settings.env": _lines(variables)
+        for name, variables in settings(kind, known).items()
+    }
+    broker_users = [users.operator(known["BUS_OPERATOR"])]
+    broker_users += [users.service(name, known[f"BUS_{name.upper()}"]) for name in SERVICES]
+    files["rabbitmq-users.json"] = json.dumps(users.definitions(broker_users), indent=1)
     files["nginx/kindhours.conf"] = _front(kind, known)
-    words = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
+    placeholders = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
     base = ROOT / "deploy" / kind
     for file in base.rglob("*.*"):
         text = file.read_text()
-        files[str(file.relative_to(base))] = nginx.fill(text, words)
+        files[str(file.relative_to(base))] = nginx.fill(text, placeholders)
     for name, text in files.items():
         _write_private(folder / name, text)
 
 
 def settings(kind: str, known: Mapping[str, str]) -> dict[str, dict[str, str]]:
-    """By part: the services, and ``operator``, who may do all."""
-    found = {"operator": {**known, **_addresses("root", "ROOT", "operator", "OPERATOR", known)}}
-    for place, service in enumerate(SERVICES):
+    """Return the environment of each service and of ``operator``, which has full access."""
+    environments = {
+        "operator": {**known, **_addresses("root", "ROOT", "operator", "OPERATOR", known)}
+    }
+    for index, service in enumerate(SERVICES):
         name = service.upper()
         others = _SECRETS - {*OWN_SECRETS.get(service, ()), "TOKEN_PUBLIC_KEY"}
-        found[service] = {
+        environments[service] = {
             **SMALLER,
             "WEB_WORKERS": str(WEB_WORKERS.get(service, 1)),
-            **{one: value for one, value in known.items() if one not in others},
+            **{key: value for key, value in known.items() if key not in others},
             **_addresses(service, name, service, name, known),
             "SERVICE": service,
-            **_listening(kind, place),
+            **_listening(kind, index),
         }
-    return found
+    return environments
 
 
 def _addresses(
-    reader: str, reads: str, speaker: str, speaks: str, known: Mapping[str, str]
+    mongo_user: str,
+    mongo_secret: str,
+    broker_user: str,
+    broker_secret: str,
+    values: Mapping[str, str],
 ) -> dict[str, str]:
-    scheme = known.get("BUS_SCHEME", "amqp")
+    scheme = values.get("BUS_SCHEME", "amqp")
     return {
-        "MONGO_URI": f"mongodb://{reader}:{known[f'MONGO_{reads}']}@{known['MONGO_AT']}",
-        "AMQP_URI": f"{scheme}://{speaker}:{known[f'BUS_{speaks}']}@{known['BUS_AT']}",
+        "MONGO_URI": f"mongodb://{mongo_user}:{values[f'MONGO_{mongo_secret}']}@{values['MONGO_AT']}",
+        "AMQP_URI": f"{scheme}://{broker_user}:{values[f'BUS_{broker_secret}']}@{values['BUS_AT']}",
     }
 
 
-def _listening(kind: str, place: int) -> dict[str, str]:
-    """A container has its ports for itself; on one machine each part has its own."""
+def _listening(kind: str, index: int) -> dict[str, str]:
+    """Return the listen addresses: the same in every pod, distinct ports under systemd."""
     if kind == "kubernetes":
         return {
             "BIND": "0.0.0.0:8000",
@@ -86,30 +95,30 @@ def _listening(kind: str, place: int) -> dict[str, str]:
             "METRICS_PORT": "9100",
         }
     return {
-        "BIND": f"127.0.0.1:{_FIRST_PORT['web'] + place}",
-        "METRICS_PORT": str(_FIRST_PORT["metrics"] + place),
+        "BIND": f"127.0.0.1:{_FIRST_PORT['web'] + index}",
+        "METRICS_PORT": str(_FIRST_PORT["metrics"] + index),
     }
 
 
-def _front(kind: str, known: Mapping[str, str]) -> str:
+def _front(kind: str, values: Mapping[str, str]) -> str:
     webs = {
         service: f"{service}-web:8000"
         if kind == "kubernetes"
-        else f"127.0.0.1:{_FIRST_PORT['web'] + place}"
-        for place, service in enumerate(SERVICES)
+        else f"127.0.0.1:{_FIRST_PORT['web'] + index}"
+        for index, service in enumerate(SERVICES)
     }
-    words = {f"{service.upper()}_WEB": address for service, address in webs.items()}
-    words["LISTEN"] = "8080" if kind == "kubernetes" else known.get("HTTP_PORT", "8080")
-    words |= {name: known.get(name) or default for name, default in nginx.DEFAULTS.items()}
-    return nginx.fill(nginx.TEMPLATE.read_text(), words)
+    placeholders = {f"{service.upper()}_WEB": address for service, address in webs.items()}
+    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else values.get("HTTP_PORT", "8080")
+    placeholders |= {name: values.get(name) or default for name, default in nginx.DEFAULTS.items()}
+    return nginx.fill(nginx.TEMPLATE.read_text(), placeholders)
 
 
 def _lines(values: Mapping[str, str]) -> str:
     lines = []
     for name, value in sorted(values.items()):
-        line = re.sub(r"(?<=-----)\n|\n(?=-----)", "", value.strip())  # PEM bears it
+        line = re.sub(r"(?<=-----)\n|\n(?=-----)", "", value.strip())  # still valid PEM
         if re.search(r"[\\\n]|^[\"']", line):
-            raise Unfit(f"{name} has a line end, a backslash, or a quote at its start")
+            raise Unfit(f"{name} must not contain a line break or backslash, or start with a quote")
         lines.append(f"{name}={line}\n")
     return "".join(lines)
 

@@ -1,4 +1,4 @@
-"""Commands that clear up behind themselves, however they are ended."""
+"""Signal handling that lets a command clean up when it is interrupted."""
 
 import signal
 from collections.abc import Iterator
@@ -9,17 +9,19 @@ import click
 
 
 @contextmanager
-def interruptible(said: str) -> Iterator[None]:
-    """SIGTERM and SIGHUP end the block as Ctrl-C does; then ``said`` is told, exit code 130."""
-    before = {one: signal.signal(one, _interrupt) for one in (signal.SIGTERM, signal.SIGHUP)}
+def interruptible(message: str) -> Iterator[None]:
+    """Treat SIGTERM and SIGHUP like Ctrl-C: unwind, print ``message`` and exit with 130."""
+    previous = {
+        number: signal.signal(number, _interrupt) for number in (signal.SIGTERM, signal.SIGHUP)
+    }
     try:
         yield
     except KeyboardInterrupt:
-        click.echo(said, err=True)
+        click.echo(message, err=True)
         raise SystemExit(130) from None
     finally:
-        for one, handler in before.items():
-            signal.signal(one, handler)
+        for number, handler in previous.items():
+            signal.signal(number, handler)
 
 
 def _interrupt(_: int, __: FrameType | None) -> None:

@@ -1,9 +1,8 @@
-"""The beginning of an installation: a small organisation tree and one account for each role.
+"""Create an installation's initial organisations and one account for each role.
 
-``python -m deploy.first_people``, in the surroundings of the volunteers service. Passwords stand
-in ``FIRST_PASSWORDS``, as JSON by role. Where ``FIRST_OFFICE`` says whose installation it is, it
-begins with that federation and its administrator alone. Run again, it changes nothing, no password
-either.
+Run ``python -m deploy.first_people`` with the volunteers service's environment. ``FIRST_PASSWORDS``
+holds the passwords, as JSON by role. If ``FIRST_OFFICE`` is set, only that federation and its
+administrator are created. Running it again changes nothing, not even passwords.
 """
 
 import json
@@ -58,8 +57,9 @@ TREE = {
 
 
 class Account(NamedTuple):
-    """One of the first people; ``organisation`` is a name of the tree, ``identity`` the number of
-    her resident card: one that is made up, where it is left out."""
+    """An initial account. ``organisation`` is a name in the tree; ``identity`` is a resident ID
+    number, generated if omitted.
+    """
 
     role: str
     name: str
@@ -78,7 +78,7 @@ ACCOUNTS = (
 
 
 class First(NamedTuple):
-    """What an installation begins with."""
+    """The initial organisation tree and accounts."""
 
     tree: Mapping[str, Any]
     accounts: Sequence[Account]
@@ -138,14 +138,14 @@ def service_context() -> Context:
 def check(office: str) -> None:
     """Validate FIRST_OFFICE without contacting the database. Raises BadSetting."""
     with _refusals_as_bad_settings(office):
-        first, context = first_of(office), service_context()
-        name, level = first.tree["name"], first.tree["level"]
-        code = read_code(level, first.tree["code"], is_district)
+        initial, context = first_of(office), service_context()
+        name, level = initial.tree["name"], initial.tree["level"]
+        code = read_code(level, initial.tree["code"], is_district)
         root = new_node(new_id(), name, level, code, None, context.clock())
-        build_first_person(_person(first.accounts[0], None, first), {name: root}, context)
+        build_first_person(_person(initial.accounts[0], None, initial), {name: root}, context)
 
 
-def _person(account: Account, password: str | None, first: First) -> FirstPerson:
+def _person(account: Account, password: str | None, initial: First) -> FirstPerson:
     seventeen = "330603" + account.birth_date.replace("-", "") + "002"
     identity = account.identity or seventeen + check_character(seventeen)
     registration: dict[str, Any] = {
@@ -153,7 +153,7 @@ def _person(account: Account, password: str | None, first: First) -> FirstPerson
         "sex": read_document("resident_card", identity).sex(),
         "birth_date": account.birth_date,
         "identity": {"kind": "resident_card", "number": identity},
-        "residence_code": first.tree["code"] if account.identity else "330603",
+        "residence_code": initial.tree["code"] if account.identity else "330603",
         "phone": account.phone,
         "password": password,
     }
@@ -162,21 +162,23 @@ def _person(account: Account, password: str | None, first: First) -> FirstPerson
 
 
 def begin(passwords_json: str, office: str = "") -> str:
-    """Create the first people unless they exist; return their accounts as JSON.
+    """Create the initial accounts unless they exist, and return them as JSON.
 
     Trial accounts are never added beside a real administrator. Raises BadSetting.
     """
     with _refusals_as_bad_settings(office):
-        first = first_of(office)
-        roles = [account.role for account in first.accounts]
+        initial = first_of(office)
+        roles = [account.role for account in initial.accounts]
         passwords, context = _parse("FIRST_PASSWORDS", passwords_json, roles), service_context()
         if not office and _has_real_administrator(context):
             print("This installation has its own administrator: nobody was added.", file=sys.stderr)
             return "[]"
-        people = [_person(account, passwords[account.role], first) for account in first.accounts]
-        found_first_organisation(Beginning(first.tree, people), context=context)
+        people = [
+            _person(account, passwords[account.role], initial) for account in initial.accounts
+        ]
+        found_first_organisation(Beginning(initial.tree, people), context=context)
     accounts = [
-        {**account._asdict(), "password": passwords[account.role]} for account in first.accounts
+        {**account._asdict(), "password": passwords[account.role]} for account in initial.accounts
     ]
     for account in accounts:
         del account["identity"]

@@ -1,6 +1,7 @@
-"""``kindhours`` where it is installed: in one folder of site-packages, which is put on the path.
+"""Entry point of the installed ``kindhours`` package, which adds its own folder to ``sys.path``.
 
-So ``shared``, ``services`` and ``deploy`` are imported as in a checkout, and take nobody's names.
+``shared``, ``services`` and ``deploy`` then import as in a checkout, without claiming those
+top-level names in site-packages.
 """
 
 import os
@@ -13,6 +14,6 @@ def main() -> None:
     folder = str(Path(__file__).parents[1])
     sys.path.insert(0, folder)
     os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, (folder, os.getenv("PYTHONPATH"))))
-    from deploy.cli import main as run  # found from here on only
+    from deploy.cli import main as run  # importable only now
 
     run(prog_name="kindhours")

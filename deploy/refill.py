@@ -1,4 +1,4 @@
-"""Fill handlers' queues again from the publishers' histories: a new service learns the past."""
+"""Replay events from the publishers' histories, for new handlers and lost queues."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import datetime, timedelta
@@ -20,11 +20,11 @@ from shared.watch.states import MANY_WAITING, SILENT_AFTER
 _MESSAGES_AT_ONCE = 20
 _DAY = timedelta(days=1)
 _LOST = {"_id": "lost"}
-"""In ``bus_seen``: handlers whose queues the broker lost, until they are filled again."""
+"""The ``bus_seen`` document that lists handlers whose lost queues await a replay."""
 _ADDED_FIELDS = {"activities.keep_volunteer": ("people", "sex")}
 """Replica fields that earlier releases did not store, by the handler that fills them."""
 _UNDATED = {StarReached.type}
-"""Their ids are made of what they say, and tell no time."""
+"""Event types whose IDs derive from their content and so carry no timestamp."""
 
 
 def refill(
@@ -34,26 +34,24 @@ def refill(
     progress: Callable[[int], Any] = lambda _: None,
     since: datetime | None = None,
 ) -> int:
-    """Send each of ``handlers`` all events it hears, or those ``since`` then, oldest first by
-    publisher; returns how many.
+    """Replay the handlers' events, oldest first per publisher, and return the number sent.
 
-    ``database_of`` gives a publisher's database by the service's name, ``progress`` hears how many
-    were sent so far. What a handler took before is dropped by its keys, so a refill
-    that broke off is simply repeated.
+    ``since`` skips older events. ``database_of`` returns a service's database, and ``progress``
+    receives the running count. Handlers ignore duplicates, so an interrupted replay can be rerun.
     """
-    hearers: dict[str, list[str]] = {}
+    subscribers: dict[str, list[str]] = {}
     for handler in handlers:
         for contract in HEARS[handler]:
-            hearers.setdefault(contract.type, []).append(handler)
+            subscribers.setdefault(contract.type, []).append(handler)
     sent = 0
     with connection:
         publisher = Publisher(connection)
-        for service in sorted({kind.split(".", 1)[0] for kind in hearers}):
-            mine = [kind for kind in hearers if kind.startswith(service + ".")]
+        for service in sorted({kind.split(".", 1)[0] for kind in subscribers}):
+            event_types = [kind for kind in subscribers if kind.startswith(service + ".")]
             messages: list[tuple[str, str, bytes, dict[str, Any]]] = []
-            for kind, count, body in _full(_past(database_of(service), mine, since)):
-                messages += [("", one, body, {"refilled": True}) for one in hearers[kind]]
-                sent += count * len(hearers[kind])
+            for kind, count, body in _full(_past(database_of(service), event_types, since)):
+                messages += [("", queue, body, {"refilled": True}) for queue in subscribers[kind]]
+                sent += count * len(subscribers[kind])
                 if len(messages) >= _MESSAGES_AT_ONCE:
                     publisher.publish(messages)
                     messages = []
@@ -74,9 +72,10 @@ def without_past(database_of: Callable[[str], Db]) -> list[str]:
 
 
 def note_lost(queues: Collection[str], database_of: Callable[[str], Db]) -> None:
-    """Write down which of the missing ``queues`` workers know: the broker lost them, or is new.
+    """Record which of the missing ``queues`` existed before and were therefore lost.
 
-    Before they are made anew, so that whoever is cut off then still finds it."""
+    Call this before recreating them, so that the loss is still known after an interruption.
+    """
     for handler in queues:
         if _has_run(handler, database_of):
             seen = database_of(handler.partition(".")[0])[kernel.SEEN]
@@ -84,16 +83,16 @@ def note_lost(queues: Collection[str], database_of: Callable[[str], Db]) -> None
 
 
 def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
-    """Send again what was in lost queues when a worker last looked: what was younger than a day
-    then, and to those who were behind everything. What a handler had taken changes nothing.
+    """Replay events to lost queues and return the number sent. Call before the workers start.
 
-    Returns how many events. Ask before the workers start.
+    The replay starts a day before the workers last checked the queues. Handlers that were lagging
+    get the full history.
     """
-    noted = (database_of(service)[kernel.SEEN].find_one(_LOST) for service in SERVICES)
-    lost = {handler for one in noted if one for handler in one["handlers"]}
+    markers = (database_of(service)[kernel.SEEN].find_one(_LOST) for service in SERVICES)
+    lost = {handler for marker in markers if marker for handler in marker["handlers"]}
     if not lost:
         return 0
-    at = max(seen["at"] for one in SERVICES if (seen := notes.seen(database_of(one))))
+    at = max(seen["at"] for service in SERVICES if (seen := notes.seen(database_of(service))))
     late = behind(database_of, at) & lost
     sent = sum(
         refill(connection_to(amqp_uri), sorted(handlers), database_of, since=since)
@@ -105,26 +104,32 @@ def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
 
 
 def behind(database_of: Callable[[str], Db], at: datetime) -> set[str]:
-    """Handlers that may have had something older than a day before them, or dead letters, ``at``
-    that time: as their workers saw it then. Ask before the workers start again."""
-    found = set[str]()
+    """Return the handlers that may have had dead letters or over a day's backlog at time ``at``.
+
+    Uses the workers' last status records, so call it before they restart.
+    """
+    lagging = set[str]()
     for service in SERVICES:
         database = database_of(service)
         seen, beats = notes.seen(database), list(database[kernel.BEATS].find())
         if seen is None or seen["trouble"] or at - seen["at"] > SILENT_AFTER:
-            found |= {one for one in HEARS if one.startswith(f"{service}.")}
+            lagging |= {handler for handler in HEARS if handler.startswith(f"{service}.")}
             continue
-        queues = (one for one in seen["queues"] if one["dead"] or one["waiting"] >= MANY_WAITING)
-        found |= {one["handler"] for one in queues}
-        found |= {
-            one for beat in beats for one in (*beat.get("stopped", ()), *beat.get("held", ()))
+        queues = (
+            queue for queue in seen["queues"] if queue["dead"] or queue["waiting"] >= MANY_WAITING
+        )
+        lagging |= {queue["handler"] for queue in queues}
+        lagging |= {
+            handler
+            for beat in beats
+            for handler in (*beat.get("stopped", ()), *beat.get("held", ()))
         }
-    return found
+    return lagging
 
 
 def _has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
     seen = notes.seen(database_of(handler.partition(".")[0]))
-    return seen is not None and handler in [one["handler"] for one in seen["queues"]]
+    return seen is not None and handler in [queue["handler"] for queue in seen["queues"]]
 
 
 def _past(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:
@@ -134,15 +139,15 @@ def _past(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterato
 
 
 def _full(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
-    """(type, count, body) of messages: what was published one by one travels together now."""
+    """Yield (type, count, body), merging small messages of one type into batches."""
     small: dict[str, list[Message]] = {}
     for message in messages:
         if message["count"] > EVENTS_A_MESSAGE // 2:
             yield message["type"], message["count"], message["body"]
             continue
-        some = small.setdefault(message["type"], [])
-        some.append(message)
-        if sum(one["count"] for one in some) >= EVENTS_A_MESSAGE:
+        batch = small.setdefault(message["type"], [])
+        batch.append(message)
+        if sum(part["count"] for part in batch) >= EVENTS_A_MESSAGE:
             yield _joined(small.pop(message["type"]))
     yield from map(_joined, small.values())
 

@@ -1,1 +1,1 @@
-"""A whole installation as one sealed file, and back: docs/operate.md says how to use it."""
+"""Back up an installation to one encrypted file and restore it. See docs/operate.md."""

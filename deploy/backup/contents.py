@@ -1,8 +1,8 @@
-"""What the blocks of a backup hold: compressed BSON, so that documents stay byte for byte.
+"""The format of a backup's blocks: compressed BSON, which preserves documents byte for byte.
 
-first     one document, a Manifest
-then      {of: "kindhours_hours.journals"}, and behind it documents of that collection
-last      {documents: int}, how many there were in all
+first block   the Manifest
+data blocks   a header {of: "kindhours_hours.journals"}, then documents of that collection
+last block    {documents: int}, the total document count
 """
 
 import zlib
@@ -26,13 +26,13 @@ _LENGTH_BYTES = 4
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
-    """What a backup is of.
+    """A backup's metadata.
 
-    at           the moment all its data is of, UTC
+    at           time of the snapshot, UTC
     collections  [{database, name, options, indexes}], as MongoDB lists them
-    bytes        about so many are to come, before they were compressed
-    secrets      name and version -> mark of a key the data needs (keys/kept.py)
-    formats      database -> the format a program has to know for its data (storage/format.py)
+    bytes        approximate uncompressed size
+    secrets      key name and version -> fingerprint, for each key the data needs
+    formats      database -> its format version
     """
 
     at: datetime
@@ -44,7 +44,7 @@ class Manifest:
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """Documents of one collection, ``database.name``, as MongoDB sent them."""
+    """A batch of raw BSON documents from the collection ``of`` (``database.name``)."""
 
     of: str
     data: bytes
@@ -66,30 +66,35 @@ def ending(documents: int) -> bytes:
 
 
 def count(data: bytes) -> int:
-    """How many documents stand one behind the other in ``data``."""
-    found = at = 0
-    while at < len(data):
-        at += int.from_bytes(data[at : at + _LENGTH_BYTES], "little")
-        found += 1
-    return found
+    """Count the concatenated BSON documents in ``data``."""
+    total = offset = 0
+    while offset < len(data):
+        offset += int.from_bytes(data[offset : offset + _LENGTH_BYTES], "little")
+        total += 1
+    return total
 
 
 def read(blocks: Iterator[bytes]) -> tuple[Manifest, Iterator[Part]]:
-    """The manifest, and the parts as they come. Raises Unreadable, also when documents miss."""
+    """Return the manifest and a lazy iterator of batches.
+
+    Raises Unreadable, including when documents are missing.
+    """
     manifest = Manifest(**bson.decode(zlib.decompress(next(blocks)), _PLAIN))
     return manifest, _parts(blocks)
 
 
 def _parts(blocks: Iterator[bytes]) -> Iterator[Part]:
-    found = 0
+    document_count = 0
     for block in blocks:
         data = zlib.decompress(block)
         length = int.from_bytes(data[:_LENGTH_BYTES], "little")
         head = bson.decode(data[:length], _PLAIN)
         if "documents" in head:
-            if head["documents"] != found:
-                raise Unreadable(f"of {head['documents']} documents this backup holds {found}")
+            if head["documents"] != document_count:
+                raise Unreadable(
+                    f"this backup has {document_count} of {head['documents']} documents"
+                )
             continue
         part = Part(head["of"], data[length:])
-        found += count(part.data)
+        document_count += count(part.data)
         yield part

@@ -1,6 +1,6 @@
-"""Fill an empty installation from a backup. Cut off, it is begun again from the start.
+"""Load a backup into an empty installation. An interrupted restore starts again from scratch.
 
-Meanwhile each database has the record "restore" in its collection ``format``: nobody serves then.
+During a restore, a "restore" marker in each database's ``format`` collection blocks the services.
 """
 
 import time
@@ -22,42 +22,47 @@ from shared.storage.format import Format
 
 _FORMAT, _MARK = "format", "restore"
 _OF_ITSELF = {_FORMAT, kernel.BEATS, leases.COLLECTION, kernel.SEEN, setup.COLLECTION}
-"""What a service writes that nobody uses."""
+"""Collections that the services write to even in an unused installation."""
 _PATIENCE_SECONDS = 20.0
 _ADDED_BY_THE_SERVER = ("v", "ns")
 
 
 class NotEmpty(Exception):
-    """Raised when somebody's data would be lost; says what stands there."""
+    """Raised when a restore would overwrite data; the message lists that data."""
 
 
 def must_be_known(manifest: Manifest) -> None:
-    """Raises Unreadable when a newer release made this data."""
+    """Raise Unreadable if a newer release wrote the data."""
     for name in SERVICES:
-        wanted: Format = import_module(f"services.{name}.store.format").FORMAT
-        if (found := manifest.formats.get(f"kindhours_{name}", 0)) > wanted.version:
+        supported: Format = import_module(f"services.{name}.store.format").FORMAT
+        if (version := manifest.formats.get(f"kindhours_{name}", 0)) > supported.version:
             raise Unreadable(
-                f"a newer release of Kindhours wrote this backup: its {name} have format {found}, "
-                f"this release knows {wanted.version}. Restore it with the newer one"
+                f"a newer release of Kindhours wrote this backup: its {name} data has "
+                f"format {version}, but this release supports {supported.version}. Restore it "
+                "with the newer release"
             )
 
 
 def must_be_empty(client: Client) -> None:
-    """Raises NotEmpty, also when services are at work; those just ending are waited for."""
+    """Raise NotEmpty if there is data, or if services are still running after a short wait."""
     deadline = time.monotonic() + _PATIENCE_SECONDS
-    while found := [one["_id"] for name in DATABASES for one in kernel.beats(client[name])]:
+    while processes := [
+        heartbeat["_id"] for name in DATABASES for heartbeat in kernel.beats(client[name])
+    ]:
         if time.monotonic() > deadline:
-            raise NotEmpty(f"services are at work here ({', '.join(found)}): end them first")
+            raise NotEmpty(f"services are still running ({', '.join(processes)}): stop them first")
         time.sleep(0.5)
     if any(client[name][_FORMAT].find_one(_MARK) for name in DATABASES):
-        return  # a restore was cut off
-    if standing := [line for name in DATABASES for line in _standing(client, name)]:
-        raise NotEmpty(f"this installation is not empty: it has {', '.join(standing)}")
+        return  # an earlier restore was interrupted
+    if existing := [line for name in DATABASES for line in _standing(client, name)]:
+        raise NotEmpty(f"this installation is not empty: it has {', '.join(existing)}")
 
 
 def load(client: Client, manifest: Manifest, parts: Iterator[Part], progress: Progress) -> None:
-    """Write all of it, then its indexes. ``must_be_empty`` was asked before."""
-    _everywhere(client, lambda rows, at: rows.replace_one({"_id": _MARK}, {}, True, session=at))
+    """Insert all documents, then build the indexes. The installation must be empty."""
+    _everywhere(
+        client, lambda rows, session: rows.replace_one({"_id": _MARK}, {}, True, session=session)
+    )
     _make_room(client, manifest)
     done = 0
     for part in parts:
@@ -66,35 +71,42 @@ def load(client: Client, manifest: Manifest, parts: Iterator[Part], progress: Pr
         rows.insert_many(part.documents(), ordered=False)
         done += len(part.data)
         progress(done, manifest.bytes)
-    for one in manifest.collections:
-        indexes = [_plain(index) for index in one["indexes"] if index["name"] != "_id_"]
+    for collection in manifest.collections:
+        indexes = [_plain(index) for index in collection["indexes"] if index["name"] != "_id_"]
         if indexes:
-            client[one["database"]].command("createIndexes", one["name"], indexes=indexes)
-    _everywhere(client, lambda rows, at: rows.delete_one({"_id": _MARK}, session=at))
+            client[collection["database"]].command(
+                "createIndexes", collection["name"], indexes=indexes
+            )
+    _everywhere(client, lambda rows, session: rows.delete_one({"_id": _MARK}, session=session))
 
 
 def _standing(client: Client, database: str) -> Iterator[str]:
-    """What people have put there: ``4 kindhours_volunteers.people``."""
+    """Describe each collection that holds user data, such as ``4 kindhours_volunteers.people``."""
     for name in sorted(client[database].list_collection_names()):
         if name not in _OF_ITSELF and (count := client[database][name].estimated_document_count()):
             yield f"{count:,} {database}.{name}"
 
 
 def _make_room(client: Client, manifest: Manifest) -> None:
-    """Only the marks stay, and all collections are made, with their options."""
+    """Delete everything but the restore markers, then create the backup's collections."""
     for database in DATABASES:
         for name in set(client[database].list_collection_names()) - {_FORMAT}:
             client[database].drop_collection(name)
         client[database][_FORMAT].delete_many({"_id": {"$ne": _MARK}})
-    for one in manifest.collections:
-        if one["name"] != _FORMAT:
-            client[one["database"]].create_collection(one["name"], **one["options"])
+    for collection in manifest.collections:
+        if collection["name"] != _FORMAT:
+            client[collection["database"]].create_collection(
+                collection["name"], **collection["options"]
+            )
 
 
 def _everywhere(
     client: Client, work: Callable[[Collection[Document], ClientSession], object]
 ) -> None:
-    """Change the mark in all databases at once, by everybody known: what came before is, too."""
+    """Change the marker in all databases in one transaction.
+
+    The majority write concern also makes all earlier writes durable.
+    """
 
     def change(session: ClientSession) -> None:
         for name in DATABASES:

@@ -1,7 +1,7 @@
-"""All databases as they were at one moment, whatever is written meanwhile.
+"""Read a consistent snapshot of all databases while writes continue.
 
-MongoDB keeps the past for some minutes (minSnapshotHistoryWindowInSeconds, 300). A copy that takes
-longer has it keep more, little by little, and puts the setting back at its end.
+MongoDB retains snapshot history for a few minutes (minSnapshotHistoryWindowInSeconds, 300). A
+longer backup extends that window step by step and resets it afterwards.
 """
 
 import time
@@ -23,56 +23,58 @@ _TOO_OLD, _UNAVAILABLE = 239, 246
 
 
 class MomentLost(Exception):
-    """Raised when the server no longer knows the moment; says what to do."""
+    """Raised when the snapshot has expired on the server; the message says what to do."""
 
 
 class Moment:
-    """``collections``: [{database, name, options, indexes}], as MongoDB lists them."""
+    """A snapshot of ``collections``: [{database, name, options, indexes}], as listed by MongoDB."""
 
     def __init__(self, client: Client, session: ClientSession, collections: list[Document]) -> None:
         self.collections = collections
         self._client = client
         self._session = session
-        self._past = _Past(client)
+        self._history = _Past(client)
 
     def formats(self) -> dict[str, int]:
-        """By database, what a program has to know. Raises Unfit where one is half restored."""
-        found = {}
-        for one in self.collections:
-            if one["name"] == COLLECTION:
-                name = one["database"]
+        """Return each database's format version. Raises Unfit if one is partly restored."""
+        versions = {}
+        for collection in self.collections:
+            if collection["name"] == COLLECTION:
+                name = collection["database"]
                 rows = self._client[name][COLLECTION].find({}, session=self._session)
                 records = {record["_id"]: record for record in rows}
                 if "restore" in records:
-                    raise Unfit(f"{name} is half restored: type `kindhours restore` again first")
-                found[name] = int(records["data"]["towards"]) if "data" in records else FIRST
-        return found
+                    raise Unfit(
+                        f"{name} is only partly restored: run `kindhours restore` again first"
+                    )
+                versions[name] = int(records["data"]["towards"]) if "data" in records else FIRST
+        return versions
 
     def parts(self) -> Iterator[Part]:
-        """Every document of every collection. Raises MomentLost."""
+        """Yield all documents of all collections, in batches. Raises MomentLost."""
         try:
-            for one in self.collections:
-                rows = self._client[one["database"]][one["name"]]
-                found = cast("Iterator[bytes]", rows.find_raw_batches({}, session=self._session))
-                for data in found:
-                    self._past.keep()
+            for collection in self.collections:
+                rows = self._client[collection["database"]][collection["name"]]
+                batches = cast("Iterator[bytes]", rows.find_raw_batches({}, session=self._session))
+                for data in batches:
+                    self._history.keep()
                     yield Part(rows.full_name, data)
-        except OperationFailure as trouble:
-            if trouble.code not in (_TOO_OLD, _UNAVAILABLE):
+        except OperationFailure as error:
+            if error.code not in (_TOO_OLD, _UNAVAILABLE):
                 raise
-            raise MomentLost(self._past.advice()) from None
+            raise MomentLost(self._history.advice()) from None
         finally:
-            self._past.forget()
+            self._history.forget()
 
 
 @contextmanager
 def at_one_moment(client: Client, databases: Sequence[str]) -> Iterator[Moment]:
-    """The moment is now."""
+    """Open a snapshot of the databases as they are now."""
     while True:
         before = _listed(client, databases)
         with client.start_session(snapshot=True) as session:
-            client[databases[0]]["format"].find_one(session=session)  # the first read chooses it
-            if _listed(client, databases) == before:  # else something came or went just then
+            client[databases[0]]["format"].find_one(session=session)  # pins the snapshot
+            if _listed(client, databases) == before:  # retry if collections changed meanwhile
                 yield Moment(client, session, before)
                 return
 
@@ -81,31 +83,33 @@ def _listed(client: Client, databases: Sequence[str]) -> list[Document]:
     return [
         {
             "database": name,
-            "name": one["name"],
-            "options": one["options"],
-            "indexes": [*client[name][one["name"]].list_indexes()],
+            "name": collection["name"],
+            "options": collection["options"],
+            "indexes": [*client[name][collection["name"]].list_indexes()],
         }
         for name in databases
-        for one in sorted(client[name].list_collections(), key=lambda one: str(one["name"]))
-        if not one["name"].startswith("system.")
+        for collection in sorted(
+            client[name].list_collections(), key=lambda collection: str(collection["name"])
+        )
+        if not collection["name"].startswith("system.")
     ]
 
 
 class _Past:
-    """How long the server keeps the past: twice as long whenever half of that is over."""
+    """The server's snapshot history window, doubled whenever half of it has elapsed."""
 
     def __init__(self, client: Client) -> None:
         self._admin = client.admin
         self._started = time.monotonic()
         self._before = self._seconds = self._ask()
-        self._may = True
+        self._can_extend = True
 
     def keep(self) -> None:
-        if self._may and time.monotonic() - self._started > self._seconds / 2:
+        if self._can_extend and time.monotonic() - self._started > self._seconds / 2:
             try:
                 self._set(self._seconds * 2)
-            except OperationFailure:  # a hosted server, or a user with few rights
-                self._may = False
+            except OperationFailure:  # a hosted server, or insufficient privileges
+                self._can_extend = False
 
     def forget(self) -> None:
         if self._seconds != self._before:
@@ -113,11 +117,12 @@ class _Past:
                 self._set(self._before)
 
     def advice(self) -> str:
-        if self._may:
-            return "the server was changed while it was copied: type it again"
+        if self._can_extend:
+            return "the server changed during the backup: run the command again"
         return (
-            f"the server keeps the past for {self._seconds} s, and copying took longer: start "
-            f"mongod with --setParameter {_WINDOW}=7200, or give a user who may set it"
+            "the backup took longer than the server's snapshot history of "
+            f"{self._seconds} s: start mongod with --setParameter {_WINDOW}=7200, or "
+            "connect as a user who may set it"
         )
 
     def _ask(self) -> int:

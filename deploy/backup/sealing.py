@@ -1,9 +1,9 @@
-"""A file of sealed blocks: who has not its key reads nothing, and nothing can be changed unseen.
+"""Authenticated encryption of backup files.
 
-The first line is text and says which key it needs: ``kindhours backup 1, key 2:1f3a5c7e9b0d2468``
-(the file's format, the key's version and mark). Then come libsodium's header and its stream of
-messages (XChaCha20-Poly1305, "secretstream"), a block each behind its length in four bytes. A
-block that was altered, moved or left out does not open; the last one is marked as the last.
+The first line is plain text: ``kindhours backup 1, key 2:1f3a5c7e9b0d2468`` (file format, key
+version and key fingerprint). A libsodium secretstream (XChaCha20-Poly1305) follows: its header,
+then the blocks, each prefixed with a four-byte length. Decryption fails if a block was altered,
+moved or removed. The last block is tagged as final.
 """
 
 import hashlib
@@ -26,11 +26,11 @@ _LAST = sodium.crypto_secretstream_xchacha20poly1305_TAG_FINAL
 
 
 class Unreadable(Exception):
-    """Raised when a file cannot be read; says why in one line."""
+    """Raised when a backup cannot be read; the message gives the reason in one line."""
 
 
 class Sealer:
-    """Writes blocks to ``out``, sealed with the newest of ``keys``."""
+    """A writer that encrypts blocks to ``out`` with the newest of ``keys``."""
 
     def __init__(self, out: BinaryIO, keys: Keys) -> None:
         version = max(keys)
@@ -41,15 +41,17 @@ class Sealer:
         out.write(line.encode() + header)
 
     def write(self, block: bytes, *, last: bool = False) -> None:
-        """A file without its ``last`` block is known as cut off."""
+        """Encrypt and write a block. A file without a ``last`` block is rejected as truncated."""
         tag = _LAST if last else _MORE
-        sealed = sodium.crypto_secretstream_xchacha20poly1305_push(self._state, block, None, tag)
-        self._out.write(len(sealed).to_bytes(_LENGTH_BYTES, "big"))
-        self._out.write(sealed)
+        ciphertext = sodium.crypto_secretstream_xchacha20poly1305_push(
+            self._state, block, None, tag
+        )
+        self._out.write(len(ciphertext).to_bytes(_LENGTH_BYTES, "big"))
+        self._out.write(ciphertext)
 
 
 def unsealed(source: BinaryIO, keys: Keys) -> Iterator[bytes]:
-    """The blocks of a file, each as soon as it is known to be right. Raises Unreadable."""
+    """Yield each block once it is decrypted and authenticated. Raises Unreadable."""
     key = _key_of(source.readline(_LONGEST_LINE), keys)
     state = sodium.crypto_secretstream_xchacha20poly1305_state()
     header = _read(source, sodium.crypto_secretstream_xchacha20poly1305_HEADERBYTES)
@@ -60,41 +62,43 @@ def unsealed(source: BinaryIO, keys: Keys) -> Iterator[bytes]:
         length = int.from_bytes(_read(source, _LENGTH_BYTES), "big")
         if length > LARGEST_BLOCK:
             raise _damaged(number)
-        sealed = _read(source, length)
+        ciphertext = _read(source, length)
         try:
-            block, tag = sodium.crypto_secretstream_xchacha20poly1305_pull(state, sealed)
+            block, tag = sodium.crypto_secretstream_xchacha20poly1305_pull(state, ciphertext)
         except CryptoError:
             raise _damaged(number) from None
         yield block
     if source.read(1):
-        raise Unreadable("something was added behind the end of this backup")
+        raise Unreadable("this backup has unexpected data after its end")
 
 
 def mark_of(key: bytes) -> str:
-    """By this a key is known without being told."""
+    """Return a fingerprint that identifies the key without revealing it."""
     return hashlib.sha256(b"kindhours backup" + key).hexdigest()[:16]
 
 
 def _key_of(line: bytes, keys: Keys) -> bytes:
-    found = _FIRST_LINE.fullmatch(line)
-    if found is None:
-        raise Unreadable("this is no backup of Kindhours")
-    if int(found[1]) > FORMAT:
+    match = _FIRST_LINE.fullmatch(line)
+    if match is None:
+        raise Unreadable("this is not a Kindhours backup")
+    if int(match[1]) > FORMAT:
         raise Unreadable("a newer release of Kindhours wrote this backup: restore it with that one")
-    version, mark = int(found[2]), found[3].decode()
+    version, fingerprint = int(match[2]), match[3].decode()
     if version not in keys:
-        raise Unreadable(f"it was sealed with version {version} of BACKUP_KEYS, which is not here")
-    if mark_of(keys[version]) != mark:
-        raise Unreadable(f"it was sealed with another key than version {version} of BACKUP_KEYS")
+        raise Unreadable(f"this backup needs version {version} of BACKUP_KEYS, which is missing")
+    if mark_of(keys[version]) != fingerprint:
+        raise Unreadable(
+            f"version {version} of BACKUP_KEYS is not the key that encrypted this backup"
+        )
     return keys[version]
 
 
 def _read(source: BinaryIO, length: int) -> bytes:
-    found = source.read(length)
-    if len(found) < length:
-        raise Unreadable("this backup is cut off: its end is missing")
-    return found
+    data = source.read(length)
+    if len(data) < length:
+        raise Unreadable("this backup is truncated: its end is missing")
+    return data
 
 
 def _damaged(number: int) -> Unreadable:
-    return Unreadable(f"this backup is damaged: block {number} is not as it was written")
+    return Unreadable(f"this backup is damaged: block {number} failed its integrity check")

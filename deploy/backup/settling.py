@@ -1,4 +1,4 @@
-"""After a restore: wait until all that was sent again is taken, and verify."""
+"""Wait for the replayed events to be consumed after a restore, then verify the data."""
 
 import time
 from datetime import datetime
@@ -12,34 +12,36 @@ from shared.messaging.connection import connection_to
 
 _LOOK_SECONDS = 0.5
 _IN_HAND_SECONDS = 5.0
-"""What a handler has in hand stands in no queue; so long it may take."""
+"""Time allowed for in-flight events, which queue lengths do not include."""
 _HELD_SECONDS = 30.0
-"""So long it may wait for what it needs to know first."""
+"""Time allowed for events that a handler defers until their prerequisites arrive."""
 
 
 class NobodyHears(Exception):
-    """Raised when the queues do not become shorter."""
+    """Raised when the queues stop draining."""
 
 
-def wait_until_taken(databases: Databases, amqp_uri: str, patience: float, tell: Tell) -> None:
-    """Raises NobodyHears when nothing moves for ``patience`` seconds."""
-    most = least = _waiting(amqp_uri)
-    moved = quiet = time.monotonic()
-    while time.monotonic() - quiet < _IN_HAND_SECONDS:
+def wait_until_taken(
+    databases: Databases, amqp_uri: str, patience: float, on_progress: Tell
+) -> None:
+    """Wait for the queues to drain. Raises NobodyHears after ``patience`` seconds of stalling."""
+    peak = lowest = _waiting(amqp_uri)
+    progressed_at = idle_since = time.monotonic()
+    while time.monotonic() - idle_since < _IN_HAND_SECONDS:
         waiting = _waiting(amqp_uri)
         if waiting or bus.published(databases):
-            quiet = time.monotonic()
-        if waiting < least or not waiting:
-            least, moved = waiting, time.monotonic()
-        if time.monotonic() - moved > patience:
+            idle_since = time.monotonic()
+        if waiting < lowest or not waiting:
+            lowest, progressed_at = waiting, time.monotonic()
+        if time.monotonic() - progressed_at > patience:
             raise NobodyHears
-        most = max(most, waiting)
-        tell(most - waiting, most)
+        peak = max(peak, waiting)
+        on_progress(peak - waiting, peak)
         time.sleep(_LOOK_SECONDS)
 
 
 def verified(databases: Databases, amqp_uri: str, evidence: Evidence) -> Verdict:
-    """What is found is looked for again for a while: what a handler holds stands in no queue."""
+    """Verify the data, retrying for a while because handlers may still hold deferred events."""
     until = time.monotonic() + _HELD_SECONDS
     while True:
         late = time.monotonic() > until
@@ -50,9 +52,9 @@ def verified(databases: Databases, amqp_uri: str, evidence: Evidence) -> Verdict
 
 
 def oldest_message(notifications: Db) -> datetime | None:
-    """Messages are forgotten with time: older facts have none, and need none."""
-    found = notifications["messages"].find_one({}, {"at": 1}, sort=[("at", 1)])
-    return found["at"] if found else None
+    """Return the time of the oldest message. Messages expire, so earlier events need none."""
+    message = notifications["messages"].find_one({}, {"at": 1}, sort=[("at", 1)])
+    return message["at"] if message else None
 
 
 def _waiting(amqp_uri: str) -> int:

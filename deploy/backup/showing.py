@@ -1,4 +1,4 @@
-"""How far it is: a bar in a terminal, a line at the end of each phase elsewhere."""
+"""Progress display: a bar in a terminal, otherwise one line per completed phase."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -15,17 +15,17 @@ from rich.progress import (
 )
 
 Tell = Callable[[int, int], None]
-"""Hears how much of how much is done; of 0 when nobody knows."""
+"""A callback that receives (done, total); the total is 0 if unknown."""
 
 
 @contextmanager
 def phase(console: Console, name: str) -> Iterator[Tell]:
-    """Shows a phase until its block ends."""
-    look = (TextColumn("{task.description}"), BarColumn(bar_width=28), TaskProgressColumn())
+    """Show a phase's progress until the block exits."""
+    columns = (TextColumn("{task.description}"), BarColumn(bar_width=28), TaskProgressColumn())
     times = (TimeElapsedColumn(), TimeRemainingColumn())
     started = time.monotonic()
     with Progress(
-        *look, *times, console=console, disable=not console.is_terminal, transient=True
+        *columns, *times, console=console, disable=not console.is_terminal, transient=True
     ) as bars:
         task = bars.add_task(name, total=None)
         yield lambda done, total: bars.update(task, completed=min(done, total), total=total or None)

@@ -1,4 +1,4 @@
-"""Write a running installation to a file that appears when it is whole."""
+"""Write the backup file of a running installation."""
 
 import os
 import sys
@@ -18,41 +18,41 @@ from shared.settings import Keys
 
 DATABASES = tuple(f"kindhours_{service}" for service in SERVICES)
 Progress = Callable[[int, int], object]
-"""Hears how many bytes of about how many are done."""
+"""A callback that receives the bytes done and the estimated total."""
 
 
 def write(
     out: BinaryIO, client: Client, keys: Keys, secrets: Mapping[str, str], progress: Progress
 ) -> tuple[Manifest, int]:
-    """The manifest, and how many documents were written. Raises MomentLost, Unfit."""
-    with at_one_moment(client, DATABASES) as moment:
+    """Write a backup; return its manifest and document count. Raises MomentLost, Unfit."""
+    with at_one_moment(client, DATABASES) as snapshot:
         size = sum(int(client[name].command("dbStats")["dataSize"]) for name in DATABASES)
-        now, formats = system_clock(), moment.formats()
-        manifest = Manifest(now, moment.collections, size, dict(secrets), formats)
-        sealer = Sealer(out, keys)
-        sealer.write(contents.opening(manifest))
+        now, formats = system_clock(), snapshot.formats()
+        manifest = Manifest(now, snapshot.collections, size, dict(secrets), formats)
+        writer = Sealer(out, keys)
+        writer.write(contents.opening(manifest))
         done = documents = 0
-        for part in moment.parts():
-            sealer.write(contents.middle(part))
+        for part in snapshot.parts():
+            writer.write(contents.middle(part))
             documents += contents.count(part.data)
             done += len(part.data)
             progress(done, size)
-        sealer.write(contents.ending(documents), last=True)
+        writer.write(contents.ending(documents), last=True)
     return manifest, documents
 
 
 @contextmanager
 def appearing(path: Path) -> Iterator[BinaryIO]:
-    """A file that gets its name when the block has ended well; ``-`` is standard output.
+    """Open a temporary file that is renamed to ``path`` on success; ``-`` is standard output.
 
-    Raises FileExistsError: a backup takes no other's place.
+    Raises FileExistsError rather than overwrite a backup.
     """
     if str(path) == "-":
         yield sys.stdout.buffer
         sys.stdout.buffer.flush()
         return
     if path.exists():
-        raise FileExistsError(f"{path} is there already")
+        raise FileExistsError(f"{path} already exists")
     handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.", suffix=".part")
     try:
         with os.fdopen(handle, "wb") as out:

@@ -1,1 +1,1 @@
-"""The commands of ``kindhours``: one file each, with the function ``command`` in it."""
+"""The ``kindhours`` subcommands. Each module defines a ``command``."""

@@ -1,4 +1,4 @@
-"""``kindhours backup``: everything at one moment, in one sealed file."""
+"""``kindhours backup``: write a snapshot of all data to one encrypted file."""
 
 from datetime import datetime
 from pathlib import Path
@@ -20,10 +20,11 @@ from shared.storage.format import Unfit
 @click.command("backup")
 @click.argument("file", type=click.Path(path_type=Path, allow_dash=True))
 def command(file: Path) -> None:
-    """Write all data to FILE while people work, sealed with BACKUP_KEYS.
+    """Back up all data to an encrypted FILE, without downtime.
 
-    FILE appears when it is whole. A folder gets a file named by the time; - is standard output.
-    Not in it are the secrets: keep them elsewhere, or nobody can read it. See docs/operate.md.
+    FILE is created only when the backup is complete. Pass a folder for a timestamped file, or - for
+    standard output. The backup is encrypted with BACKUP_KEYS and does not include the secrets:
+    store them separately, or it cannot be read. See docs/operate.md.
     """
     console = Console(stderr=True, highlight=False)
     secrets = kept.secrets()
@@ -34,11 +35,13 @@ def command(file: Path) -> None:
         with (
             interruptible("interrupted: nothing was written"),
             MongoClient[Document](running().mongo_uri, appname="backup") as client,
-            phase(console, "copying") as tell,
+            phase(console, "copying") as on_progress,
             appearing(file) as out,
         ):
-            manifest, documents = write(out, client, keys, kept.marks(secrets), tell)
-    except (MomentLost, Unfit, OSError) as trouble:
-        raise click.ClickException(str(trouble)) from None
+            manifest, documents = write(out, client, keys, kept.marks(secrets), on_progress)
+    except (MomentLost, Unfit, OSError) as error:
+        raise click.ClickException(str(error)) from None
     size = "" if str(file) == "-" else f", {file.stat().st_size / 1e6:,.1f} MB"
-    console.print(f"{file}: {documents:,} documents of {manifest.at:%Y-%m-%d %H:%M:%S} UTC{size}")
+    console.print(
+        f"{file}: {documents:,} documents as of {manifest.at:%Y-%m-%d %H:%M:%S} UTC{size}"
+    )

@@ -1,4 +1,4 @@
-"""``kindhours certificate check``: whether a certificate is genuine, without any network."""
+"""``kindhours certificate check``: verify a certificate's signature offline."""
 
 import sys
 from pathlib import Path
@@ -11,7 +11,7 @@ from services.hours.views.certificates.offline import Forged, read_key, verify_f
 
 @click.group("certificate")
 def command() -> None:
-    """Look at certificates of service."""
+    """Verify service certificates offline."""
 
 
 @command.command("check")
@@ -21,31 +21,31 @@ def command() -> None:
     "key_file",
     required=True,
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help="The organisation's public key: GET /api/v1/certificates/keys/<id>.pem, once.",
+    help="The organisation's public key, from GET /api/v1/certificates/keys/<id>.pem.",
 )
 def check(what: str, key_file: Path) -> None:
-    """Check WHAT: a certificate's PDF, a file with the text of its second QR code, that text
-    itself, or - for standard input.
+    """Verify a certificate's signature.
 
-    Genuine means: signed with this key, and not a byte changed since. Whether the certificate
-    still stands, only its page can say.
+    WHAT is the PDF, the text of its second QR code, a file with that text, or - for standard input.
+    Genuine means signed with this key and unchanged since. Only the verification page shows whether
+    the certificate is still valid.
     """
     try:
         key = read_key(key_file.read_bytes())
-        found = _read(what)
-        if found.startswith(b"%PDF"):
-            text = verify_file(found, key)
+        content = _read(what)
+        if content.startswith(b"%PDF"):
+            text = verify_file(content, key)
         else:
-            text = verify_text(found.decode().removesuffix("\n"), key)
-    except (NotSigned, Forged, UnicodeDecodeError) as fault:
-        raise click.ClickException(f"NOT GENUINE 不可信: {fault}") from None
+            text = verify_text(content.decode().removesuffix("\n"), key)
+    except (NotSigned, Forged, UnicodeDecodeError) as error:
+        raise click.ClickException(f"NOT GENUINE 不可信: {error}") from None
     click.secho("GENUINE 真实", fg="green", bold=True)
     click.echo(text.rpartition("\n")[0])
 
 
-def _read(what: str) -> bytes:
-    if what == "-":
+def _read(source: str) -> bytes:
+    if source == "-":
         return sys.stdin.buffer.read()
-    if "\n" not in what and Path(what).is_file():
-        return Path(what).read_bytes()
-    return what.encode()
+    if "\n" not in source and Path(source).is_file():
+        return Path(source).read_bytes()
+    return source.encode()

@@ -9,7 +9,7 @@ from deploy.settings_check import find_problems
 
 @click.command("check-settings")
 def command() -> None:
-    """Check the settings in the environment and name all bad ones in one line."""
+    """Validate the settings in the environment."""
     if problems := find_problems(os.environ):
         raise click.ClickException("; ".join(problems))
     click.echo("The settings are valid.")

@@ -1,4 +1,4 @@
-"""``kindhours dead-letters``: what handlers could not take."""
+"""``kindhours dead-letters``: manage events that handlers failed to process."""
 
 import click
 from kombu import Connection
@@ -13,21 +13,21 @@ HANDLER = click.argument("handler", type=click.Choice(list(HEARS)))
 
 @click.group("dead-letters")
 def command() -> None:
-    """List dead letters, read them, send them again."""
+    """List, read and resend events that failed processing."""
 
 
 @command.command("list")
 def list_() -> None:
-    """How many dead letters each handler has."""
+    """Count the dead letters of each handler."""
     for handler, count in dead_letters.count(_connection()).items():
         click.echo(f"{count:>8}  {handler}")
 
 
 @command.command()
 @HANDLER
-@click.option("--most", default=20, show_default=True, help="Read no more than so many.")
+@click.option("--most", default=20, show_default=True, help="Maximum number to show.")
 def read(handler: str, most: int) -> None:
-    """Show dead letters with their reasons; they stay where they are."""
+    """Show dead letters and their errors without removing them."""
     for letter in dead_letters.read(_connection(), handler, most):
         click.secho(f"{letter.at}  {letter.reason}", bold=True)
         click.echo(letter.body)
@@ -35,11 +35,11 @@ def read(handler: str, most: int) -> None:
 
 @command.command()
 @HANDLER
-@click.option("--event", "event_id", help="Only the event of this id.")
+@click.option("--event", "event_id", help="Resend only the event with this ID.")
 def resend(handler: str, event_id: str | None) -> None:
-    """Give dead letters to their handler again, when what was wrong is mended."""
+    """Resend dead letters once the cause is fixed."""
     sent = dead_letters.resend(_connection(), handler, event_id=event_id)
-    click.echo(f"sent {sent} again to {handler}")
+    click.echo(f"resent {sent} to {handler}")
 
 
 def _connection() -> Connection:

@@ -1,4 +1,4 @@
-"""``kindhours declare``: the topology, before anything new is deployed."""
+"""``kindhours declare``: create the RabbitMQ topology before a deployment."""
 
 import click
 
@@ -8,6 +8,6 @@ from deploy.local.reach import running
 
 @click.command("declare")
 def command() -> None:
-    """Create the exchanges and queues of the bus; repeatable."""
+    """Create the RabbitMQ exchanges and queues. Safe to rerun."""
     for handler in declare(running().amqp_uri):
         click.echo(f"queue {handler}")

@@ -1,4 +1,4 @@
-"""``kindhours demo``: a county's season on servers of its own."""
+"""``kindhours demo``: simulate a season of activities on temporary servers."""
 
 from deploy.demo.main import command
 

@@ -1,4 +1,4 @@
-"""``kindhours deploy``: run every part by systemd or Kubernetes."""
+"""``kindhours deploy``: generate deployment files for systemd or Kubernetes."""
 
 import os
 import re
@@ -30,24 +30,24 @@ _LOG = {
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
     default=".env",
     show_default=True,
-    help="The settings, as for compose.",
+    help="The settings file, in the format used for Docker Compose.",
 )
 def command(kind: str, folder: Path, settings: Path) -> None:
-    """Write into FOLDER what systemd or Kubernetes needs to run every part.
+    """Write systemd or Kubernetes deployment files to FOLDER.
 
-    Starts nothing. Typed again, it takes over what has changed in the settings.
+    Starts nothing. Run it again after changing the settings.
     """
     names = re.findall(r"^#? ?([A-Z_]+)=", EXAMPLE.read_text(), re.MULTILINE)
-    for name in names:  # what the file does not say is not said
+    for name in names:  # only the file counts, not the environment
         os.environ.pop(name, None)
     env = Env()
     env.read_env(settings, recurse=False)
-    known = {name: value for name in names if (value := env.str(name, ""))}
-    if problems := find_problems(known):
+    values = {name: value for name in names if (value := env.str(name, ""))}
+    if problems := find_problems(values):
         raise click.ClickException(f"{settings}: {'; '.join(problems)}")
     try:
-        elsewhere.write(kind, folder, known)
-    except elsewhere.Unfit as trouble:
-        raise click.ClickException(f"{settings}: {trouble}") from None
+        elsewhere.write(kind, folder, values)
+    except elsewhere.Unfit as error:
+        raise click.ClickException(f"{settings}: {error}") from None
     click.echo(f"{folder} is ready. Next: {_NEXT[kind].format(folder)}")
     click.echo(f"A new installation then logs its set-up link: {_LOG[kind]} | grep setup_link")

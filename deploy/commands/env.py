@@ -1,4 +1,4 @@
-"""``kindhours env``: how to talk to the running stack from a shell."""
+"""``kindhours env``: print the running stack's URLs as environment variables."""
 
 import shlex
 
@@ -9,8 +9,15 @@ from deploy.local.reach import running
 
 @click.command("env")
 def command() -> None:
-    """Print the environment of an operator: eval "$(./kindhours env)"."""
-    at = running()
-    found = {"KINDHOURS_URL": at.url, "MONGO_URI": at.mongo_uri, "AMQP_URI": at.amqp_uri}
-    for name, value in found.items():
+    """Print the connection settings as shell exports.
+
+    Load them with: eval "$(./kindhours env)"
+    """
+    endpoints = running()
+    variables = {
+        "KINDHOURS_URL": endpoints.url,
+        "MONGO_URI": endpoints.mongo_uri,
+        "AMQP_URI": endpoints.amqp_uri,
+    }
+    for name, value in variables.items():
         click.echo(f"export {name}={shlex.quote(value)}")

@@ -1,4 +1,4 @@
-"""``kindhours example``: the small county a first start begins with, and the way out of it."""
+"""``kindhours example``: remove the example data created at the first start."""
 
 import click
 
@@ -11,41 +11,43 @@ from deploy.local.run_file import AlreadyRunning
 from deploy.verify.reading import open_databases
 
 _HAVE_HOURS = (
-    "the example stays: {} of the people you added have hours here, and those are never thrown "
-    "away. Begin beside it instead: KINDHOURS_DATA=FOLDER kindhours run --no-example"
+    "cannot remove the example: hours are recorded for {} of the people you added, and "
+    "hours are never deleted. Use a new folder instead: KINDHOURS_DATA=FOLDER kindhours "
+    "run --no-example"
 )
 
 
 @click.group("example")
 def command() -> None:
-    """The small county that a new installation begins with."""
+    """Manage the example data of a new installation."""
 
 
 @command.command("remove")
 def remove() -> None:
-    """Begin anew without it, with the organisations, people, teams and settings you added.
+    """Remove the example data.
 
-    Activities, sign-ups and messages go. Refused once people you added have hours.
+    Keeps the organisations, people, teams and settings you added. Deletes all activities, sign-ups
+    and messages. Fails if people you added have hours.
     """
-    known = note.read(STATE)
-    if known is None or not known.made:
-        raise click.ClickException("there is no example here")
+    manifest = note.read(STATE)
+    if manifest is None or not manifest.made:
+        raise click.ClickException("this installation has no example data")
     if not kept.waits(STATE):
         try:
-            kept.keep(STATE, _staying(known))
-        except AlreadyRunning as trouble:
-            raise click.ClickException(f"{trouble}: end it first, with Ctrl-C") from None
-        except (StartFailed, OSError) as trouble:
-            raise click.ClickException(str(trouble)) from None
-    found = kept.read(STATE)
-    counts = ", ".join(f"{name} {len(found[name])}" for name in TREE)
-    click.echo(f"The next start begins without the example. What stays: {counts}; your settings.")
+            kept.keep(STATE, _staying(manifest))
+        except AlreadyRunning as error:
+            raise click.ClickException(f"{error}: stop it first with Ctrl-C") from None
+        except (StartFailed, OSError) as error:
+            raise click.ClickException(str(error)) from None
+    user_data = kept.read(STATE)
+    counts = ", ".join(f"{name} {len(user_data[name])}" for name in TREE)
+    click.echo(f"The example will be removed at the next start. Kept: {counts}; your settings.")
 
 
-def _staying(known: note.Note) -> kept.Kept:
+def _staying(manifest: note.Note) -> kept.Kept:
     with standing_mongo(STATE) as uri:
         databases = open_databases(uri)
         with databases.hours.client:
-            if people := people_with_hours(databases, known.ids):
+            if people := people_with_hours(databases, manifest.ids):
                 raise click.ClickException(_HAVE_HOURS.format(people))
-            return choose(databases, known.ids)
+            return choose(databases, manifest.ids)

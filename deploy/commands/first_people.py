@@ -1,4 +1,4 @@
-"""``kindhours first-people``: how an installation begins, where `kindhours run` does not."""
+"""``kindhours first-people``: create the initial accounts outside ``kindhours run``."""
 
 import click
 
@@ -6,10 +6,15 @@ from deploy import first_people
 
 
 @click.command("first-people")
-@click.option("--passwords", envvar="FIRST_PASSWORDS", required=True, help="By role, as JSON.")
-@click.option("--office", envvar="FIRST_OFFICE", default="", help="Whose it is, as JSON.")
+@click.option("--passwords", envvar="FIRST_PASSWORDS", required=True, help="JSON, by role.")
+@click.option(
+    "--office", envvar="FIRST_OFFICE", default="", help=("Your office's details, as JSON.")
+)
 def command(passwords: str, office: str) -> None:
-    """Create the initial organisations and accounts without a browser; print the accounts."""
+    """Create the initial organisations and accounts.
+
+    Needs no browser. Prints the accounts.
+    """
     try:
         click.echo(first_people.begin(passwords, office))
     except first_people.BadSetting as error:

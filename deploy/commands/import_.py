@@ -1,4 +1,4 @@
-"""``kindhours import``: somebody's list, over the HTTP API of a running stack."""
+"""``kindhours import``: import a spreadsheet through the HTTP API of a running stack."""
 
 import time
 from pathlib import Path
@@ -22,16 +22,18 @@ _EXAMPLES = ROOT / "docs" / "examples" / "imports"
 
 @click.group("import")
 @click.option(
-    "--url", envvar="KINDHOURS_URL", help="Address of the system.  [default: the one here]"
+    "--url", envvar="KINDHOURS_URL", help="URL of the installation.  [default: the local one]"
 )
-@click.option("--phone", envvar="KINDHOURS_PHONE", help="Whose sign-in; asked for when missing.")
-@click.option("--password", envvar="KINDHOURS_PASSWORD", help="Asked for when missing.")
+@click.option(
+    "--phone", envvar="KINDHOURS_PHONE", help=("Phone to sign in with; prompts if omitted.")
+)
+@click.option("--password", envvar="KINDHOURS_PASSWORD", help="Prompts if omitted.")
 @click.option("--language", type=click.Choice(("zh", "en")), default="en", show_default=True)
 @click.pass_context
 def command(context: click.Context, /, language: str, **sign_in: str | None) -> None:
-    """Bring in volunteers or activities from a CSV or XLSX file, as a coordinator.
+    """Import volunteers or activities from a CSV or XLSX file.
 
-    See docs/lists.md for mapping files.
+    Requires a coordinator's account. See docs/lists.md for mapping files.
     """
     context.obj = Client(language=language, **sign_in)
 
@@ -41,14 +43,14 @@ def command(context: click.Context, /, language: str, **sign_in: str | None) -> 
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.pass_obj
 def template(client: "Client", kind: str, file: Path) -> None:
-    """Save an empty table to FILE: with drop-downs as .xlsx, or as .csv."""
+    """Save a template as .xlsx (with drop-downs) or .csv."""
     client.sign_in()
     client.save(f"imports/{kind}/template", file)
     click.echo(f"saved {file}")
 
 
 class Mapping(click.Path):
-    """A file, or one of the examples by its name."""
+    """A parameter type that accepts a mapping file or the name of a bundled example."""
 
     def convert(self, value: Any, *more: Any) -> Any:
         example = _EXAMPLES / f"{value}.toml"
@@ -60,16 +62,16 @@ def _importing(kind: str) -> click.Command:
     @click.option(
         "--mapping",
         type=Mapping(exists=True, dir_okay=False, path_type=Path),
-        help="How the file's columns become ours (TOML or JSON), or the name of an example: "
+        help="Column mapping file (TOML or JSON), or the name of an example: "
         + ", ".join(sorted(example.stem for example in _EXAMPLES.glob("*.toml"))),
     )
-    @click.option("--organisation", help="Id of the organisation.  [default: your own]")
-    @click.option("--dry-run", is_flag=True, help="Examine everything, write nothing.")
-    @click.option("--accept-valid", is_flag=True, help="Let the right rows in without the rest.")
+    @click.option("--organisation", help="Organisation ID.  [default: your own]")
+    @click.option("--dry-run", is_flag=True, help="Validate the file without importing it.")
+    @click.option("--accept-valid", is_flag=True, help="Import valid rows and skip the rest.")
     @click.option(
         "--problems",
         type=click.Path(dir_okay=False, path_type=Path),
-        help="Where the error sheet goes (.xlsx or .csv).  [default: beside FILE]",
+        help="Where to save the error report (.xlsx or .csv).  [default: beside FILE]",
     )
     @click.pass_obj
     def run(
@@ -90,7 +92,7 @@ def _importing(kind: str) -> click.Command:
         job = client.follow(kind, client.start(kind, file, mapping, form))
         _report(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
 
-    run.__doc__ = f"Bring in {kind} from FILE."
+    run.__doc__ = f"Import {kind} from FILE."
     return click.command(kind)(run)  # fmt: skip
 
 
@@ -99,35 +101,31 @@ command.add_command(_importing("activities"))
 
 
 def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) -> None:
-    verb = "came in" if job["state"] == "done" and not job["dry_run"] else "would come in"
+    verb = "imported" if job["state"] == "done" and not job["dry_run"] else "would be imported"
     click.echo(
-        f"{_rows(job['accepted'])} {verb}, {_are(job['repeated'])} here already, "
-        f"{job['refused']} refused, {job['skipped']} skipped by the mapping"
+        f"{_rows(job['accepted'])} {verb}, {job['repeated']} already present, "
+        f"{job['refused']} rejected, {job['skipped']} skipped by the mapping"
     )
     if job["ignored"]:
-        click.echo(f"columns nobody reads: {', '.join(job['ignored'])}")
-    for one in job["left_out"]:
-        click.echo(f"not read: {one[client.language]}")
-    for one in job["mistakes"][:_MOST_SHOWN]:
-        click.echo(f"row {one['rows']}, {one['column']}: {one[client.language]}")
+        click.echo(f"ignored columns: {', '.join(job['ignored'])}")
+    for problem in job["left_out"]:
+        click.echo(f"not read: {problem[client.language]}")
+    for problem in job["mistakes"][:_MOST_SHOWN]:
+        click.echo(f"row {problem['rows']}, {problem['column']}: {problem[client.language]}")
     if job["refused"]:
         client.save(f"imports/{kind}/{job['id']}/problems", problems)
-        click.echo(f"what is wrong with them: {problems}")
+        click.echo(f"error report: {problems}")
     if job["state"] != "done":
-        why = "mend the rows, or use --accept-valid" if job["state"] == "refused" else "it failed"
-        raise click.ClickException(f"nothing was written: {why}")
+        reason = "fix the rows, or use --accept-valid" if job["state"] == "refused" else "it failed"
+        raise click.ClickException(f"nothing was written: {reason}")
 
 
 def _rows(count: int) -> str:
     return "1 row" if count == 1 else f"{count} rows"
 
 
-def _are(count: int) -> str:
-    return "1 is" if count == 1 else f"{count} are"
-
-
 class Client:
-    """Speaks to the API; refusals become the command's error."""
+    """An API client that raises error responses as ClickException."""
 
     def __init__(
         self, *, url: str | None, phone: str | None, password: str | None, language: str
@@ -139,26 +137,28 @@ class Client:
         self._http.headers["Accept-Language"] = language
 
     def sign_in(self) -> None:
-        """Asks on the terminal for what is missing. Raises ClickException when nothing runs."""
+        """Sign in, prompting for missing credentials. Raises ClickException on failure."""
         url, phone, password = self._given
-        found = url or run_file.read(STATE).url
-        if not found:
-            raise click.ClickException("nothing runs here: `kindhours run`, or give --url")
-        self._url = f"{found.rstrip('/')}/api/v1/"
+        base_url = url or run_file.read(STATE).url
+        if not base_url:
+            raise click.ClickException(
+                "Kindhours is not running: use `kindhours run`, or pass --url"
+            )
+        self._url = f"{base_url.rstrip('/')}/api/v1/"
         fields = {
             "phone": phone or click.prompt("Phone"),
             "password": password or click.prompt("Password", hide_input=True),
         }
-        answer = self._ask("POST", "sessions", json=fields)
-        self._http.headers["Authorization"] = f"Bearer {answer.json()['access_token']}"
+        response = self._ask("POST", "sessions", json=fields)
+        self._http.headers["Authorization"] = f"Bearer {response.json()['access_token']}"
 
     def organisation(self) -> str:
-        """The one organisation the person coordinates."""
+        """Return the ID of the only organisation that the user coordinates."""
         roles = self._ask("GET", "volunteers/me").json()["roles"]
-        mine = {r["organisation_id"] for r in roles if r["role"] in _MAY_IMPORT}
-        if len(mine) != 1:
-            raise click.ClickException("say for which organisation: --organisation ID")
-        return str(mine.pop())
+        organisation_ids = {r["organisation_id"] for r in roles if r["role"] in _MAY_IMPORT}
+        if len(organisation_ids) != 1:
+            raise click.ClickException("specify the organisation with --organisation ID")
+        return str(organisation_ids.pop())
 
     def start(
         self, kind: str, file: Path, mapping: Path | None, form: dict[str, str]
@@ -166,20 +166,22 @@ class Client:
         files = {"file": (file.name, file.read_bytes())}
         if mapping:
             files["mapping"] = (mapping.name, mapping.read_bytes())
-        answer = self._ask("POST", f"imports/{kind}", data=form, files=files)
-        return dict(answer.json())
+        response = self._ask("POST", f"imports/{kind}", data=form, files=files)
+        return dict(response.json())
 
     def follow(self, kind: str, job: dict[str, Any]) -> dict[str, Any]:
-        """Show the progress until the job ends. Gives up when it does not move for a minute."""
-        look = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn())
-        with Progress(*look, TimeElapsedColumn(), console=Console(stderr=True)) as progress:
+        """Show progress until the job ends. Gives up after a minute without progress."""
+        columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn())
+        with Progress(*columns, TimeElapsedColumn(), console=Console(stderr=True)) as progress:
             task = progress.add_task(f"importing {kind}", total=job["total"])
-            seen, until = None, 0.0
+            seen, deadline = None, 0.0
             while job["state"] in ("waiting", "writing"):
-                if (now := [job.get(one) for one in ("state", "done", "written")]) != seen:
-                    seen, until = now, time.monotonic() + _PATIENCE_SECONDS
-                elif time.monotonic() > until:
-                    raise click.ClickException(f"job {job['id']} waits: does the worker run?")
+                if (now := [job.get(field) for field in ("state", "done", "written")]) != seen:
+                    seen, deadline = now, time.monotonic() + _PATIENCE_SECONDS
+                elif time.monotonic() > deadline:
+                    raise click.ClickException(
+                        f"job {job['id']} has stalled: check that the worker is running"
+                    )
                 time.sleep(0.2)
                 job = self._ask("GET", f"imports/{kind}/{job['id']}").json()
                 progress.update(task, completed=job["done"])
@@ -191,10 +193,10 @@ class Client:
 
     def _ask(self, method: str, path: str, **more: Any) -> requests.Response:
         try:
-            answer = self._http.request(method, self._url + path, timeout=60, **more)
-            if answer.ok:
-                return answer
-            problem = answer.json()
+            response = self._http.request(method, self._url + path, timeout=60, **more)
+            if response.ok:
+                return response
+            problem = response.json()
         except (requests.RequestException, ValueError):
-            raise click.ClickException(f"{self._url} does not answer as Kindhours does") from None
-        raise click.ClickException(str(problem.get("detail", answer.status_code)))
+            raise click.ClickException(f"no valid Kindhours response from {self._url}") from None
+        raise click.ClickException(str(problem.get("detail", response.status_code)))

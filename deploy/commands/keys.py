@@ -1,4 +1,4 @@
-"""``kindhours keys``: which keys are in use, and how one is changed."""
+"""``kindhours keys``: list and rotate the encryption and signing keys."""
 
 import click
 from rich.console import Console
@@ -18,97 +18,103 @@ from services.volunteers.store.sealing import KeyRetired
 @click.group("keys", invoke_without_command=True)
 @click.pass_context
 def command(context: click.Context) -> None:
-    """Show which versions of each key there are, and how many records lie under them.
+    """List key versions and their record counts.
 
-    The exit code is 1 when a key is missing that data needs. See docs/operate.md.
+    Exits with 1 if a key that the data needs is missing. See docs/operate.md.
     """
     if context.invoked_subcommand is not None:
         return
-    known, uses = kept.secrets(), used(database_of)
-    table = Table("key", "setting", "versions", "records under them", "")
+    secrets, uses = kept.secrets(), used(database_of)
+    table = Table("key", "setting", "versions", "records", "")
     for key, setting in SETTINGS.items():
-        told = (
-            _told(key, known, uses.get(setting)) if setting in known else ("", "", "unknown here")
+        cells = (
+            _told(key, secrets, uses.get(setting)) if setting in secrets else ("", "", "not set")
         )
-        table.add_row(key, setting, *told)
+        table.add_row(key, setting, *cells)
     Console(highlight=False).print(table)
-    if lost := [name for name in kept.SEALING if name in known and _lost(name, known, uses[name])]:
-        raise click.ClickException(f"data needs older versions of {', '.join(lost)}: put them back")
+    if lost := [
+        name for name in kept.SEALING if name in secrets and _lost(name, secrets, uses[name])
+    ]:
+        raise click.ClickException(
+            f"the data needs older versions of {', '.join(lost)}: restore them"
+        )
 
 
 @command.command("rotate")
 @click.argument("key", type=click.Choice(list(SETTINGS)))
 def rotate(key: str) -> None:
-    """Take the next step of changing KEY; it says what to do then.
+    """Run the next rotation step for KEY.
 
-    Where the secrets lie in an .env, it prints the lines to change there.
+    Prints what to do next and, if the secrets are in an .env file, the lines to change.
     """
-    known, setting = kept.secrets(), SETTINGS[key]
-    if setting not in known:
-        raise click.ClickException(f"{setting} is not known here")
-    if under_way(key, known):
+    secrets, setting = kept.secrets(), SETTINGS[key]
+    if setting not in secrets:
+        raise click.ClickException(f"{setting} is not set")
+    if under_way(key, secrets):
         kept.must_be_known()
     try:
         if key == "identity" and files_wait(database_of):
-            raise NotYet("an import is under way, sealed with the key of now: try again after it")
-        step = next_step(key, known, used(database_of) if setting in kept.SEALING else {})
-    except NotYet as wait:
-        raise click.ClickException(str(wait)) from None
+            raise NotYet(
+                "a running import is encrypted with the current key: try again when it ends"
+            )
+        step = next_step(key, secrets, used(database_of) if setting in kept.SEALING else {})
+    except NotYet as error:
+        raise click.ClickException(str(error)) from None
     if kept.keep(step.secrets):
-        click.echo("The secrets are changed: keep a copy of them elsewhere.", err=True)
+        click.echo("The secrets have changed: keep a copy of them elsewhere.", err=True)
     else:
-        click.echo("Change these lines where the secrets lie, and keep a copy elsewhere:", err=True)
+        click.echo("Change these lines in your secrets file, and keep a copy elsewhere:", err=True)
         for name, value in step.secrets.items():
             click.echo(f"{name}={_quoted(value)}")
-    click.echo(f"Start all services again. {step.then}", err=True)
+    click.echo(f"Restart all services. {step.then}", err=True)
 
 
 @command.command("renew")
 def renew() -> None:
-    """Seal all records with the newest keys now; cut off, it is typed again."""
+    """Re-encrypt records with the newest keys. Safe to rerun."""
     kept.must_be_known()
-    known, done = kept.secrets(), 0
-    keys = {name: kept.keys_called(name, known) for name in kept.SEALING}
-    total = sum(one.left(keys[name]) for name, one in used(database_of).items())
+    secrets, done = kept.secrets(), 0
+    keys = {name: kept.keys_called(name, secrets) for name in kept.SEALING}
+    total = sum(usage.left(keys[name]) for name, usage in used(database_of).items())
     try:
         with (
-            interruptible("interrupted: the workers go on with it by and by"),
-            phase(Console(stderr=True, highlight=False), "sealing anew") as tell,
+            interruptible("interrupted: the workers will continue in the background"),
+            phase(Console(stderr=True, highlight=False), "re-encrypting") as on_progress,
         ):
-            for more in renewed(database_of, *keys.values()):
-                done += more
-                tell(done, max(done, total))
-    except (KeyRetired, MasterKeyMissing, KeyMissing) as lost:
-        raise click.ClickException(f"{lost}: put it back") from None
-    click.echo(f"{done:,} records sealed anew")
+            for count in renewed(database_of, *keys.values()):
+                done += count
+                on_progress(done, max(done, total))
+    except (KeyRetired, MasterKeyMissing, KeyMissing) as error:
+        raise click.ClickException(f"{error}: restore the key") from None
+    click.echo(f"records re-encrypted: {done:,}")
 
 
-def _told(key: str, known: dict[str, str], use: Used | None) -> tuple[str, str, str]:
-    """Versions, records under them, and how far a change is."""
+def _told(key: str, secrets: dict[str, str], usage: Used | None) -> tuple[str, str, str]:
+    """Return a key's table cells: versions, record counts and rotation status."""
     if key in ("tokens", "codes"):
-        held = tokens_hold(known) if key == "tokens" else 1 + bool(known.get(BEFORE))
+        valid_count = tokens_hold(secrets) if key == "tokens" else 1 + bool(secrets.get(BEFORE))
         return (
-            f"{held} hold{'s' * (held == 1)}",
+            f"{valid_count} valid",
             "",
-            "changing: rotate goes on" * under_way(key, known),
+            "rotating: run rotate again" * under_way(key, secrets),
         )
-    keys = kept.keys_called(SETTINGS[key], known)
+    keys = kept.keys_called(SETTINGS[key], secrets)
     versions = ", ".join(map(str, sorted(keys)))
-    if use is None:
-        return versions, "", f"{max(keys)} seals new ones"
-    under = ", ".join(f"{version}: {count:,}" for version, count in sorted(use.under.items()))
-    if left := use.left(keys):
-        return versions, under, f"{left:,} to be sealed anew"
-    return versions, under, "done: rotate takes the old one away" if len(keys) > 1 else ""
+    if usage is None:
+        return versions, "", f"{max(keys)} is current"
+    counts = ", ".join(f"{version}: {count:,}" for version, count in sorted(usage.under.items()))
+    if left := usage.left(keys):
+        return versions, counts, f"{left:,} to re-encrypt"
+    return versions, counts, "done: rotate removes the old key" if len(keys) > 1 else ""
 
 
-def _lost(setting: str, known: dict[str, str], use: Used) -> bool:
-    """An index is made anew from the number; nothing else can be."""
-    keys = kept.keys_called(setting, known)
-    return setting != "BLIND_INDEX_KEYS" and not use.under.keys() <= keys.keys()
+def _lost(setting: str, secrets: dict[str, str], usage: Used) -> bool:
+    """Check whether records need a missing key version. Blind indexes can be rebuilt without."""
+    keys = kept.keys_called(setting, secrets)
+    return setting != "BLIND_INDEX_KEYS" and not usage.under.keys() <= keys.keys()
 
 
 def _quoted(value: str | None) -> str:
-    """As an .env has it."""
+    """Quote a value for an .env file."""
     lines = (value or "").replace("\n", "\\n")
     return f'"{lines}"' if "\\n" in lines else lines

@@ -1,4 +1,4 @@
-"""``kindhours ledger``: whether the books of the hour bank are sound, and their balances anew."""
+"""``kindhours ledger``: verify the ledgers and rebuild balances from their journals."""
 
 import os
 import socket
@@ -24,35 +24,36 @@ _SHOWN = 1_000
 
 @click.group("ledger")
 def command() -> None:
-    """The two books of the hour bank: the service record and the time currency."""
+    """Verify or rebuild the hours and time-credit ledgers."""
 
 
 @command.command("verify")
 def verify() -> None:
-    """Check chains, seals, sums, balances and evidence; exit code 1 names each fault.
+    """Check hash chains, signatures, balances and evidence.
 
-    Everything is read as it was at one moment, so the bank may go on working.
+    Lists the faults and exits with 1 if there are any. Reads a snapshot, so the services can keep
+    running.
     """
     console = Console(highlight=False, emoji=False)
     with at_one_moment(_databases()) as databases:
         faults = _walk(steps(databases), console)
     if faults:
-        raise click.ClickException(f"{faults:,} faults")
-    console.print("[green]✓[/] 两本账相符 · both books are sound")
+        raise click.ClickException(f"faults found: {faults:,}")
+    console.print("[green]✓[/] 两本账相符 · both ledgers are consistent")
 
 
 @command.command("rebuild")
-@click.option("--dry-run", is_flag=True, help="Say what would be corrected, and correct nothing.")
+@click.option("--dry-run", is_flag=True, help="Show the corrections without applying them.")
 def rebuild(dry_run: bool) -> None:
-    """Restore accounts and wallets from the journals; only what differs is corrected.
+    """Rebuild account and wallet balances from the journals.
 
-    The journals are verified first: from books that were tampered with nothing is restored. The
-    bank may go on working. Cut off, it may be run again; run twice, it does the same as once.
+    Verifies the journals first and stops if they were tampered with. Only balances that differ are
+    changed. The services can keep running. Safe to rerun.
     """
     console = Console(highlight=False, emoji=False)
     with at_one_moment(_databases()) as databases:
         if faults := _walk(before_rebuilding(databases), console):
-            raise click.ClickException(f"{faults:,} faults: balances cannot be taken from this")
+            raise click.ClickException(f"cannot rebuild the balances; faults found: {faults:,}")
         count = _rebuild(databases, dry_run, console)
     verb = "would be corrected" if dry_run else "corrected"
     console.print(f"[green]✓[/] {count:,} {verb}")
@@ -62,14 +63,14 @@ def _databases() -> Databases:
     return open_databases(running().mongo_uri)
 
 
-def _walk(found: Iterable[Step], console: Console) -> int:
-    """Take each step and show its faults; returns how many there are."""
+def _walk(checks: Iterable[Step], console: Console) -> int:
+    """Run each check, print its faults and return the total count."""
     faults = 0
     with _bars(console) as bars:
-        for name, total, look in found:
+        for name, total, check in checks:
             task = bars.add_task(name, total=total)
             started, before = time.monotonic(), faults
-            for fault in look(partial(bars.advance, task)):
+            for fault in check(partial(bars.advance, task)):
                 faults += 1
                 if faults <= _SHOWN:
                     bars.console.print(f"[red]✗[/] {escape(fault)}", soft_wrap=True)
@@ -81,14 +82,14 @@ def _walk(found: Iterable[Step], console: Console) -> int:
 
 def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
     count = 0
-    totals = {one: databases.hours[one.journals].estimated_document_count() for one in BOOKS}
+    totals = {book: databases.hours[book.journals].estimated_document_count() for book in BOOKS}
     with _bars(console) as bars:
         tasks = {
             book.name: bars.add_task(f"余额 balances of the {book.name}", total=total)
             for book, total in totals.items()
         }
         assert databases.session is not None  # noqa: S101 (at_one_moment gave it)
-        work = rebuild_balances(
+        corrections = rebuild_balances(
             store=Store(databases.hours),
             session=databases.session,
             owner=f"{socket.gethostname()}:{os.getpid()}",
@@ -96,22 +97,22 @@ def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
             tell=lambda book, read: bars.advance(tasks[book], read),
         )
         try:
-            for one in work:
+            for correction in corrections:
                 count += 1
                 if count <= _SHOWN:
-                    bars.console.print(escape(_said(one)), soft_wrap=True)
-        except Refusal as no:
-            raise click.ClickException(str(no)) from None
+                    bars.console.print(escape(_said(correction)), soft_wrap=True)
+        except Refusal as error:
+            raise click.ClickException(str(error)) from None
     return count
 
 
-def _said(one: Restored) -> str:
+def _said(correction: Restored) -> str:
     changed = [
-        f"{name} {_plain((one.before or {}).get(name))} → {_plain(value)}"
-        for name, value in one.after.items()
-        if (one.before or {}).get(name) != value
+        f"{name} {_plain((correction.before or {}).get(name))} → {_plain(value)}"
+        for name, value in correction.after.items()
+        if (correction.before or {}).get(name) != value
     ]
-    return f"{one.key}: {', '.join(changed)}"
+    return f"{correction.key}: {', '.join(changed)}"
 
 
 def _plain(value: object) -> str:

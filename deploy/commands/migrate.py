@@ -1,4 +1,4 @@
-"""``kindhours migrate``: what an earlier release has left, made ready for this one."""
+"""``kindhours migrate``: upgrade the databases and queues to this release."""
 
 import os
 from collections.abc import Callable
@@ -26,24 +26,24 @@ _MOST_NAMED = 5
 
 
 class Refused(click.ClickException):
-    """Raised when trying again would not help."""
+    """Raised for a failure that retrying would not fix."""
 
     exit_code = REFUSED
 
 
 @click.command("migrate")
-@click.option("--dry-run", is_flag=True, help="Say what would be done, and do nothing.")
+@click.option("--dry-run", is_flag=True, help="Show the changes without applying them.")
 def command(dry_run: bool) -> None:
-    """Make users, data, indexes and queues what this release wants, before anything serves.
+    """Migrate data, indexes, database users and queues.
 
-    `kindhours run` does it by itself. Cut off, it goes on where it was; run again, it changes
-    nothing.
+    Run this before starting the services; `kindhours run` does so automatically. Resumes after an
+    interruption and is safe to rerun.
     """
-    at = running()
+    endpoints = running()
     console = Console(highlight=False, emoji=False, markup=False, soft_wrap=True)
-    # Without a limit for an answer: an index of millions takes its time.
+    # No socket timeout: indexing millions of documents is slow.
     with MongoClient[Any](
-        at.mongo_uri, tz_aware=True, w="majority", readConcernLevel="majority"
+        endpoints.mongo_uri, tz_aware=True, w="majority", readConcernLevel="majority"
     ) as client:
 
         def database_of(service: str) -> Db:
@@ -54,48 +54,53 @@ def command(dry_run: bool) -> None:
         for service in SERVICES:
             try:
                 _bring(service, database_of(service), dry_run, console)
-            except (Unfit, OperationFailure) as no:
-                raise Refused(str(no)) from None
-        queues = missing(at.amqp_uri)
+            except (Unfit, OperationFailure) as error:
+                raise Refused(str(error)) from None
+        queues = missing(endpoints.amqp_uri)
         if not dry_run:
             note_lost(queues, database_of)
-            queues = declare(at.amqp_uri)
-        console.print(f"bus: {len(queues)} queues {'to be made' if dry_run else 'are there'}")
-        _tell_the_past(database_of, at.amqp_uri, dry_run, console)
+            queues = declare(endpoints.amqp_uri)
+        console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
+        _tell_the_past(database_of, endpoints.amqp_uri, dry_run, console)
 
 
 def _tell_the_past(
     database_of: Callable[[str], Db], amqp_uri: str, dry_run: bool, console: Console
 ) -> None:
-    """To handlers that are new here, and to those whose queues were lost. Cut off, it is done
-    again: they drop what they know."""
+    """Replay past events to new handlers and to those whose queues were lost.
+
+    An interrupted replay starts again; handlers ignore duplicates.
+    """
     if not dry_run and (sent := restore_lost(amqp_uri, database_of)):
-        console.print(f"bus: the broker had lost its queues, {sent:,} events are sent again")
+        console.print(f"bus: the broker had lost its queues, {sent:,} events replayed")
     for handler in without_past(database_of):
         if dry_run:
-            console.print(f"bus: {handler} gets the past")
+            console.print(f"bus: past events would be replayed to {handler}")
         elif sent := refill(connection_to(amqp_uri), [handler], database_of):
-            console.print(f"bus: {handler} gets {sent:,} events of the past")
+            console.print(f"bus: {sent:,} past events replayed to {handler}")
 
 
 def _declare_users(client: MongoClient[Any]) -> None:
-    """Of the services whose passwords stand in the environment, as compose has them."""
+    """Create a database user for each service whose password is in the environment."""
     names = {service: f"MONGO_{service.upper()}" for service in SERVICES}
-    declare_users(client, {one: os.environ[n] for one, n in names.items() if os.environ.get(n)})
+    declare_users(
+        client,
+        {service: os.environ[name] for service, name in names.items() if os.environ.get(name)},
+    )
 
 
 def _bring(service: str, database: Db, dry_run: bool, console: Console) -> None:
-    wanted: Format = import_module(f"services.{service}.store.format").FORMAT
+    target: Format = import_module(f"services.{service}.store.format").FORMAT
     if dry_run:
-        for step in plan(database, wanted):
+        for step in plan(database, target):
             console.print(f"{service}: {step}")
-        changes = follow(database, wanted.indexes, expiries=False, dry_run=True)
+        changes = follow(database, target.indexes, expiries=False, dry_run=True)
     else:
         with Progress(console=console, disable=not console.is_terminal) as bars:
             task = bars.add_task(service, total=None)
             changes = migrate(
                 database,
-                wanted,
+                target,
                 expiries=False,
                 tell=lambda line: console.print(f"{service}: {line}"),
                 progress=lambda done, total: bars.update(task, completed=done, total=total),
@@ -104,6 +109,6 @@ def _bring(service: str, database: Db, dry_run: bool, console: Console) -> None:
         changes = [f"{changes[0]}, and {len(changes) - 1} more"]
     for change in changes:
         console.print(f"{service}: index {change}")
-    for name in undeclared(database, wanted.indexes):
-        console.print(f"{service}: index {name} is none of ours and stays")
-    console.print(f"{service}: format {wanted.version}")
+    for name in undeclared(database, target.indexes):
+        console.print(f"{service}: index {name} is not managed by Kindhours and was kept")
+    console.print(f"{service}: format {target.version}")

@@ -1,4 +1,4 @@
-"""``kindhours records``: what an office reports of volunteers' records."""
+"""``kindhours records``: export volunteer records and annual statistics."""
 
 import json
 from datetime import datetime
@@ -23,20 +23,20 @@ _OPERATOR = Identity("operator", "", (Grant("administrator", "/"),))
 _ZONE = "Asia/Shanghai"
 _DAY = click.DateTime(formats=["%Y-%m-%d"])
 organisation_option = click.option(
-    "--organisation", help="Its id; the one at the top of the tree if left out."
+    "--organisation", help="Organisation ID.  [default: the top-level organisation]"
 )
 zone_option = click.option("--timezone", envvar="TIMEZONE", default=_ZONE, show_default=True)
 
 
 @click.group("records")
 def command() -> None:
-    """Records of volunteers: the export for the national system, the figures of a year."""
+    """Export volunteer records and annual statistics."""
 
 
 @command.command("export")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
-@click.option("--from", "first", type=_DAY, required=True, help="The first day, 2026-01-01.")
-@click.option("--to", "last", type=_DAY, required=True, help="The last day, also within.")
+@click.option("--from", "first", type=_DAY, required=True, help="First day, such as 2026-01-01.")
+@click.option("--to", "last", type=_DAY, required=True, help="Last day, inclusive.")
 @click.option("--language", type=click.Choice(["zh", "en"]), default="zh", show_default=True)
 @organisation_option
 @zone_option
@@ -48,18 +48,19 @@ def export(
     organisation: str | None,
     timezone: str,
 ) -> None:
-    """Write all five kinds of record to FILE: .xlsx with five sheets, .zip with five CSV tables.
+    """Export the five record types for the national system.
 
-    A year at most. It is noted who asked.
+    FILE is an .xlsx with five sheets or a .zip with five CSV files. The period is at most a year.
+    The export is logged.
     """
     kinds = {".xlsx": ("xlsx", as_xlsx), ".zip": ("csv", as_csv)}
     if file.suffix not in kinds:
-        raise click.ClickException("FILE ends with .xlsx or .zip")
+        raise click.ClickException("FILE must end in .xlsx or .zip")
     kind, write = kinds[file.suffix]
     store = Store(database_of("hours"))
     days = Days(first.date(), last.date())
     try:
-        found = note_export(
+        scope = note_export(
             _asked(organisation, store),
             days.first,
             days.last,
@@ -67,11 +68,11 @@ def export(
             by=_OPERATOR,
             context=_context(store, timezone),
         )
-        data = write(Export(found["path"], days, store, ZoneInfo(timezone), language))
-    except Refusal as no:
-        raise click.ClickException(str(no)) from None
+        data = write(Export(scope["path"], days, store, ZoneInfo(timezone), language))
+    except Refusal as error:
+        raise click.ClickException(str(error)) from None
     file.write_bytes(data)
-    click.echo(f"{file}: {found['name']}, {days.first} – {days.last}, {len(data):,} bytes")
+    click.echo(f"{file}: {scope['name']}, {days.first} – {days.last}, {len(data):,} bytes")
 
 
 @command.command("year")
@@ -79,18 +80,21 @@ def export(
 @organisation_option
 @zone_option
 def figures(year: int, organisation: str | None, timezone: str) -> None:
-    """Print the figures of a YEAR (order 67, article 18) as JSON."""
+    """Print the statistics for YEAR as JSON.
+
+    These are the figures required by order 67, article 18.
+    """
     store = Store(database_of("hours"))
     try:
-        found = year_of(
+        statistics = year_of(
             _asked(organisation, store),
             year,
             _OPERATOR,
             context=_context(store, timezone),
         )
-    except Refusal as no:
-        raise click.ClickException(str(no)) from None
-    click.echo(json.dumps(found, ensure_ascii=False, indent=2))
+    except Refusal as error:
+        raise click.ClickException(str(error)) from None
+    click.echo(json.dumps(statistics, ensure_ascii=False, indent=2))
 
 
 def _context(store: Store, timezone: str) -> Context:

@@ -1,4 +1,4 @@
-"""``kindhours refill``: fill a queue again from the past."""
+"""``kindhours refill``: replay past events to a handler's queue."""
 
 import click
 
@@ -11,6 +11,6 @@ from shared.messaging.connection import connection_to
 @click.command("refill")
 @click.argument("handler", type=click.Choice(list(HEARS)))
 def command(handler: str) -> None:
-    """Send HANDLER all events of the past it hears; what it knows already changes nothing."""
+    """Replay past events to HANDLER. Duplicates are ignored."""
     sent = refill(connection_to(running().amqp_uri), [handler], database_of)
     click.echo(f"sent {sent} events to {handler}")

@@ -1,4 +1,4 @@
-"""``kindhours restore``: an empty installation becomes what a backup holds."""
+"""``kindhours restore``: restore a backup into an empty installation."""
 
 import os
 from collections.abc import Iterator
@@ -35,15 +35,16 @@ _PATIENCE_SECONDS = 600
 
 @click.command("restore")
 @click.argument("file", type=click.File("rb"))
-@click.option("--check", is_flag=True, help="Read FILE to its end, and restore nothing.")
+@click.option("--check", is_flag=True, help="Check FILE's integrity without restoring it.")
 @click.option(
-    "--other-secrets", is_flag=True, help="Go on though keys that the data needs are lost."
+    "--other-secrets", is_flag=True, help=("Continue even if keys that the data needs are missing.")
 )
 def command(file: BinaryIO, check: bool, other_secrets: bool) -> None:
-    """Restore FILE (- is standard input) into an empty installation, and verify it.
+    """Restore a backup into an empty installation and verify it.
 
-    Without MONGO_URI and AMQP_URI that is the one run here; end it first. With them, end all
-    services, and start them again when this command says so. Cut off, it is typed again.
+    FILE may be - for standard input. Without MONGO_URI and AMQP_URI, this restores the local
+    installation; stop it first. With them, stop all services and restart them when prompted. If the
+    restore is interrupted, run it again.
     """
     console = Console(highlight=False, emoji=False)
     secrets = kept.secrets()
@@ -55,54 +56,56 @@ def command(file: BinaryIO, check: bool, other_secrets: bool) -> None:
             return
         if (lost := kept.missing(manifest.secrets, secrets)) and not other_secrets:
             raise click.ClickException(_without(lost))
-        with interruptible("interrupted: nothing serves until this command is typed again"):
+        with interruptible(
+            "interrupted: the services cannot start until you run this command again"
+        ):
             restore = _elsewhere if os.environ.get("MONGO_URI") else _here
-            exact = restore(manifest, parts, console)
-    except (Unreadable, NotEmpty, StartFailed, AlreadyRunning, OSError) as trouble:
-        raise click.ClickException(str(trouble)) from None
-    if not exact:
+            is_consistent = restore(manifest, parts, console)
+    except (Unreadable, NotEmpty, StartFailed, AlreadyRunning, OSError) as error:
+        raise click.ClickException(str(error)) from None
+    if not is_consistent:
         raise SystemExit(1)
 
 
 def _check(manifest: Manifest, parts: Iterator[Part], console: Console) -> None:
     done = 0
-    with phase(console, "reading") as tell:
+    with phase(console, "reading") as on_progress:
         for part in parts:
             done += len(part.data)
-            tell(done, manifest.bytes)
-    console.print(f"whole: the data of {manifest.at:%Y-%m-%d %H:%M:%S} UTC")
+            on_progress(done, manifest.bytes)
+    console.print(f"the backup is intact: data as of {manifest.at:%Y-%m-%d %H:%M:%S} UTC")
 
 
 def _here(manifest: Manifest, parts: Iterator[Part], console: Console) -> bool:
-    """Into the stack of this machine, which runs until all is verified."""
+    """Restore into the local stack, running it until the data is verified."""
 
     def fill(mongo_uri: str) -> None:
         _fill(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
 
     stack = Stack(STATE, tell=console.print, before_services=fill)
     with stack:
-        exact = _settle(stack.run.mongo_uri, stack.run.amqp_uri, console)
-    console.print("`kindhours run` starts it.")
-    return exact
+        is_consistent = _settle(stack.run.mongo_uri, stack.run.amqp_uri, console)
+    console.print("Start the installation with `kindhours run`.")
+    return is_consistent
 
 
 def _elsewhere(manifest: Manifest, parts: Iterator[Part], console: Console) -> bool:
-    """Into servers whose services somebody else ends and starts."""
+    """Restore into external servers; the operator stops and starts the services."""
     mongo_uri, amqp_uri = os.environ["MONGO_URI"], os.environ["AMQP_URI"]
     _fill(mongo_uri, amqp_uri, manifest, parts, console)
     click.get_current_context().invoke(migrate.command)
-    console.print("all data is back: start the services now")
+    console.print("all data is restored: start the services now")
     return _settle(mongo_uri, amqp_uri, console)
 
 
 def _fill(
     mongo_uri: str, amqp_uri: str, manifest: Manifest, parts: Iterator[Part], console: Console
 ) -> None:
-    """The databases. The queues are made anew by ``migrate``, with what was in them."""
+    """Load the databases and delete the queues, which ``migrate`` recreates and refills."""
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         must_be_empty(client)
-        with phase(console, "restoring") as tell:
-            load(client, manifest, parts, tell)
+        with phase(console, "restoring") as on_progress:
+            load(client, manifest, parts, on_progress)
     forget(amqp_uri)
 
 
@@ -110,11 +113,12 @@ def _settle(mongo_uri: str, amqp_uri: str, console: Console) -> bool:
     databases = open_databases(mongo_uri)
     since = oldest_message(databases.notifications)
     try:
-        with phase(console, "letting the services take them") as tell:
-            wait_until_taken(databases, amqp_uri, _PATIENCE_SECONDS, tell)
+        with phase(console, "processing replayed events") as on_progress:
+            wait_until_taken(databases, amqp_uri, _PATIENCE_SECONDS, on_progress)
     except NobodyHears:
         raise click.ClickException(
-            "all data is back, but no service takes its events: start them, then `kindhours verify`"
+            "all data is restored, but no service is consuming events: start the "
+            "services, then run `kindhours verify`"
         ) from None
     with phase(console, "verifying"):
         verdict = verified(databases, amqp_uri, Evidence(since=since))
@@ -124,6 +128,7 @@ def _settle(mongo_uri: str, amqp_uri: str, console: Console) -> bool:
 
 def _without(lost: list[str]) -> str:
     return (
-        f"the data needs other keys than those here: {', '.join(lost)}. Put back the secrets that "
-        "were kept with this backup, or go on without them: --other-secrets (docs/operate.md)"
+        f"the data needs keys that are missing: {', '.join(lost)}. Restore the secrets "
+        "saved with this backup, or continue without them using --other-secrets "
+        "(docs/operate.md)"
     )

@@ -1,4 +1,4 @@
-"""``kindhours run``: everything on this machine, until Ctrl-C."""
+"""``kindhours run``: run the whole stack on this machine until Ctrl-C."""
 
 import os
 import signal
@@ -33,12 +33,12 @@ _OWN = (
     "MONGO_URI",
     "AMQP_URI",
     "KINDHOURS_CLOCK_FILE",
-)  # where one is set, no example is made
+)  # setting any of these disables the example
 _HOLDS_DATA = (
     f"{STATE} already holds the example or other data, which stays as it is. Set up your office in "
     "a new folder: repeat the command with KINDHOURS_DATA=~/my-office in front"
 )
-_NO_EXAMPLE = "no example, the next start tries again, EXAMPLE=no begins without it"
+_NO_EXAMPLE = "could not create the example (the next start tries again; EXAMPLE=no skips it)"
 
 
 class _OneLineErrors(click.Command):
@@ -58,69 +58,70 @@ class _OneLineErrors(click.Command):
     "--example/--no-example",
     envvar="EXAMPLE",
     default=True,
-    help="Begin a new installation with a small county to look at, or with four trial accounts.",
+    help="Start a new installation with example data, or with only four trial accounts.",
 )
 @click.option(
     "--setup/--no-setup",
     envvar="SETUP",
     default=False,
-    help="Begin an installation of your own: print a link that creates its administrator.",
+    help="Set up your own installation: print a link that creates its administrator.",
 )
 def command(example: bool, setup: bool) -> None:
-    """Start every part, print the address and the sign-ins, end all of it on Ctrl-C.
+    """Run all services on this machine until Ctrl-C.
 
-    The first start makes an example, unless you pass --setup or MongoDB is yours (MONGO_URI).
+    Prints the URL and the accounts. The first start creates example data, unless you pass --setup
+    or use your own MongoDB (MONGO_URI).
     """
     console = Console(highlight=False)
-    wanted = threading.Event()
+    stop_requested = threading.Event()
     _at_an_ending(_stop_starting)
     office = bool(os.environ.get("FIRST_OFFICE"))
     if setup and office:
         raise click.ClickException("use either --setup (SETUP=yes) or FIRST_OFFICE, not both")
     is_own = setup or office or is_own_office(STATE)
     with_example = example and not is_own and not any(map(os.environ.get, _OWN))
-    beginning = Beginning(STATE, wanted=with_example)
+    example_setup = Beginning(STATE, wanted=with_example)
 
     def prepare() -> Mapping[str, str]:
         if is_own and not holds_data(STATE):
             mark_own_office(STATE)
         if setup and not is_own_office(STATE):
             raise click.ClickException(_HOLDS_DATA)
-        return beginning.prepare()
+        return example_setup.prepare()
 
     stack = _stack(prepare)
     try:
         check_settings()
-        with _steps(console, stack) as moving:
+        with _steps(console, stack) as update_status:
             stack.start()
-            beginning.bring_back(stack)
+            example_setup.bring_back(stack)
             sign_ins = found_first_people(stack) if office or not is_own else []
             link = None if sign_ins else new_setup_link(stack)
-            beginning.complete(stack, sign_ins, moving)
-        _at_an_ending(lambda *_: wanted.set())
+            example_setup.complete(stack, sign_ins, update_status)
+        _at_an_ending(lambda *_: stop_requested.set())
         _say_taken(console, stack)
         if sign_ins:
-            show_address(console, stack.url, sign_ins, beginning.try_first())
+            show_address(console, stack.url, sign_ins, example_setup.try_first())
         else:
             _show_own_office(console, stack.url, link)
-        wanted.wait()
-    except (StartFailed, AlreadyRunning, PortTaken, OSError) as trouble:
-        raise click.ClickException(str(trouble)) from None
-    except (Unanswered, NeverCame) as trouble:
-        raise click.ClickException(f"{_NO_EXAMPLE}: {trouble}") from None
+        stop_requested.wait()
+    except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
+        raise click.ClickException(str(error)) from None
+    except (Unanswered, NeverCame) as error:
+        raise click.ClickException(f"{_NO_EXAMPLE}: {error}") from None
     except KeyboardInterrupt:
         raise SystemExit(130) from None
     finally:
         _at_an_ending(signal.SIG_IGN)
         if stack.url:
-            console.print("ending all processes …")
+            console.print("stopping all processes …")
         stack.stop()
 
 
-def _at_an_ending(act: Callable[[int, FrameType | None], None] | signal.Handlers) -> None:
-    """What Ctrl-C, and being asked to end, do from now on."""
-    for ending in _ENDINGS:
-        signal.signal(ending, act)
+def _at_an_ending(handler: Callable[[int, FrameType | None], None] | signal.Handlers) -> None:
+    """Install a handler for Ctrl-C and the other shutdown signals."""
+    for signal_number in _ENDINGS:
+        signal.signal(signal_number, handler)
 
 
 def _show_own_office(console: Console, url: str, link: str | None) -> None:
@@ -131,7 +132,7 @@ def _show_own_office(console: Console, url: str, link: str | None) -> None:
     else:
         console.print(f"This installation is set up. Sign in at {url}/sign-in", soft_wrap=True)
     console.print(
-        f"API: {url}/api/<service>/docs   Ctrl-C ends everything, the data stays.", soft_wrap=True
+        f"API: {url}/api/<service>/docs   Press Ctrl-C to stop. Your data is kept.", soft_wrap=True
     )
 
 
@@ -148,15 +149,15 @@ def _stack(prepare: Callable[[], Mapping[str, str]]) -> Stack:
 
 def _say_taken(console: Console, stack: Stack) -> None:
     if stack.run.ports["nginx"] not in (RATHER, _asked_port()) and not is_free(RATHER):
-        console.print(f"port {RATHER} is taken by another program, so the address has another")
+        console.print(f"port {RATHER} is in use by another program, so a different port was chosen")
 
 
 def _asked_port() -> int | None:
-    """``HTTP_PORT``, where the address has to be there and nowhere else."""
-    asked = os.environ.get("HTTP_PORT")
-    if asked and not (asked.isascii() and asked.isdecimal() and 0 < int(asked) < 65_536):
-        raise click.ClickException(f"HTTP_PORT is a number up to 65535, not {asked!r}")
-    return int(asked) if asked else None
+    """Return the port required by ``HTTP_PORT``, if it is set."""
+    value = os.environ.get("HTTP_PORT")
+    if value and not (value.isascii() and value.isdecimal() and 0 < int(value) < 65_536):
+        raise click.ClickException(f"HTTP_PORT must be a number from 1 to 65535, not {value!r}")
+    return int(value) if value else None
 
 
 def _stop_starting(_: int, __: FrameType | None) -> None:
@@ -165,10 +166,10 @@ def _stop_starting(_: int, __: FrameType | None) -> None:
 
 @contextmanager
 def _steps(console: Console, stack: Stack) -> Iterator[Callable[[str], None]]:
-    """Shows what goes on: as one moving line in a terminal, as plain lines elsewhere.
+    """Show start-up progress: a status line in a terminal, otherwise plain lines.
 
-    Yields a function for what changes often: it moves the line, and elsewhere says nothing.
-    Afterwards restarts are told as lines of their own.
+    Yields a callback for frequent updates, which appear only in a terminal. After the block,
+    restarts are printed as separate lines.
     """
     if not console.is_terminal:
         stack.tell = console.print

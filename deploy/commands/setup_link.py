@@ -1,4 +1,4 @@
-"""``kindhours setup-link``: a new one-time link to the set-up page."""
+"""``kindhours setup-link``: create a one-time link to the set-up page."""
 
 import os
 from datetime import UTC, datetime
@@ -13,7 +13,7 @@ from services.volunteers.store.setup import Setup
 
 @click.command("setup-link")
 def command() -> None:
-    """Print a new link to the set-up page and revoke the earlier ones.
+    """Print a new set-up link and revoke the earlier ones.
 
     Works only while the installation has no administrator.
     """

@@ -1,4 +1,4 @@
-"""``kindhours verify``: whether the invariants hold in the running stack."""
+"""``kindhours verify``: check data consistency across services."""
 
 from deploy.verify.main import command
 

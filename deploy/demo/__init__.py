@@ -1,1 +1,1 @@
-"""A made-up county's season over the real API and the real bus, and whether it adds up."""
+"""Simulate a fictional county's season through the real API and broker, and verify the hours."""

@@ -1,4 +1,4 @@
-"""What a coordinator asks at the end of the year, answered over the API."""
+"""Print the demo's results: totals, a sample roster and a sample inbox."""
 
 from collections import Counter
 from typing import Any
@@ -13,7 +13,7 @@ _EXCERPT = 8
 
 
 def ask(stage: Stage, console: Console) -> Plain:
-    """Print the answers; returns the sums for the report."""
+    """Print the result tables and return the totals for the report."""
     totals = _totals(stage)
     _show_organisations(console, totals)
     staged = _most_telling(stage)
@@ -27,9 +27,9 @@ def ask(stage: Stage, console: Console) -> Plain:
         "messages": sum(_messages(stage.databases).values()),
         "sign_ups": _statuses(stage.databases),
     }
-    table = Table(title="全县 · the county", show_header=False, title_justify="left")
-    for name, words in _WORDS.items():
-        table.add_row(words, f"{sums[name]:,}")
+    table = Table(title="全县 · county totals", show_header=False, title_justify="left")
+    for name, label in _WORDS.items():
+        table.add_row(label, f"{sums[name]:,}")
     for status, count in sums["sign_ups"].items():
         table.add_row(f"报名 · sign-ups {status}", f"{count:,}")
     console.print(table)
@@ -64,8 +64,10 @@ def _show_organisations(console: Console, totals: Plain) -> None:
 
 
 def _most_telling(stage: Stage) -> Staged:
-    """An activity whose roster shows people in every state."""
-    return next(one for one in stage.activities if one.planned.special == "oversubscribed")
+    """Return an activity whose roster has sign-ups in every status."""
+    return next(
+        activity for activity in stage.activities if activity.planned.special == "oversubscribed"
+    )
 
 
 def _show_roster(stage: Stage, staged: Staged, console: Console) -> None:
@@ -87,15 +89,15 @@ def _show_roster(stage: Stage, staged: Staged, console: Console) -> None:
 
 
 def _show_inbox(stage: Stage, console: Console) -> None:
-    """The messages of somebody to whom much happened."""
+    """Print the inbox of the volunteer with the most kinds of message."""
     per_person: list[dict[str, Any]] = [
         {"$group": {"_id": "$volunteer_id", "kinds": {"$addToSet": "$kind"}}},
         {"$project": {"kinds": {"$size": "$kinds"}}},
         {"$sort": {"kinds": -1, "_id": 1}},
         {"$limit": 1},
     ]
-    found = next(stage.databases.notifications["messages"].aggregate(per_person), None)
-    actor = stage.by_id.get(found["_id"]) if found else None
+    recipient = next(stage.databases.notifications["messages"].aggregate(per_person), None)
+    actor = stage.by_id.get(recipient["_id"]) if recipient else None
     if actor is None:
         return
     inbox = stage.client.get("/api/v1/messages?limit=5", actor.token)
@@ -108,7 +110,7 @@ def _show_inbox(stage: Stage, console: Console) -> None:
 
 
 def _sessions(stage: Stage) -> int:
-    return sum(len(one.shifts) for one in stage.activities if not one.cancelled)
+    return sum(len(activity.shifts) for activity in stage.activities if not activity.cancelled)
 
 
 def _stars(databases: Databases) -> int:
@@ -121,5 +123,5 @@ def _messages(databases: Databases) -> Counter[str]:
 
 
 def _statuses(databases: Databases) -> dict[str, int]:
-    found = databases.activities["sign_ups"].aggregate([{"$sortByCount": "$status"}])
-    return {row["_id"]: row["count"] for row in found}
+    counts = databases.activities["sign_ups"].aggregate([{"$sortByCount": "$status"}])
+    return {row["_id"]: row["count"] for row in counts}

@@ -1,4 +1,4 @@
-"""What people do about hours after the season: late ones, objections, requests for correction."""
+"""Demo steps that adjust hours: back-entries, correction requests and objections."""
 
 import io
 from datetime import datetime
@@ -15,28 +15,30 @@ _LATE, _WRONG = 3, 2
 
 
 def held(stage: Stage) -> list[Staged]:
-    """The activities that took place, the latest first."""
-    took_place = [one for one in stage.activities if not one.cancelled]
-    return sorted(took_place, key=lambda one: str(one.shifts[-1]["end"]), reverse=True)
+    """Return the activities that took place, latest first."""
+    took_place = [activity for activity in stage.activities if not activity.cancelled]
+    return sorted(took_place, key=lambda activity: str(activity.shifts[-1]["end"]), reverse=True)
 
 
 def lines_of(stage: Stage, actor: Actor) -> list[Plain]:
-    """Somebody's credits that count, the latest service first."""
-    found: list[Plain] = stage.client.get("/api/v1/hours/me/statement", actor.token)["items"]
-    gone = {line["reverses"] for line in found}
-    standing = [line for line in found if line["kind"] == "credit" and line["minutes"] > 0]
-    return [line for line in standing if line["journal_id"] not in gone]
+    """Return a volunteer's credits that have not been reversed, latest first."""
+    entries: list[Plain] = stage.client.get("/api/v1/hours/me/statement", actor.token)["items"]
+    reversed_ids = {entry["reverses"] for entry in entries}
+    credit_entries = [
+        entry for entry in entries if entry["kind"] == "credit" and entry["minutes"] > 0
+    ]
+    return [entry for entry in credit_entries if entry["journal_id"] not in reversed_ids]
 
 
 def enter_afterwards(stage: Stage) -> None:
-    """Organisers enter hours of people whose phones failed; the coordinator looks at the proof."""
+    """Have organisers submit back-entries with proof, and the coordinator approve them."""
     absent = [
         (staged, shift, row)
         for staged in held(stage)
         for shift in staged.shifts[-1:]
         for row in roster(stage, staged, shift["shift_id"], "no_show")
     ]
-    stage.phases.all("补录 enter afterwards", absent[:_LATE], lambda one: _enter(stage, *one))
+    stage.phases.all("补录 back-entries", absent[:_LATE], lambda args: _enter(stage, *args))
 
 
 def _enter(stage: Stage, staged: Staged, shift: Plain, row: Plain) -> None:
@@ -57,47 +59,47 @@ def _enter(stage: Stage, staged: Staged, shift: Plain, row: Plain) -> None:
     seen = {"proof_sha256": proven["proof"]["sha256"]}
     refused = stage.client.send("POST", f"{path}/approve", seen, token=token)
     if refused.ok:
-        raise Unanswered("an organiser approved her own back-entry")
+        raise Unanswered("an organiser approved their own back-entry")
     stage.client.must("POST", f"{path}/approve", seen, token=stage.coordinator, key=f"yes {key}")
     stage.log.count("back_entries")
 
 
 def _picture(text: str) -> bytes:
-    """Some picture: what is on it matters to nobody here."""
-    made = io.BytesIO()
-    segno.make(text).save(made, kind="png", scale=4)
-    return made.getvalue()
+    """Return a placeholder PNG."""
+    buffer = io.BytesIO()
+    segno.make(text).save(buffer, kind="png", scale=4)
+    return buffer.getvalue()
 
 
 def ask_for_corrections(stage: Stage) -> None:
-    """Volunteers say that they left earlier; checked by the organiser, decided above her."""
+    """Have volunteers request corrections, which organisers check and the coordinator accepts."""
     wrong: list[tuple[Staged, Actor, Plain]] = []
     for staged in held(stage):
         for actor in stage.actors:
             if actor is staged.organiser or len(wrong) >= _WRONG:
                 continue
-            found = [one for one in lines_of(stage, actor) if _of(one, staged)]
-            wrong += [(staged, actor, line) for line in found[:1]]
+            entries = [entry for entry in lines_of(stage, actor) if _of(entry, staged)]
+            wrong += [(staged, actor, entry) for entry in entries[:1]]
         if len(wrong) >= _WRONG:
             break
-    stage.phases.all("申请更正 ask for correction", wrong, lambda one: _ask(stage, *one))
+    stage.phases.all("申请更正 request corrections", wrong, lambda args: _ask(stage, *args))
 
 
-def _of(line: Plain, staged: Staged) -> bool:
-    """A line of that activity, long enough to be shortened."""
-    return bool(line["activity_id"] == staged.activity_id and line["minutes"] > 60)
+def _of(entry: Plain, staged: Staged) -> bool:
+    """Check that the entry belongs to the activity and is long enough to shorten."""
+    return bool(entry["activity_id"] == staged.activity_id and entry["minutes"] > 60)
 
 
-def _ask(stage: Stage, staged: Staged, actor: Actor, line: Plain) -> None:
-    left = datetime.fromisoformat(line["check_out_at"]) - minutes(20)
+def _ask(stage: Stage, staged: Staged, actor: Actor, entry: Plain) -> None:
+    left = datetime.fromisoformat(entry["check_out_at"]) - minutes(20)
     body = {
-        "journal_id": line["journal_id"],
-        "check_in_at": line["check_in_at"],
+        "journal_id": entry["journal_id"],
+        "check_in_at": entry["check_in_at"],
         "check_out_at": left.isoformat(),
         "text": "我提前二十分钟离开了，请更正。",
     }
     path = "/api/v1/corrections"
-    filed = stage.client.must("POST", path, body, token=actor.token, key=line["journal_id"])
+    filed = stage.client.must("POST", path, body, token=actor.token, key=entry["journal_id"])
     path += f"/{filed['correction_id']}"
     finding = {"finding": "核对现场照片，情况属实。"}
     stage.client.must("POST", f"{path}/check", finding, token=staged.organiser.token, key=path)
@@ -107,35 +109,37 @@ def _ask(stage: Stage, staged: Staged, actor: Actor, line: Plain) -> None:
 
 
 def object_in_notice(stage: Stage) -> None:
-    """Members doubt lines in public notice; one objection is upheld, one dismissed."""
+    """Raise two objections during public notice; uphold one and dismiss the other."""
     wait_for(lambda: bool(_notice(stage)), "credits in public notice")
-    doubted = filter(None, (_doubt(stage, line["journal_id"]) for line in _notice(stage)))
-    cases = list(zip(("upheld", "dismissed"), doubted, strict=False))  # no third is raised
+    objections = filter(None, (_doubt(stage, entry["journal_id"]) for entry in _notice(stage)))
+    cases = list(zip(("upheld", "dismissed"), objections, strict=False))  # stops after two
     stage.phases.all("异议 object", cases, lambda case: _decide(stage, *case))
 
 
 def _notice(stage: Stage) -> list[Plain]:
     path = f"/api/v1/notices?organisation_id={stage.county_id}&limit=50"
     items: list[Plain] = stage.client.get(path, stage.coordinator)["items"]
-    return [one for one in items if not one["back_entered"]]
+    return [entry for entry in items if not entry["back_entered"]]
 
 
 def _doubt(stage: Stage, journal_id: str) -> Plain | None:
-    """The objection of the first who may raise one: a member of that organisation, and not herself.
-    In a small village there may be nobody."""
+    """Raise an objection as the first eligible volunteer: another member of the organisation.
+
+    Returns None if there is none, as may happen in a small village.
+    """
     body = {"journal_id": journal_id, "reason": "当天没有看到她，请核实"}
     tries = (
-        stage.client.send("POST", "/api/v1/objections", body, token=one.token)
-        for one in stage.actors
+        stage.client.send("POST", "/api/v1/objections", body, token=actor.token)
+        for actor in stage.actors
     )
-    return next((answer.data for answer in tries if answer.ok), None)
+    return next((response.data for response in tries if response.ok), None)
 
 
 def _decide(stage: Stage, verdict: str, objection: Plain) -> None:
     path = f"/api/v1/objections/{objection['objection_id']}/decide"
-    said = {"verdict": verdict, "reason": "已与负责人核实"}
-    first = stage.client.must("POST", path, said, token=stage.coordinator, key=path)
-    again = stage.client.must("POST", path, said, token=stage.coordinator, key=path)
+    body = {"verdict": verdict, "reason": "已与负责人核实"}
+    first = stage.client.must("POST", path, body, token=stage.coordinator, key=path)
+    again = stage.client.must("POST", path, body, token=stage.coordinator, key=path)
     stage.log.compare(path, first, again)
     stage.log.count("objections")
     if verdict == "upheld":

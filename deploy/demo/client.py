@@ -1,8 +1,7 @@
-"""The demo's phones: HTTP with patience.
+"""The demo's HTTP client, which retries as a volunteer's phone would.
 
-A phone that gets no answer, or a 5xx, sends the same request again with the same
-``Idempotency-Key``, and takes what it is answered then for the first answer: no scene has a second
-way to find out what became of its command. Check-in and check-out need no key.
+After a timeout or a 5xx, it resends the request with the same ``Idempotency-Key`` and relies on
+that response alone to learn the outcome. Check-in and check-out need no key.
 """
 
 import json
@@ -23,13 +22,15 @@ _STILL_RUNNING = "/problems/still-running"
 
 
 class Unanswered(RuntimeError):
-    """Raised when a request found no answer within the patience, or one that no phone expects."""
+    """Raised when a request times out or gets an unexpected response."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """``data`` is the JSON of the answer; ``problem`` the type of a refusal, without its path;
-    ``tries`` says how often the request was sent."""
+    """An HTTP response: ``data`` is its JSON body and ``tries`` the number of attempts.
+
+    ``problem`` is the last path segment of an error's problem type.
+    """
 
     status: int
     data: Any
@@ -46,17 +47,17 @@ class Answer:
 
 
 class Client:
-    """All phones share the connections; safe to use from many threads.
+    """A thread-safe HTTP client with a shared connection pool.
 
-    ``refusals`` counts the answers of 4xx by problem, ``repeats`` the requests that were sent
-    again because of trouble, ``requests`` all of them.
+    ``refusals`` counts 4xx responses by problem type, ``repeats`` retries, and ``requests`` all
+    requests.
     """
 
     def __init__(self, url: str, *, connections: int, patience: float = 60) -> None:
-        at = urllib3.util.parse_url(url)
+        parsed = urllib3.util.parse_url(url)
         self._pool = urllib3.HTTPConnectionPool(
-            at.host or "",
-            at.port,
+            parsed.host or "",
+            parsed.port,
             maxsize=connections,
             block=False,
             retries=False,
@@ -69,24 +70,24 @@ class Client:
         self.repeats = 0
 
     def close(self) -> None:
-        """Nothing is tried again from now on, so that whoever still waits comes back soon."""
+        """Close the pool and stop retrying, so that pending requests return soon."""
         self._patience = 0
         self._pool.close()
 
     def get(self, path: str, token: str | None = None) -> Plain:
-        """The data of a 200. Raises Unanswered for anything else."""
+        """Return the body of a successful GET. Raises Unanswered otherwise."""
         return self.must("GET", path, token=token)
 
-    def must(self, method: str, path: str, body: Any = None, **more: Any) -> Plain:
-        """The data of a 2xx. Raises Unanswered for anything else."""
-        answer = self.send(method, path, body, **more)
-        if not answer.ok:
-            raise Unanswered(f"{method} {path}: {answer.status} {answer.data}")
-        found: Plain = answer.data
-        return found
+    def must(self, method: str, path: str, body: Any = None, **options: Any) -> Plain:
+        """Return the body of a 2xx response. Raises Unanswered otherwise."""
+        response = self.send(method, path, body, **options)
+        if not response.ok:
+            raise Unanswered(f"{method} {path}: {response.status} {response.data}")
+        data: Plain = response.data
+        return data
 
     def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> Plain:
-        """Send a file, {name, content, media type}, as a form does. Raises as ``must``."""
+        """Upload a file (name, content, media type) as multipart form data. Raises Unanswered."""
         body, kind = urllib3.encode_multipart_formdata({"file": file}, boundary="demo")
         return self.must("POST", path, body, token=token, key=key, headers={"Content-Type": kind})
 
@@ -100,28 +101,27 @@ class Client:
         key: str | None = None,
         headers: Mapping[str, str] | None = None,
     ) -> Answer:
-        """The answer to one command or question; trouble is waited out, refusals are answers.
+        """Send a request, retrying transient failures, and return the response even if it is a 4xx.
 
-        The ``Idempotency-Key`` is made from ``key``, any text. Raises Unanswered when the
-        patience is over.
+        The ``Idempotency-Key`` is derived from ``key``, any text. Raises Unanswered on timeout.
         """
-        sent = {"Accept-Language": "zh", **(headers or {})}
+        request_headers = {"Accept-Language": "zh", **(headers or {})}
         if token:
-            sent["Authorization"] = f"Bearer {token}"
+            request_headers["Authorization"] = f"Bearer {token}"
         if key:
-            sent["Idempotency-Key"] = id_from("demo", key)
+            request_headers["Idempotency-Key"] = id_from("demo", key)
         data = body if isinstance(body, bytes) else None
         if body is not None and data is None:
-            data, sent["Content-Type"] = json.dumps(body).encode(), "application/json"
+            data, request_headers["Content-Type"] = json.dumps(body).encode(), "application/json"
         began, pause, tries = time.monotonic(), 0.1, 0
         while True:
             tries += 1
-            answer, trouble = self._once(method, path, data, sent)
-            if answer is not None and not _worth_repeating(answer):
-                self._count(answer, tries)
-                return replace(answer, tries=tries)
+            response, error = self._once(method, path, data, request_headers)
+            if response is not None and not _worth_repeating(response):
+                self._count(response, tries)
+                return replace(response, tries=tries)
             if time.monotonic() - began > self._patience:
-                raise Unanswered(f"{method} {path} after {tries} tries: {trouble}")
+                raise Unanswered(f"{method} {path} after {tries} tries: {error}")
             time.sleep(random.uniform(pause / 2, pause))
             pause = min(pause * 2, 2.0)
 
@@ -129,22 +129,22 @@ class Client:
         self, method: str, path: str, data: bytes | None, headers: Mapping[str, str]
     ) -> tuple[Answer | None, str]:
         try:
-            found = self._pool.urlopen(method, path, body=data, headers=headers)
-        except urllib3.exceptions.HTTPError as trouble:
-            return None, f"{type(trouble).__name__}: {trouble}"
-        kind = found.headers.get("Content-Type", "")
-        content = json.loads(found.data) if "json" in kind and found.data else found.data
-        return Answer(found.status, content), f"{found.status} {content!r}"[:300]
+            response = self._pool.urlopen(method, path, body=data, headers=headers)
+        except urllib3.exceptions.HTTPError as error:
+            return None, f"{type(error).__name__}: {error}"
+        kind = response.headers.get("Content-Type", "")
+        content = json.loads(response.data) if "json" in kind and response.data else response.data
+        return Answer(response.status, content), f"{response.status} {content!r}"[:300]
 
-    def _count(self, answer: Answer, tries: int) -> None:
+    def _count(self, response: Answer, tries: int) -> None:
         with self._lock:
             self.requests += 1
             self.repeats += tries - 1
-            if not answer.ok:
-                self.refusals[f"{answer.status} {answer.problem}"] += 1
+            if not response.ok:
+                self.refusals[f"{response.status} {response.problem}"] += 1
 
 
-def _worth_repeating(answer: Answer) -> bool:
-    """Trouble of the server's, too many at once, or our own first try that still runs."""
-    still_running = answer.status == 409 and str(answer.data.get("type", "")) == _STILL_RUNNING
-    return answer.status >= 500 or answer.status == 429 or still_running
+def _worth_repeating(response: Answer) -> bool:
+    """Check for a server error, rate limiting, or a first attempt that is still running."""
+    still_running = response.status == 409 and str(response.data.get("type", "")) == _STILL_RUNNING
+    return response.status >= 500 or response.status == 429 or still_running

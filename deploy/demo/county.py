@@ -1,7 +1,7 @@
-"""The made-up county: twelve towns with their villages, a county office and units beside them.
+"""The demo's fictional county: its federation, twelve towns, their villages and a workplace.
 
-Its name and its towns are invented. The district code is a real one (GB/T 2260), because codes
-are checked; towns and villages count on from it.
+The names are invented. The district code is real (GB/T 2260) because codes are validated; town and
+village codes extend it.
 """
 
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ _VILLAGES = ("上村", "下村", "桥头", "东山", "西洲", "新民", "和平
 
 @dataclass(frozen=True, slots=True)
 class Town:
-    """A town to found, with its villages as (name, code)."""
+    """A town and its villages, each as (name, code)."""
 
     name: str
     code: str
@@ -28,13 +28,13 @@ class Town:
 
 
 def towns(villages: int = 5) -> list[Town]:
-    """The twelve towns of the county."""
-    found = []
+    """Return the county's twelve towns."""
+    county_towns = []
     for number, name in enumerate(_TOWNS, 1):
         code = f"{COUNTY_CODE}{100 + number}"
-        below = tuple(
-            (f"{name}镇{village}村妇联", f"{code}{200 + place}")
-            for place, village in enumerate(_VILLAGES[:villages], 1)
+        town_villages = tuple(
+            (f"{name}镇{village}村妇联", f"{code}{200 + index}")
+            for index, village in enumerate(_VILLAGES[:villages], 1)
         )
-        found.append(Town(f"{name}镇", code, below))
-    return found
+        county_towns.append(Town(f"{name}镇", code, town_villages))
+    return county_towns

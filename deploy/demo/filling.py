@@ -1,4 +1,4 @@
-"""The programme comes out and people sign up, all at once where places are few."""
+"""Demo steps that publish the activities and sign volunteers up."""
 
 from typing import NamedTuple
 
@@ -12,7 +12,7 @@ _SENT_TWICE = 30
 
 
 class Wish(NamedTuple):
-    """One person who wants one role of one shift."""
+    """A volunteer's planned sign-up for a role in a shift."""
 
     number: int
     actor: Actor
@@ -21,8 +21,10 @@ class Wish(NamedTuple):
 
 
 def publish_programme(stage: Stage) -> None:
-    """Draft and publish all activities; each town's organiser is in charge of its own."""
-    wait_for(lambda: copies_arrived(stage.databases), "the copies of people and places")
+    """Draft and publish each activity as its town's organiser."""
+    wait_for(
+        lambda: copies_arrived(stage.databases), "the replicas of volunteers and organisations"
+    )
     stage.activities = stage.phases.all(
         "活动发布 publish", PROGRAMME, lambda planned: _publish(stage, planned)
     )
@@ -45,55 +47,55 @@ def _publish(stage: Stage, planned: Planned) -> Staged:
 
 
 def step(stage: Stage, activity_id: str, step: str, token: str, body: Plain | None = None) -> Plain:
-    """Publish or cancel; the activity as it is then."""
+    """Publish or cancel an activity and return its new state."""
     path = f"{ACTIVITIES}/{activity_id}/{step}"
     return stage.client.must("POST", path, body, token=token, key=path)
 
 
 def sign_up_all(stage: Stage) -> None:
-    """First the rush for the few places everybody wants, then all the others in any order."""
+    """Sign up for the oversubscribed activities concurrently, then for the rest in random order."""
     for staged in stage.activities:
         if staged.planned.special == "oversubscribed":
-            wishes = _wishes(stage, staged)
-            stage.phases.all("抢报 rush", wishes, lambda wish: _sign_up(stage, wish))
-    calm = [
-        wish
+            sign_ups = _wishes(stage, staged)
+            stage.phases.all("抢报 rush", sign_ups, lambda sign_up: _sign_up(stage, sign_up))
+    remaining = [
+        sign_up
         for staged in stage.activities
         if staged.planned.special != "oversubscribed"
-        for wish in _wishes(stage, staged)
+        for sign_up in _wishes(stage, staged)
     ]
-    stage.random.shuffle(calm)
-    stage.phases.all("报名 sign up", calm, lambda wish: _sign_up(stage, wish))
+    stage.random.shuffle(remaining)
+    stage.phases.all("报名 sign up", remaining, lambda sign_up: _sign_up(stage, sign_up))
 
 
 def _wishes(stage: Stage, staged: Staged) -> list[Wish]:
     planned = staged.planned
-    able = [actor for actor in stage.actors if actor is not staged.organiser]
+    eligible = [actor for actor in stage.actors if actor is not staged.organiser]
     if planned.special == "team":
-        able = [actor for actor in able if actor.town == planned.town]
-    crowd = stage.random.sample(able, min(len(able), demand_of(planned, stage.volunteers)))
-    wishes = []
+        eligible = [actor for actor in eligible if actor.town == planned.town]
+    crowd = stage.random.sample(eligible, min(len(eligible), demand_of(planned, stage.volunteers)))
+    sign_ups = []
     for shift in staged.shifts:
         roles = shift["roles"]
         for actor in crowd:
             role = roles[actor.town % len(roles)] if planned.special == LAUNCH else roles[0]
             number = stage.random.randrange(10**9)
-            wishes.append(Wish(number, actor, shift["shift_id"], role["role_id"]))
-    return wishes
+            sign_ups.append(Wish(number, actor, shift["shift_id"], role["role_id"]))
+    return sign_ups
 
 
-def _sign_up(stage: Stage, wish: Wish) -> None:
-    """Refusals by age, team or qualification are answers like any other."""
-    path, body = f"/api/v1/shifts/{wish.shift_id}/sign-ups", {"role_id": wish.role_id}
-    key = f"{wish.shift_id} {wish.actor.volunteer_id}"
-    first = stage.client.send("POST", path, body, token=wish.actor.token, key=key)
-    if wish.number % _SENT_TWICE == 0:
-        again = stage.client.send("POST", path, body, token=wish.actor.token, key=key)
+def _sign_up(stage: Stage, sign_up: Wish) -> None:
+    """Submit a sign-up. Rejections for age, team or qualification are expected."""
+    path, body = f"/api/v1/shifts/{sign_up.shift_id}/sign-ups", {"role_id": sign_up.role_id}
+    key = f"{sign_up.shift_id} {sign_up.actor.volunteer_id}"
+    first = stage.client.send("POST", path, body, token=sign_up.actor.token, key=key)
+    if sign_up.number % _SENT_TWICE == 0:
+        again = stage.client.send("POST", path, body, token=sign_up.actor.token, key=key)
         stage.log.compare(f"sign-up {key}", first.data, again.data)
 
 
 def roster(stage: Stage, staged: Staged, shift_id: str, status: str) -> list[Plain]:
-    """All rows of a shift's roster in one status, as its organiser reads them."""
+    """Return a shift's roster rows with the given status, read as its organiser."""
     path = f"/api/v1/rosters?shift_id={shift_id}&status={status}&limit=200"
     rows: list[Plain] = []
     cursor = ""

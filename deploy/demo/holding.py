@@ -1,4 +1,4 @@
-"""The days of the activities, one after the other: each shift from its opening to its close."""
+"""Demo steps that run each shift from check-in to check-out."""
 
 import time
 from datetime import datetime
@@ -17,7 +17,7 @@ _ROLL_IN, _ROLL_OUT = "点名到场 roll call, in", "点名离场 roll call, out
 
 
 def hold_all(stage: Stage) -> None:
-    """Every shift in the order of time. What is cancelled is not held."""
+    """Run all shifts in chronological order, skipping cancelled activities."""
     shifts = [
         (shift, staged)
         for staged in stage.activities
@@ -34,47 +34,47 @@ def _start(held: tuple[Plain, Staged]) -> datetime:
 
 def _hold(stage: Stage, staged: Staged, shift: Plain) -> None:
     stage.clock.move_to(datetime.fromisoformat(shift["start"]) - minutes(30))
-    gathering = gather(stage, staged, shift)
-    present = [habit for habit in gathering.habits if not habit.absent]
+    simulation = gather(stage, staged, shift)
+    present = [attendee for attendee in simulation.habits if not attendee.absent]
     if staged.planned.special in ("roll", "camp"):
-        _by_roll(gathering, present)
+        _by_roll(simulation, present)
     elif staged.planned.special == LAUNCH:
-        _launch(gathering, present)
+        _launch(simulation, present)
     else:
-        _by_code(gathering, present)
+        _by_code(simulation, present)
 
 
-def _by_roll(gathering: Gathering, present: list[Habit]) -> None:
-    gathering.call(_ROLL_IN, "in", present)
-    gathering.wait_until(gathering.end)
-    gathering.call(_ROLL_OUT, "out", [habit for habit in present if not habit.forgets])
+def _by_roll(simulation: Gathering, present: list[Habit]) -> None:
+    simulation.call(_ROLL_IN, "in", present)
+    simulation.wait_until(simulation.end)
+    simulation.call(_ROLL_OUT, "out", [attendee for attendee in present if not attendee.forgets])
 
 
-def _launch(gathering: Gathering, present: list[Habit]) -> None:
-    """Everybody within minutes, and how many a second that was."""
-    stage = gathering.stage
-    gathering.board.show()
+def _launch(simulation: Gathering, present: list[Habit]) -> None:
+    """Check in everyone at the launch event at once, and record the check-ins per second."""
+    stage = simulation.stage
+    simulation.board.show()
     started = time.monotonic()
-    gathering.check_in(LAUNCH_IN, present)
+    simulation.check_in(LAUNCH_IN, present)
     seconds = time.monotonic() - started
     stage.log.check_ins_per_second = round(len(present) / seconds, 1) if present else 0.0
-    gathering.wait_until(gathering.end + minutes(2))
-    gathering.check_out(LAUNCH_OUT, [habit for habit in present if not habit.forgets])
+    simulation.wait_until(simulation.end + minutes(2))
+    simulation.check_out(LAUNCH_OUT, [attendee for attendee in present if not attendee.forgets])
 
 
-def _by_code(gathering: Gathering, present: list[Habit]) -> None:
-    pairs = gathering.staged.planned.special == "pairs"
-    gathering.check_in(IN, [habit for habit in present if not habit.late])
-    gathering.wait_until(gathering.start + minutes(20))
-    gathering.check_in(IN, [habit for habit in present if habit.late])
+def _by_code(simulation: Gathering, present: list[Habit]) -> None:
+    pairs = simulation.staged.planned.special == "pairs"
+    simulation.check_in(IN, [attendee for attendee in present if not attendee.late])
+    simulation.wait_until(simulation.start + minutes(20))
+    simulation.check_in(IN, [attendee for attendee in present if attendee.late])
     if pairs:  # out for lunch and in again
-        noon = gathering.start + (gathering.end - gathering.start) / 2
-        gathering.wait_until(noon)
-        gathering.check_out(OUT, present)
-        gathering.wait_until(noon + minutes(50))
-        gathering.check_in(IN, present)
-    staying = [habit for habit in present if not habit.forgets]
-    gathering.wait_until(gathering.end - minutes(25))
-    gathering.check_out(OUT, [habit for habit in staying if habit.early])
-    gathering.wait_until(gathering.end + minutes(3))
-    gathering.check_out(OUT, [habit for habit in staying if not habit.early])
+        noon = simulation.start + (simulation.end - simulation.start) / 2
+        simulation.wait_until(noon)
+        simulation.check_out(OUT, present)
+        simulation.wait_until(noon + minutes(50))
+        simulation.check_in(IN, present)
+    staying = [attendee for attendee in present if not attendee.forgets]
+    simulation.wait_until(simulation.end - minutes(25))
+    simulation.check_out(OUT, [attendee for attendee in staying if attendee.early])
+    simulation.wait_until(simulation.end + minutes(3))
+    simulation.check_out(OUT, [attendee for attendee in staying if not attendee.early])

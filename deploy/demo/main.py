@@ -1,4 +1,4 @@
-"""``python -m deploy.demo.main``: a county's season, and whether its hours add up."""
+"""The demo's entry point: simulate a season, print the results and verify the hours."""
 
 import signal
 import time
@@ -39,75 +39,77 @@ LEAST = 60
     "--out",
     type=click.Path(dir_okay=False, path_type=Path),
     default=STATE / "demo.json",
-    help="Where the figures are written.",
+    help="Where to write the JSON report.",
 )
 def command(volunteers: int, out: Path) -> None:
-    """Play a county's season on servers of its own, and check that every hour adds up.
+    """Simulate a season on temporary servers and verify the hours.
 
-    Leaves only the figures behind. The exit code is 1 when an invariant fails.
+    Only the report is kept. Exits with 1 if a consistency check fails.
     """
-    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        signal.signal(ending, _interrupt)
+    for signal_number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(signal_number, _interrupt)
     console = Console(highlight=False)
     try:
-        found = run(volunteers, console)
+        summary = run(volunteers, console)
     except KeyboardInterrupt:
         console.print("中断 · interrupted; nothing is left behind")
         raise SystemExit(130) from None
-    except (StartFailed, Unanswered, NeverCame, FileNotFoundError) as trouble:
-        raise click.ClickException(str(trouble)) from None
-    report.write(out, found)
-    console.print(_last_line(found), soft_wrap=True)
+    except (StartFailed, Unanswered, NeverCame, FileNotFoundError) as error:
+        raise click.ClickException(str(error)) from None
+    report.write(out, summary)
+    console.print(_last_line(summary), soft_wrap=True)
     console.print(f"数据 · figures: {out}", soft_wrap=True)
-    if not found["exact"]:
+    if not summary["exact"]:
         raise SystemExit(1)
 
 
 def run(volunteers: int, console: Console) -> dict[str, Any]:
-    """Play, ask and verify; returns the figures. Raises what ``play`` raises."""
+    """Simulate and verify the season, and return the report. Raises Unanswered, NeverCame."""
     started = time.monotonic()
-    with opened(volunteers, console, tell=console.print) as theatre:
+    with opened(volunteers, console, tell=console.print) as demo:
         ready = time.monotonic()
-        play(theatre.stage, theatre.first("administrator"), theatre.stack.run.amqp_uri)
-        found = _close(theatre, console)
-        found |= {"start_seconds": round(ready - started, 1)}
-        found |= {"seconds": round(time.monotonic() - started, 1)}
-    return found
+        play(demo.stage, demo.first("administrator"), demo.stack.run.amqp_uri)
+        summary = _close(demo, console)
+        summary |= {"start_seconds": round(ready - started, 1)}
+        summary |= {"seconds": round(time.monotonic() - started, 1)}
+    return summary
 
 
-def _close(theatre: Theatre, console: Console) -> dict[str, Any]:
-    stage = theatre.stage
+def _close(demo: Theatre, console: Console) -> dict[str, Any]:
+    stage = demo.stage
     evidence = Evidence(stage.log.check_outs, frozenset(stage.log.taken_back))
-    with stage.phases.phase("核对 verify", 7) as tell:
-        verdict, seconds = verify_at_rest(stage.databases, theatre.stack.run.amqp_uri, evidence)
-        tell(7)
-    memory = memory_of(theatre.stack)
+    with stage.phases.phase("核对 verify", 7) as advance:
+        verdict, seconds = verify_at_rest(stage.databases, demo.stack.run.amqp_uri, evidence)
+        advance(7)
+    memory = memory_of(demo.stack)
     stage.phases.end()
     sums = ask(stage, console)
     show(verdict, console)
-    found = report.figures(stage, verdict, sums, memory)
-    found["findings"] += _verify_books(theatre, console)
-    found["exact"] = not found["findings"]
-    return found | {"seconds_to_rest": round(seconds, 2)}
+    summary = report.figures(stage, verdict, sums, memory)
+    summary["findings"] += _verify_books(demo, console)
+    summary["exact"] = not summary["findings"]
+    return summary | {"seconds_to_rest": round(seconds, 2)}
 
 
-def _verify_books(theatre: Theatre, console: Console) -> list[str]:
-    """What ``kindhours ledger verify`` says of the season's two books; its faults."""
+def _verify_books(demo: Theatre, console: Console) -> list[str]:
+    """Run the checks of ``kindhours ledger verify`` and return the faults."""
     faults: list[str] = []
-    with at_one_moment(theatre.stage.databases) as databases:
+    with at_one_moment(demo.stage.databases) as databases:
         for step in steps(databases):
-            found = [f"ledger {fault}" for fault in step.look(lambda _: None)]
-            faults += found
-            console.print(f"{'[red]✗[/]' if found else '[green]✓[/]'} 账本 · ledger: {step.name}")
+            step_faults = [f"ledger {fault}" for fault in step.look(lambda _: None)]
+            faults += step_faults
+            console.print(
+                f"{'[red]✗[/]' if step_faults else '[green]✓[/]'} 账本 · ledger: {step.name}"
+            )
     return faults
 
 
-def _last_line(found: dict[str, Any]) -> str:
-    word = "[green]exact[/]" if found["exact"] else "[red]NOT exact[/]"
+def _last_line(summary: dict[str, Any]) -> str:
+    outcome = "[green]exact[/]" if summary["exact"] else "[red]NOT exact[/]"
     return (
-        f"{word}: {found['volunteers']:,} volunteers, {found['check_outs']:,} check-outs, "
-        f"{found['journals']:,} journals, {found['check_ins_per_second']} check-ins a second at "
-        f"the launch, {found['memory_mib']:.0f} MiB, {found['seconds']} s"
+        f"{outcome}: {summary['volunteers']:,} volunteers, {summary['check_outs']:,} check-outs, "
+        f"{summary['journals']:,} journals, {summary['check_ins_per_second']} check-ins a second "
+        f"at the launch, {summary['memory_mib']:.0f} MiB, {summary['seconds']} s"
     )
 
 

@@ -1,4 +1,4 @@
-"""What the running system holds in memory and has used of the processors, by process."""
+"""Measure the memory and CPU use of each process in the stack."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -11,20 +11,20 @@ _MEGABYTE = 1024 * 1024
 
 
 def memory_of(stack: Stack) -> list[dict[str, Any]]:
-    """For each process of the stack with its children: {name, pss, rss, cpu}, the largest first.
+    """Return {name, pss, rss, cpu} for each process and its children, largest first.
 
-    MiB; PSS divides what processes share, so that its sum is what the system really needs.
-    ``cpu``: seconds of processor time since the process started.
+    Sizes are in MiB. PSS apportions shared memory, so its sum is the real total. ``cpu`` is CPU
+    seconds since the process started.
     """
-    found = []
+    rows = []
     for name in stack.names:
         for number, process in enumerate(_family(stack.process(name).pid)):
             try:
                 sizes, times = process.memory_full_info(), process.cpu_times()
-            except psutil.Error:  # it ended meanwhile
+            except psutil.Error:  # the process has exited
                 continue
             part = f"{name}/{process.name()}" if number else name
-            found.append(
+            rows.append(
                 {
                     "name": part,
                     "pss": round(sizes.pss / _MEGABYTE, 1),
@@ -32,7 +32,7 @@ def memory_of(stack: Stack) -> list[dict[str, Any]]:
                     "cpu": round(times.user + times.system, 1),
                 }
             )
-    return sorted(found, key=lambda one: -one["pss"])
+    return sorted(rows, key=lambda row: -row["pss"])
 
 
 def _family(pid: int) -> Iterable[psutil.Process]:

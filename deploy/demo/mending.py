@@ -1,4 +1,4 @@
-"""After the season: forgotten check-outs and absentees are settled, mistakes are put right."""
+"""Demo steps after the last shift: automatic check-outs, corrections and reversals."""
 
 from datetime import datetime
 
@@ -13,18 +13,20 @@ _MOST_CORRECTED, _MOST_VOIDED, _MOST_REVERSED = 20, 3, 3
 
 
 def close_season(stage: Stage) -> None:
-    """Put the clock past the last check-out; the system closes what was left open by itself."""
+    """Advance the clock past the last shift and wait for automatic check-outs and no-shows."""
     last = max(
-        datetime.fromisoformat(shift["end"]) for one in stage.activities for shift in one.shifts
+        datetime.fromisoformat(shift["end"])
+        for activity in stage.activities
+        for shift in activity.shifts
     )
     stage.clock.move_to(last + minutes(90))
-    with stage.phases.phase("自动收尾 closing by itself", 1) as tell:
+    with stage.phases.phase("自动签退 automatic check-out", 1) as advance:
         wait_for(
             lambda: _nothing_open(stage),
             "forgotten check-outs and no-shows",
             seconds=PATIENT_SECONDS,
         )
-        tell(1)
+        advance(1)
 
 
 def _nothing_open(stage: Stage) -> bool:
@@ -37,7 +39,7 @@ def _nothing_open(stage: Stage) -> bool:
 
 
 def put_right(stage: Stage) -> None:
-    """Organisers correct forgotten check-outs and take a few attendances back, with reasons."""
+    """Have organisers correct automatic check-outs and void a few attendances."""
     forgotten = [
         (staged, row, attendance)
         for staged in stage.activities
@@ -48,15 +50,15 @@ def put_right(stage: Stage) -> None:
         if attendance["checked_out_by"] == "system"
     ]
     wrong = forgotten[:_MOST_CORRECTED]
-    stage.phases.all("更正 correct", wrong, lambda one: _correct(stage, *one))
-    stage.phases.all("作废 void", wrong[:_MOST_VOIDED], lambda one: _void(stage, *one))
+    stage.phases.all("更正 correct", wrong, lambda args: _correct(stage, *args))
+    stage.phases.all("作废 void", wrong[:_MOST_VOIDED], lambda args: _void(stage, *args))
 
 
 def _correct(stage: Stage, staged: Staged, row: Plain, attendance: Plain) -> None:
-    """She says that she left half an hour before the end; sent twice, it counts once."""
-    left = datetime.fromisoformat(attendance["check_out_at"]) - minutes(30)
-    came = datetime.fromisoformat(attendance["check_in_at"])
-    body = {"reason": "本人说明提前离场", "check_out_at": max(left, came).isoformat()}
+    """Move a check-out half an hour earlier, sending the request twice to test idempotency."""
+    check_out = datetime.fromisoformat(attendance["check_out_at"]) - minutes(30)
+    check_in = datetime.fromisoformat(attendance["check_in_at"])
+    body = {"reason": "本人说明提前离场", "check_out_at": max(check_out, check_in).isoformat()}
     path = f"/api/v1/attendances/{attendance['attendance_id']}/correct"
     token = staged.organiser.token
     first = stage.client.must("POST", path, body, token=token, key=path)
@@ -72,22 +74,21 @@ def _void(stage: Stage, staged: Staged, row: Plain, attendance: Plain) -> None:
 
 
 def reverse_some(stage: Stage) -> None:
-    """The coordinator takes back a few credits; the volunteers are told why, and certificates
-    that rest on them stand no more."""
+    """Have the coordinator reverse a few credits, which invalidates certificates based on them."""
     wrong: list[tuple[str, Plain]] = []
     for actor in (actor for actor in stage.actors if actor not in stage.organisers):
-        wrong += [(actor.volunteer_id, line) for line in lines_of(stage, actor)[:1]]
+        wrong += [(actor.volunteer_id, entry) for entry in lines_of(stage, actor)[:1]]
         if len(wrong) >= _MOST_REVERSED:
             break
 
-    def reverse(one: tuple[str, Plain]) -> None:
-        volunteer_id, line = one
-        path = f"/api/v1/journals/{line['journal_id']}/reverse"
+    def reverse(credit: tuple[str, Plain]) -> None:
+        volunteer_id, entry = credit
+        path = f"/api/v1/journals/{entry['journal_id']}/reverse"
         body, token = {"reason": "重复登记的活动"}, stage.coordinator
         first = stage.client.must("POST", path, body, token=token, key=path)
         again = stage.client.must("POST", path, body, token=token, key=path)
         stage.log.compare(path, first, again)
-        stage.log.taken_back.add(line["attendance_id"])
+        stage.log.taken_back.add(entry["attendance_id"])
         superseded(stage, volunteer_id)
 
-    stage.phases.all("撤销 reverse", wrong[:_MOST_REVERSED], reverse)
+    stage.phases.all("冲销 reverse", wrong[:_MOST_REVERSED], reverse)

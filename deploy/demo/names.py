@@ -1,8 +1,8 @@
-"""Made-up Chinese names: common ones, some with several readings, some of minorities."""
+"""Generate Chinese names, including some with several readings and some minority names."""
 
 from random import Random
 
-# Each as often as it stands here, roughly as in the census.
+# Repeats weight the choice, roughly as in the census.
 _SURNAMES = (
     "王王王王李李李李张张张刘刘陈陈杨赵黄周吴徐孙胡朱高林何郭马罗梁宋郑谢韩唐冯于董萧程曹袁邓许傅"
     "沈曾彭吕苏卢蒋蔡贾丁魏薛叶阎余潘杜戴夏钟汪田任姜范方石姚谭廖邹熊金陆郝孔白崔康毛邱秦江史顾"
@@ -21,17 +21,14 @@ _MINORITY = ("阿依古丽·买买提", "迪丽努尔·艾力", "卓玛·次仁"
 
 
 class Names:
-    """Gives names one after the other; the same seed gives the same names.
-
-    Of a thousand people some twenty share a name with another, as they do in a county.
-    """
+    """A seeded name generator. About 2% of names may repeat, as in a real county."""
 
     def __init__(self, random: Random) -> None:
         self._random = random
         self._given: set[str] = set()
 
     def next(self, sex: str) -> str:
-        """A name for "female" or "male"; most are new, one in fifty may repeat."""
+        """Return a name for "female" or "male"."""
         for _ in range(20):
             name = self._make(sex)
             if name not in self._given or self._random.random() < 0.02:

@@ -1,4 +1,4 @@
-"""The opening scenes: the county's tree, its people, those in charge, their teams."""
+"""Demo steps that create the organisations, volunteers, organisers and teams."""
 
 from typing import Any
 
@@ -10,33 +10,33 @@ from deploy.local.show import SignIn
 
 _ORGANISATIONS = "/api/v1/organisations"
 _IN_A_TEAM, _QUALIFIED = 4, 25  # every fourth volunteer, every twenty-fifth
-_SENT_TWICE = 40  # every fortieth registration is sent again with its key
+_SENT_TWICE = 40  # every fortieth registration is resent with the same key
 
 
 def found_county(stage: Stage, administrator: SignIn) -> None:
-    """The county, its towns and villages, a unit; and its coordinator, who enters nobody yet."""
+    """Create the county, its towns and villages, and one workplace organisation."""
     stage.administrator = sign_in(stage, administrator.phone, administrator.password)
     tree = stage.client.get(f"{_ORGANISATIONS}?level=city", stage.administrator)["items"]
-    with stage.phases.phase("组织 organisations", 14) as tell:
+    with stage.phases.phase("组织 organisations", 14) as advance:
         county = _add(stage, COUNTY, "county", tree[0]["organisation_id"], COUNTY_CODE)
         stage.county_id = county["organisation_id"]
-        tell(1)
+        advance(1)
         for town in towns():
             stage.towns.append(_add_town(stage, town))
-            tell(1)
+            advance(1)
         stage.unit = _add(stage, UNIT, "unit", stage.county_id, None)
         stage.unit["villages"] = [stage.unit["organisation_id"]]
-        tell(1)
+        advance(1)
 
 
 def _add_town(stage: Stage, town: Town) -> Plain:
-    found = _add(stage, f"{town.name}妇联", "town", stage.county_id, town.code)
-    found["short"] = town.name
-    found["villages"] = [
-        _add(stage, name, "village", found["organisation_id"], code)["organisation_id"]
+    organisation = _add(stage, f"{town.name}妇联", "town", stage.county_id, town.code)
+    organisation["short"] = town.name
+    organisation["villages"] = [
+        _add(stage, name, "village", organisation["organisation_id"], code)["organisation_id"]
         for name, code in town.villages
     ]
-    return found
+    return organisation
 
 
 def _add(stage: Stage, name: str, level: str, parent_id: str, code: str | None) -> Plain:
@@ -47,11 +47,13 @@ def _add(stage: Stage, name: str, level: str, parent_id: str, code: str | None) 
 
 
 def register_all(stage: Stage) -> None:
-    """Everybody registers with a real name and signs in. One more person becomes coordinator."""
+    """Register and sign in all volunteers, plus one who becomes the coordinator."""
     consent = stage.client.get("/api/v1/volunteers/terms")["consent_version"]
-    where = Where(DISTRICTS, consent, stage.clock.now().date())
-    people = make_people(stage.volunteers + 1, where)
-    stage.actors = stage.phases.all("实名登记 register", people, lambda one: _register(stage, one))
+    options = Where(DISTRICTS, consent, stage.clock.now().date())
+    people = make_people(stage.volunteers + 1, options)
+    stage.actors = stage.phases.all(
+        "注册 register", people, lambda person: _register(stage, person)
+    )
     stage.phases.all("登录 sign in", stage.actors, lambda actor: enter(stage, actor))
     coordinator = stage.actors.pop()
     _grant(stage, coordinator, "coordinator", stage.county_id, stage.administrator)
@@ -67,26 +69,26 @@ def _register(stage: Stage, person: MadeUp) -> Actor:
     home = homes[person.index // len(places) % len(homes)]
     body = {**person.registration, "organisation_id": home}
     key = f"register {person.index}"
-    found = stage.client.must("POST", "/api/v1/volunteers", body, key=key)
+    volunteer = stage.client.must("POST", "/api/v1/volunteers", body, key=key)
     if person.index % _SENT_TWICE == 0:
         again = stage.client.must("POST", "/api/v1/volunteers", body, key=key)
-        stage.log.compare(key, found["number"], again["number"])
-    return Actor(person, found["volunteer_id"], found["number"], home, town)
+        stage.log.compare(key, volunteer["number"], again["number"])
+    return Actor(person, volunteer["volunteer_id"], volunteer["number"], home, town)
 
 
 def sign_in(stage: Stage, phone: str, password: str) -> str:
-    """The access token of a new session."""
+    """Create a session and return its access token."""
     body = {"phone": phone, "password": password}
     return str(stage.client.must("POST", "/api/v1/sessions", body)["access_token"])
 
 
 def enter(stage: Stage, actor: Actor) -> None:
-    """Sign in (again, where new roles shall stand in the token)."""
+    """Sign the volunteer in, which also picks up newly granted roles."""
     actor.token = sign_in(stage, actor.made_up.phone, actor.made_up.password)
 
 
 def put_in_charge(stage: Stage) -> None:
-    """The first grown-up of each town, of the unit and of the county becomes an organiser."""
+    """Appoint an organiser for each town, the workplace and the county."""
     places: list[tuple[int, str]] = [
         (number, town["organisation_id"]) for number, town in enumerate(stage.towns)
     ]
@@ -118,7 +120,7 @@ def _grant(stage: Stage, actor: Actor, role: str, organisation_id: str, by: str)
 
 
 def found_teams(stage: Stage) -> None:
-    """A team in each town, led by its organiser; members join; some hold a qualification."""
+    """Create a team in each town, add members and give some volunteers a qualification."""
     for number, town in enumerate(stage.towns):
         body = {
             "name": f"{town['short']}巾帼志愿服务队",
@@ -129,8 +131,8 @@ def found_teams(stage: Stage) -> None:
         stage.teams.append(
             stage.client.must("POST", "/api/v1/teams", body, token=stage.coordinator, key=key)
         )
-    members = [one for one in stage.actors[::_IN_A_TEAM] if one.town < len(stage.teams)]
-    stage.phases.all("队伍 teams", members, lambda actor: _join(stage, actor))
+    members = [actor for actor in stage.actors[::_IN_A_TEAM] if actor.town < len(stage.teams)]
+    stage.phases.all("服务队 teams", members, lambda actor: _join(stage, actor))
     skilled = stage.actors[::_QUALIFIED]
     stage.phases.all("资格 qualifications", skilled, lambda actor: _qualify(stage, actor))
 

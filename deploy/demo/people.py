@@ -1,4 +1,4 @@
-"""Made-up volunteers with all that a real-name registration asks for, the same each time."""
+"""Generate reproducible fictional volunteers with complete real-name registration data."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -28,7 +28,7 @@ _GUARDIAN_AGE, _YOUNGEST = 14, 8
 
 @dataclass(frozen=True, slots=True)
 class MadeUp:
-    """One volunteer before registration; ``registration`` lacks only her organisation."""
+    """A generated volunteer; ``registration`` is complete except for the organisation."""
 
     index: int
     name: str
@@ -40,30 +40,35 @@ class MadeUp:
 
 @dataclass(frozen=True, slots=True)
 class Where:
-    """``districts`` are six-digit codes of GB/T 2260, the first the one they live in; ``consent``
-    is the version they agree to; their ages are those on ``today``."""
+    """Options for generating volunteers.
+
+    ``districts`` are six-digit GB/T 2260 codes, the first being the place of residence. ``consent``
+    is the version of the terms. Ages are as of ``today``.
+    """
 
     districts: tuple[str, ...]
     consent: str
     today: date
 
 
-def make_people(count: int, where: Where, *, seed: int = 20261) -> list[MadeUp]:
-    """``count`` volunteers with distinct documents and phones."""
+def make_people(count: int, options: Where, *, seed: int = 20261) -> list[MadeUp]:
+    """Generate ``count`` volunteers with distinct ID numbers and phone numbers."""
     random = Random(seed)
     names = Names(random)
-    taken: set[str] = set()
-    return [_make(index, names, random, where, taken) for index in range(count)]
+    used_numbers: set[str] = set()
+    return [_make(index, names, random, options, used_numbers) for index in range(count)]
 
 
-def _make(index: int, names: Names, random: Random, where: Where, taken: set[str]) -> MadeUp:
+def _make(
+    index: int, names: Names, random: Random, options: Where, used_numbers: set[str]
+) -> MadeUp:
     sex = "female" if random.random() < 0.78 else "male"
     age = _age(random)
-    birth_date = where.today - timedelta(days=int(age * 365.25))
+    birth_date = options.today - timedelta(days=int(age * 365.25))
     name, number = names.next(sex), ""
-    while not number or number in taken:
-        number = identity_number(random.choice(where.districts), birth_date, sex, random)
-    taken.add(number)
+    while not number or number in used_numbers:
+        number = identity_number(random.choice(options.districts), birth_date, sex, random)
+    used_numbers.add(number)
     phone = phone_of(index)
     password = f"rehearsal-kite-{random.randrange(10**8):08d}"
     registration: dict[str, Any] = {
@@ -71,10 +76,10 @@ def _make(index: int, names: Names, random: Random, where: Where, taken: set[str
         "sex": sex,
         "birth_date": birth_date.isoformat(),
         "identity": {"kind": "resident_card", "number": number},
-        "residence_code": where.districts[0],
+        "residence_code": options.districts[0],
         "phone": phone,
         "password": password,
-        "consent_version": where.consent,
+        "consent_version": options.consent,
         "language": "en" if random.random() < 0.01 else "zh",
         "skills": random.sample(_SKILLS, random.randrange(3)),
         "service_kinds": random.sample(_KINDS, 1 + random.randrange(3)),
@@ -86,14 +91,14 @@ def _make(index: int, names: Names, random: Random, where: Where, taken: set[str
 
 
 def _age(random: Random) -> float:
-    """Most volunteers of a county are between 30 and 70; a few are children with a guardian."""
+    """Draw an age: mostly 30 to 70, with a few children."""
     if random.random() < 0.01:
         return random.uniform(_YOUNGEST, _GUARDIAN_AGE)
     return min(82.0, max(_GUARDIAN_AGE + 2.0, random.gauss(46, 13)))
 
 
 def identity_number(district: str, birth_date: date, sex: str, random: Random) -> str:
-    """18 characters as GB 11643 has them: district, birth date, sequence (odd for men), check."""
+    """Generate a GB 11643 ID number: district, birth date, sequence (odd for men), check digit."""
     sequence = random.randrange(500) * 2 + (1 if sex == "male" else 0)
     digits = f"{district}{birth_date:%Y%m%d}{sequence:03d}"
     total = sum(int(digit) * weight for digit, weight in zip(digits, _WEIGHTS, strict=True))
@@ -101,5 +106,5 @@ def identity_number(district: str, birth_date: date, sex: str, random: Random) -
 
 
 def phone_of(index: int) -> str:
-    """A mobile number of its own for each index below 1,200,000."""
+    """Return a mobile number that is unique for each index below 1,200,000."""
     return _PREFIXES[index % len(_PREFIXES)] + f"{(index * 7919 + 10_000_019) % 10**8:08d}"

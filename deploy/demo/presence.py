@@ -1,4 +1,4 @@
-"""One shift: people come by code, digits, location or roll call, and go, most of them."""
+"""Simulate check-ins and check-outs at a shift by QR code, numeric code, location or roll call."""
 
 import threading
 import time
@@ -13,40 +13,40 @@ from deploy.demo.programme import LAUNCH, POINT
 from deploy.demo.stage import Actor, Plain, Stage, Staged
 
 _CHECK_INS, _CHECK_OUTS = "/api/v1/check-ins", "/api/v1/check-outs"
-_AT_ONCE = 200  # rows of one roll
+_AT_ONCE = 200  # rows per roll-call request
 _SCANS = 4
 
 
 class CodeBoard:
-    """The screen with the code; every phone looks at it. A new code is fetched when it is due."""
+    """The organiser's screen, which caches the check-in code until it rotates."""
 
     def __init__(self, stage: Stage, staged: Staged, shift_id: str) -> None:
         self._stage, self._token = stage, staged.organiser.token
         self._path = f"/api/v1/shifts/{shift_id}/code"
         self._lock = threading.Lock()
-        self._shown: Plain = {}
+        self._code: Plain = {}
         self._until = 0.0
 
     def show(self) -> Plain:
-        """The code of this moment: {url, digits, …}."""
+        """Return the current code: {url, digits, …}."""
         with self._lock:
             if time.monotonic() >= self._until:
-                self._shown = self._stage.client.get(self._path, self._token)
+                self._code = self._stage.client.get(self._path, self._token)
                 at, next_at = (
-                    datetime.fromisoformat(self._shown[name]) for name in ("at", "next_at")
+                    datetime.fromisoformat(self._code[name]) for name in ("at", "next_at")
                 )
                 self._until = time.monotonic() + (next_at - at).total_seconds()
-            return self._shown
+            return self._code
 
     def look_again(self) -> None:
-        """Fetch the code anew at the next look."""
+        """Discard the cached code."""
         with self._lock:
             self._until = 0.0
 
 
 @dataclass(frozen=True, slots=True)
 class Habit:
-    """How one person behaves at one shift."""
+    """One volunteer's simulated behaviour at one shift."""
 
     actor: Actor
     sign_up_id: str
@@ -60,7 +60,7 @@ class Habit:
 
 @dataclass(slots=True)
 class Gathering:
-    """A shift as it goes on. ``board`` shows its code."""
+    """A simulated shift in progress; ``board`` displays its check-in code."""
 
     stage: Stage
     staged: Staged
@@ -77,32 +77,32 @@ class Gathering:
         return datetime.fromisoformat(self.shift["end"])
 
     def wait_until(self, moment: datetime) -> None:
-        """Put the clock forward; the code changes with it."""
+        """Advance the clock and refresh the code."""
         self.stage.clock.move_to(moment)
         self.board.look_again()
 
     def check_in(self, name: str, habits: Sequence[Habit]) -> None:
-        """These people come, all at once; some tap twice."""
-        taps = [habit for habit in habits for _ in range(1 + habit.twice)]
+        """Check the volunteers in concurrently; some submit twice."""
+        taps = [attendee for attendee in habits for _ in range(1 + attendee.twice)]
         self.stage.random.shuffle(taps)
         ids = self.stage.phases.all(name, taps, self._come)
         first: dict[str, str] = {}
-        for habit, attendance_id in zip(taps, ids, strict=True):
-            known = first.setdefault(habit.sign_up_id, attendance_id)
-            if habit.twice:
-                self.stage.log.compare(f"check-in {habit.sign_up_id}", known, attendance_id)
+        for attendee, attendance_id in zip(taps, ids, strict=True):
+            first_id = first.setdefault(attendee.sign_up_id, attendance_id)
+            if attendee.twice:
+                self.stage.log.compare(f"check-in {attendee.sign_up_id}", first_id, attendance_id)
 
-    def check_out(self, name: str, habits: Sequence[Habit]) -> None:
-        """These people go; a second tap gets the first answer."""
-        self.stage.phases.all(name, habits, self._go)
+    def check_out(self, name: str, attendees: Sequence[Habit]) -> None:
+        """Check the volunteers out; a duplicate must get the same response."""
+        self.stage.phases.all(name, attendees, self._go)
 
     def call(self, name: str, action: str, habits: Sequence[Habit]) -> None:
-        """The organiser calls these people in or out; the first roll is sent twice."""
+        """Check the volunteers in or out by roll call, sending each request twice."""
         rolls = [habits[at : at + _AT_ONCE] for at in range(0, len(habits), _AT_ONCE)]
         path = f"/api/v1/shifts/{self.shift['shift_id']}/roll-call"
 
         def send(roll: Sequence[Habit]) -> None:
-            rows = [{"sign_up_id": habit.sign_up_id, "action": action} for habit in roll]
+            rows = [{"sign_up_id": attendee.sign_up_id, "action": action} for attendee in roll]
             key = f"{action} {roll[0].sign_up_id} {self.stage.clock.now():%H}"
             token = self.staged.organiser.token
             first = self.stage.client.must("POST", path, {"rows": rows}, token=token, key=key)
@@ -113,76 +113,76 @@ class Gathering:
 
     def _note_roll(self, action: str, first: Plain, again: Plain) -> None:
         log = self.stage.log
-        for one, other in zip(first["rows"], again["rows"], strict=True):
-            if one["outcome"] == "refused":
-                raise Unanswered(f"roll call: {one['reason']}")
-            attendance_id = one["attendance"]["attendance_id"]
-            log.compare("roll call", attendance_id, other["attendance"]["attendance_id"])
+        for row, retried_row in zip(first["rows"], again["rows"], strict=True):
+            if row["outcome"] == "refused":
+                raise Unanswered(f"roll call: {row['reason']}")
+            attendance_id = row["attendance"]["attendance_id"]
+            log.compare("roll call", attendance_id, retried_row["attendance"]["attendance_id"])
             (log.came if action == "in" else log.left)(attendance_id)
 
-    def _come(self, habit: Habit) -> str:
-        found = self._claim(_CHECK_INS, habit)
-        self.stage.log.came(found["attendance_id"])
-        return str(found["attendance_id"])
+    def _come(self, attendee: Habit) -> str:
+        attendance = self._claim(_CHECK_INS, attendee)
+        self.stage.log.came(attendance["attendance_id"])
+        return str(attendance["attendance_id"])
 
-    def _go(self, habit: Habit) -> None:
-        found = self._claim(_CHECK_OUTS, habit)
-        self.stage.log.left(found["attendance_id"])
-        if habit.twice:
-            again = self._claim(_CHECK_OUTS, habit)
-            self.stage.log.compare(f"check-out {habit.sign_up_id}", found, again)
+    def _go(self, attendee: Habit) -> None:
+        attendance = self._claim(_CHECK_OUTS, attendee)
+        self.stage.log.left(attendance["attendance_id"])
+        if attendee.twice:
+            again = self._claim(_CHECK_OUTS, attendee)
+            self.stage.log.compare(f"check-out {attendee.sign_up_id}", attendance, again)
 
-    def _claim(self, path: str, habit: Habit) -> Plain:
-        """Scan until the code is one of now: between the look and the tap it may have changed."""
-        answer: Answer | None = None
+    def _claim(self, path: str, attendee: Habit) -> Plain:
+        """Submit a check-in or check-out, rescanning if the code has rotated meanwhile."""
+        response: Answer | None = None
         for _ in range(_SCANS):
-            body = self._proof(habit)
-            answer = self.stage.client.send("POST", path, body, token=habit.actor.token)
-            if answer.problem not in ("code-expired", "wrong-digits"):
+            body = self._proof(attendee)
+            response = self.stage.client.send("POST", path, body, token=attendee.actor.token)
+            if response.problem not in ("code-expired", "wrong-digits"):
                 break
             self.board.look_again()
-        if answer is None or not answer.ok:
-            raise Unanswered(f"{path} at {self.staged.planned.title}: {answer}")
-        found: Plain = answer.data
-        return found
+        if response is None or not response.ok:
+            raise Unanswered(f"{path} at {self.staged.planned.title}: {response}")
+        attendance: Plain = response.data
+        return attendance
 
-    def _proof(self, habit: Habit) -> Plain:
-        if habit.by == "location":
-            place = Random(habit.sign_up_id)
+    def _proof(self, attendee: Habit) -> Plain:
+        if attendee.by == "location":
+            place = Random(attendee.sign_up_id)
             near = [degrees + place.uniform(-0.001, 0.001) for degrees in POINT]
             where = {"latitude": near[0], "longitude": near[1], "accuracy": place.randint(8, 60)}
             return {"shift_id": self.shift["shift_id"], **where}
-        shown = self.board.show()
-        if habit.by == "digits":
-            return {"shift_id": self.shift["shift_id"], "digits": shown["digits"]}
-        return {"token": shown["url"]}
+        code = self.board.show()
+        if attendee.by == "digits":
+            return {"shift_id": self.shift["shift_id"], "digits": code["digits"]}
+        return {"token": code["url"]}
 
 
 def gather(stage: Stage, staged: Staged, shift: Plain) -> Gathering:
-    """Those who are on the shift's roster now, with the habits they will show."""
+    """Load the shift's roster and assign each volunteer a behaviour."""
     rows = roster(stage, staged, shift["shift_id"], "accepted")
-    habits = [_habit(stage, staged, row) for row in rows]
+    attendees = [_habit(stage, staged, row) for row in rows]
     board = CodeBoard(stage, staged, shift["shift_id"])
-    return Gathering(stage, staged, shift, habits, board)
+    return Gathering(stage, staged, shift, attendees, board)
 
 
 def _habit(stage: Stage, staged: Staged, row: Plain) -> Habit:
-    """The same person behaves the same at the same shift in each demo of this size."""
+    """Choose a behaviour that is deterministic for the volunteer and activity."""
     special = staged.planned.special
-    dice = Random(f"{staged.planned.title} {stage.by_id[row['volunteer_id']].made_up.index}")
-    by = "digits" if dice.random() < 0.12 else "qr"
-    if special == "location" and dice.random() < 0.6:
+    rng = Random(f"{staged.planned.title} {stage.by_id[row['volunteer_id']].made_up.index}")
+    by = "digits" if rng.random() < 0.12 else "qr"
+    if special == "location" and rng.random() < 0.6:
         by = "location"
     steady = special == "camp"
     return Habit(
         stage.by_id[row["volunteer_id"]],
         row["sign_up_id"],
         by,
-        late=special != LAUNCH and dice.random() < 0.15,
-        absent=not steady and dice.random() < 0.04,
-        forgets=not steady and dice.random() < 0.03,
-        early=special != LAUNCH and dice.random() < 0.10,
-        twice=dice.random() < 0.05,
+        late=special != LAUNCH and rng.random() < 0.15,
+        absent=not steady and rng.random() < 0.04,
+        forgets=not steady and rng.random() < 0.03,
+        early=special != LAUNCH and rng.random() < 0.10,
+        twice=rng.random() < 0.05,
     )
 
 

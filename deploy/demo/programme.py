@@ -1,4 +1,4 @@
-"""The year's programme: 33 activities, some of them with a peculiarity the demo is after."""
+"""The demo's 33 activities, some of which exercise a special scenario."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -10,11 +10,13 @@ LAUNCH = "launch"
 
 @dataclass(frozen=True, slots=True)
 class Planned:
-    """An activity of the programme.
+    """An activity in the demo's programme.
 
-    ``day``: days after the season's first; ``shifts``: (hour, hours) of each, hours beyond 24
-    fall on later days; ``share``: places for so many of a hundred volunteers; ``special`` is what
-    is peculiar about it; ``town``: the town that organises it, -1 the county.
+    day      days after the start of the season
+    town     index of the organising town; -1 for the county
+    share    places per hundred volunteers
+    shifts   (start hour, duration in hours); start hours beyond 24 fall on later days
+    special  the scenario it exercises, if any
     """
 
     title: str
@@ -25,7 +27,7 @@ class Planned:
     shifts: tuple[tuple[float, float], ...]
     special: str = ""
     demand: float = 0.8
-    """How many sign up, as a part of the places."""
+    """The ratio of sign-ups to places."""
 
 
 _MORNING, _AFTERNOON, _EVENING, _DAY = (9.0, 2.5), (14.0, 3.0), (19.0, 2.0), (8.5, 8.0)
@@ -71,21 +73,24 @@ _LATITUDE, _LONGITUDE = 29.45, 119.89
 
 
 def places_of(planned: Planned, volunteers: int) -> int:
-    """Places of one shift."""
+    """Return the number of places per shift."""
     places = max(4, round(planned.share * volunteers / 100))
     return max(places, LEAST_FOR_LOCATION) if planned.special == "location" else places
 
 
 def demand_of(planned: Planned, volunteers: int) -> int:
-    """How many want to come to one shift."""
-    wanted = max(4, round(planned.share * volunteers / 100)) * planned.demand
-    return min(volunteers, max(3, round(wanted)))
+    """Return the number of sign-ups per shift."""
+    demand = max(4, round(planned.share * volunteers / 100)) * planned.demand
+    return min(volunteers, max(3, round(demand)))
 
 
 def body_of(
     planned: Planned, first_day: datetime, organisation_id: str, volunteers: int, towns: list[str]
 ) -> dict[str, Any]:
-    """The draft to send. ``first_day``: its midnight; ``towns`` name the launch's roles."""
+    """Build the request body for a draft activity.
+
+    ``first_day`` is midnight on the season's first day; ``towns`` name the launch event's roles.
+    """
     places = places_of(planned, volunteers)
     roles = [{"name": "志愿者", "places": places}]
     if planned.special == LAUNCH:

@@ -1,4 +1,4 @@
-"""Progress bars in a terminal, a line a phase elsewhere; and how long each phase took."""
+"""Run the demo's phases in a thread pool, with progress bars and timings."""
 
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -21,10 +21,9 @@ Found = TypeVar("Found")
 
 
 class Phases:
-    """Runs work over many threads and shows how far it is.
+    """A thread pool that displays progress by phase.
 
-    ``seconds`` and ``counts`` by the name of the phase. A phase that comes again goes on where it
-    was.
+    ``seconds`` and ``counts`` accumulate by phase name, so a phase can be resumed.
     """
 
     def __init__(self, console: Console, *, threads: int) -> None:
@@ -41,29 +40,29 @@ class Phases:
             disable=not console.is_terminal,
         )
         self._tasks: dict[str, TaskID] = {}
-        self._told: dict[str, int] = {}
+        self._printed: dict[str, int] = {}
 
     def __enter__(self) -> "Phases":
         self._bars.start()
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Ends the bars; what has not begun is dropped, what runs is waited for."""
+        """Cancel pending work, wait for running work and stop the bars."""
         self._pool.shutdown(cancel_futures=True)
         self._bars.stop()
 
     @contextmanager
     def phase(self, name: str, total: int) -> Iterator[Callable[[int], None]]:
-        """A phase of ``total`` steps; yields a function to tell how many more are done."""
+        """Track a phase of ``total`` steps; yield a callback that advances it."""
         task = self._task(name, total)
         started = time.monotonic()
 
-        def tell(steps: int) -> None:
+        def advance(steps: int) -> None:
             self.counts[name] = self.counts.get(name, 0) + steps
             self._bars.advance(task, steps)
 
         try:
-            yield tell
+            yield advance
         finally:
             self.seconds[name] = self.seconds.get(name, 0.0) + time.monotonic() - started
             self._line(name)
@@ -71,19 +70,19 @@ class Phases:
     def all(
         self, name: str, items: Iterable[Item], work: Callable[[Item], Found], *, total: int = 0
     ) -> list[Found]:
-        """``work`` on each item, many at a time; the results in the items' order.
+        """Apply ``work`` to the items concurrently and return the results in order.
 
-        Raises the first exception and drops what has not begun.
+        Raises the first exception and cancels pending work.
         """
         listed = list(items)
-        with self.phase(name, total or len(listed)) as tell:
+        with self.phase(name, total or len(listed)) as advance:
 
-            def one(item: Item) -> Found:
-                found = work(item)
-                tell(1)
-                return found
+            def run_item(item: Item) -> Found:
+                result = work(item)
+                advance(1)
+                return result
 
-            running = [self._pool.submit(one, item) for item in listed]
+            running = [self._pool.submit(run_item, item) for item in listed]
             try:
                 wait(running, return_when=FIRST_EXCEPTION)
                 return [task.result() for task in running]
@@ -92,28 +91,28 @@ class Phases:
                     task.cancel()
 
     def end(self) -> None:
-        """Take the bars down, so that what is printed from now on stays below them."""
+        """Stop the bars so that later output appears below them."""
         self._bars.stop()
 
     def figures(self) -> dict[str, Any]:
-        """{phase: {seconds, steps}}, for the report."""
+        """Return {phase: {seconds, steps}} for the report."""
         return {
             name: {"seconds": round(spent, 2), "steps": self.counts.get(name, 0)}
             for name, spent in self.seconds.items()
         }
 
     def _line(self, name: str) -> None:
-        """Without a terminal: how far a phase is, told when as much has come again."""
-        count, told = self.counts.get(name, 0), self._told.get(name, 0)
-        if not self.console.is_terminal and count > 2 * told:
-            self._told[name] = count
+        """Outside a terminal, print a phase's progress whenever its count has doubled."""
+        count, printed = self.counts.get(name, 0), self._printed.get(name, 0)
+        if not self.console.is_terminal and count > 2 * printed:
+            self._printed[name] = count
             self.console.print(f"{name}  {count:,}  {self.seconds[name]:.1f} s", highlight=False)
 
     def _task(self, name: str, total: int) -> TaskID:
         if name in self._tasks:
             task = self._tasks[name]
-            known = next(one for one in self._bars.tasks if one.id == task)
-            self._bars.update(task, total=max(known.total or 0, known.completed + total))
+            existing = next(bar for bar in self._bars.tasks if bar.id == task)
+            self._bars.update(task, total=max(existing.total or 0, existing.completed + total))
         else:
             task = self._tasks[name] = self._bars.add_task(name, total=total)
         return task

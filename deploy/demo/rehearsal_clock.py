@@ -1,4 +1,4 @@
-"""The clock of a rehearsal: all services read it from one file, so a season takes minutes."""
+"""A simulated clock that all services read from one file, so that a season takes minutes."""
 
 import json
 from datetime import UTC, datetime
@@ -6,10 +6,10 @@ from pathlib import Path
 
 
 class RehearsalClock:
-    """Runs like a real clock, and can be put forward, never back.
+    """A clock that runs in real time and can be advanced, but not turned back.
 
-    It begins now, or at ``begins``. What MongoDB deletes by age goes by the system's clock: a past
-    it begins in must be younger than whatever is to stay.
+    It starts now or at ``begins``. MongoDB's TTL indexes use the system clock, so a start in the
+    past must be recent enough for the data not to expire.
     """
 
     def __init__(self, path: Path, begins: datetime | None = None) -> None:
@@ -18,22 +18,22 @@ class RehearsalClock:
         self._write()
 
     def now(self) -> datetime:
-        """What the services take for now, UTC."""
+        """Return the simulated time in UTC."""
         return datetime.fromtimestamp(datetime.now(UTC).timestamp() + self._offset, UTC)
 
     def move_to(self, moment: datetime) -> None:
-        """Make it ``moment`` everywhere. A moment that has passed leaves the clock as it is."""
+        """Advance to ``moment``; do nothing if it has passed."""
         ahead = (moment - self.now()).total_seconds()
         if ahead > 0:
             self._offset += ahead
             self._write()
 
     def catch_up(self) -> None:
-        """Come out of the past: from now on it is the system's clock."""
+        """Return to the system time."""
         self._offset = 0.0
         self._write()
 
     def _write(self) -> None:
         fresh = self.path.with_suffix(".new")
         fresh.write_text(json.dumps({"offset_seconds": self._offset}))
-        fresh.replace(self.path)  # a reader sees the old file or the new one, nothing between
+        fresh.replace(self.path)  # atomic for readers

@@ -1,4 +1,4 @@
-"""What is left of a demo: ``var/demo.json``, for people and for other programs."""
+"""Build and write the demo's JSON report, ``var/demo.json``."""
 
 import json
 import os
@@ -16,10 +16,10 @@ _COUNTED = ("back_entries", "corrections", "objections", "redemptions", "superse
 def figures(
     stage: Stage, verdict: Verdict, sums: dict[str, Any], memory: list[dict[str, Any]]
 ) -> dict[str, Any]:
-    """All figures of one demo but its wall time; ``memory`` as memory_of gives it."""
+    """Collect all of the demo's figures except its wall time."""
     log = stage.log
-    findings = [str(one) for one in verdict.findings]
-    findings += [f"I10 {what}" for what in log.contradictions]
+    findings = [str(finding) for finding in verdict.findings]
+    findings += [f"I10 {mismatch}" for mismatch in log.contradictions]
     return {
         "exact": not findings,
         "volunteers": stage.volunteers,
@@ -42,15 +42,15 @@ def figures(
         "findings": findings,
         "verified_in_seconds": verdict.seconds,
         "phases": stage.phases.figures(),
-        "memory_mib": round(sum(one["pss"] for one in memory), 1),
+        "memory_mib": round(sum(process["pss"] for process in memory), 1),
         "memory": memory,
         "machine": f"{os.cpu_count()} × {platform.machine()}, Python {platform.python_version()}",
     }
 
 
 def write(path: Path, found: dict[str, Any]) -> None:
-    """As JSON; a reader never sees half of it."""
+    """Write the report atomically as JSON."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    fresh = path.with_suffix(".new")
-    fresh.write_text(json.dumps(found, ensure_ascii=False, indent=1) + "\n", encoding="utf-8")
-    fresh.replace(path)
+    temporary = path.with_suffix(".new")
+    temporary.write_text(json.dumps(found, ensure_ascii=False, indent=1) + "\n", encoding="utf-8")
+    temporary.replace(path)

@@ -1,4 +1,4 @@
-"""The season from the first organisation to the last certificate, scene by scene."""
+"""The demo's steps in order, from creating the organisations to issuing certificates."""
 
 from deploy.demo import banking, changing, filling, holding, mending, opening, spending
 from deploy.demo.stage import Stage
@@ -8,7 +8,7 @@ from deploy.verify.rest import at_rest
 
 
 def play(stage: Stage, administrator: SignIn, amqp_uri: str) -> None:
-    """Everything a county does in a year. Raises Unanswered or NeverCame when something fails."""
+    """Simulate a county's year. Raises Unanswered or NeverCame on failure."""
     opening.found_county(stage, administrator)
     opening.register_all(stage)
     opening.put_in_charge(stage)

@@ -1,4 +1,4 @@
-"""What hours are good for: time currency spent in the shop, and certificates anybody can check."""
+"""Demo steps that redeem time credits for rewards, and issue and verify certificates."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -13,7 +13,7 @@ _NOTICE = timedelta(days=21)
 
 
 def rule_for_shop(stage: Stage) -> None:
-    """From tomorrow on, an hour of service is enough to redeem: a season is short."""
+    """Lower the redemption threshold to one hour of service, because the season is short."""
     tomorrow = (stage.clock.now() + timedelta(days=2)).date().isoformat()
     values = {"redeem_from": 60}
     body = {"organisation_id": stage.county_id, "from": tomorrow, "values": values}
@@ -24,17 +24,17 @@ def rule_for_shop(stage: Stage) -> None:
 
 
 def end_notice(stage: Stage) -> None:
-    """Three working days later what nobody objects to is final and earns time currency."""
+    """Advance past the public notice period, so that hours become final and earn time credits."""
     stage.clock.move_to(stage.clock.now() + _NOTICE)
-    with stage.phases.phase("公示期满 notice ends", 1) as tell:
+    with stage.phases.phase("公示期满 notice ends", 1) as advance:
         wait_for(
             lambda: not _in_notice(stage), "the end of the public notice", seconds=PATIENT_SECONDS
         )
-        tell(1)
+        advance(1)
 
 
 def _in_notice(stage: Stage) -> int:
-    """Credits that are not final, and pages nobody has looked at yet."""
+    """Count unprocessed ledger chains, plus one if any credit is still on public notice."""
     hours = stage.databases.hours
     heads = hours["accounts"].find({"_id": {"$gte": "chain:record:", "$lt": "chain:record;"}})
     followed = {row["_id"]: row["page"] for row in hours["followed"].find()}
@@ -45,7 +45,7 @@ def _in_notice(stage: Stage) -> int:
 
 
 def redeem(stage: Stage) -> None:
-    """Some fetch an umbrella for their time; one gives it back, and has her minutes again."""
+    """Have volunteers redeem a reward; one cancels and is refunded."""
     body = {
         "organisation_id": stage.county_id,
         "title": "晴雨伞",
@@ -55,25 +55,27 @@ def redeem(stage: Stage) -> None:
     }
     token = stage.coordinator
     offer = stage.client.must("POST", "/api/v1/offers", body, token=token, key="umbrella")
-    rich = _first(stage, _BUYERS, lambda actor: _wallet(stage, actor) >= _PRICE)
-    bought = stage.phases.all("兑换 redeem", rich, lambda actor: _reserve(stage, offer, actor))
-    for taken in bought[1:]:
-        path = f"/api/v1/reservations/{taken['reservation_id']}/hand-over"
-        stage.client.must("POST", path, {"code": taken["code"]}, token=token, key=path)
-    for taken, actor in zip(bought[:1], rich, strict=False):
+    buyers = _first(stage, _BUYERS, lambda actor: _wallet(stage, actor) >= _PRICE)
+    reservations = stage.phases.all(
+        "兑换 redeem", buyers, lambda actor: _reserve(stage, offer, actor)
+    )
+    for reservation in reservations[1:]:
+        path = f"/api/v1/reservations/{reservation['reservation_id']}/hand-over"
+        stage.client.must("POST", path, {"code": reservation["code"]}, token=token, key=path)
+    for reservation, actor in zip(reservations[:1], buyers, strict=False):
         before = _wallet(stage, actor)
-        path = f"/api/v1/reservations/{taken['reservation_id']}/give-back"
+        path = f"/api/v1/reservations/{reservation['reservation_id']}/give-back"
         stage.client.must("POST", path, {}, token=actor.token, key=path)
         stage.log.compare(path, before + _PRICE, _wallet(stage, actor))
 
 
 def _reserve(stage: Stage, offer: Plain, actor: Actor) -> Plain:
     path, key = f"/api/v1/offers/{offer['offer_id']}/reservations", actor.volunteer_id
-    taken = stage.client.must("POST", path, {"minutes": _PRICE}, token=actor.token, key=key)
+    reservation = stage.client.must("POST", path, {"minutes": _PRICE}, token=actor.token, key=key)
     again = stage.client.must("POST", path, {"minutes": _PRICE}, token=actor.token, key=key)
-    stage.log.compare(path, taken, again)
+    stage.log.compare(path, reservation, again)
     stage.log.count("redemptions")
-    return taken
+    return reservation
 
 
 def _wallet(stage: Stage, actor: Actor) -> int:
@@ -81,7 +83,7 @@ def _wallet(stage: Stage, actor: Actor) -> int:
 
 
 def certify(stage: Stage) -> None:
-    """Volunteers print certificates of the season; everybody can check them."""
+    """Issue certificates to a few volunteers and verify them."""
     issuer = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
     path = f"/api/v1/certificates/issuers/{stage.county_id}"
     stage.client.must("PUT", path, issuer, token=stage.coordinator, key="issuer")
@@ -96,36 +98,36 @@ def _certify(stage: Stage, actor: Actor) -> None:
         "language": "en" if actor.made_up.index % 2 else "zh",
     }
     path, key = "/api/v1/certificates", actor.volunteer_id
-    made = stage.client.must("POST", path, body, token=actor.token, key=key)["items"]
+    certificates = stage.client.must("POST", path, body, token=actor.token, key=key)["items"]
     again = stage.client.must("POST", path, body, token=actor.token, key=key)["items"]
-    stage.log.compare(f"{path} {key}", made, again)
-    for one in made:
-        _must_be(stage, one, "stands")
-        paper = stage.client.send("GET", f"{path}/{one['number']}.pdf", token=actor.token)
-        if not paper.data[:4] == b"%PDF":
-            raise Unanswered(f"certificate {one['number']} is no PDF")
-        stage.log.certificates.append((actor.volunteer_id, one))
+    stage.log.compare(f"{path} {key}", certificates, again)
+    for certificate in certificates:
+        _must_be(stage, certificate, "stands")
+        pdf = stage.client.send("GET", f"{path}/{certificate['number']}.pdf", token=actor.token)
+        if not pdf.data[:4] == b"%PDF":
+            raise Unanswered(f"certificate {certificate['number']} is not a PDF")
+        stage.log.certificates.append((actor.volunteer_id, certificate))
 
 
 def superseded(stage: Stage, volunteer_id: str) -> None:
-    """Whose credit was reversed has a certificate that stands no more."""
-    for holder, one in stage.log.certificates:
+    """Count the volunteer's certificates that a reversal has superseded."""
+    for holder, certificate in stage.log.certificates:
         if holder == volunteer_id:
-            path = f"/api/v1/certificates/{one['number']}/check?c={one['code']}"
+            path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
             if stage.client.get(path)["state"] == "superseded":
                 stage.log.count("superseded")
 
 
-def _must_be(stage: Stage, one: Plain, state: str) -> None:
-    path = f"/api/v1/certificates/{one['number']}/check?c={one['code']}"
-    found = stage.client.get(path)["state"]
-    if found != state:
-        raise Unanswered(f"certificate {one['number']} is {found}, not {state}")
+def _must_be(stage: Stage, certificate: Plain, state: str) -> None:
+    path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
+    actual = stage.client.get(path)["state"]
+    if actual != state:
+        raise Unanswered(f"certificate {certificate['number']} is {actual}, not {state}")
 
 
-def _first(stage: Stage, most: int, fits: Callable[[Actor], bool]) -> list[Actor]:
-    found: list[Actor] = []
+def _first(stage: Stage, limit: int, predicate: Callable[[Actor], bool]) -> list[Actor]:
+    actors: list[Actor] = []
     for actor in stage.actors:
-        if len(found) < most and actor not in stage.organisers and fits(actor):
-            found.append(actor)
-    return found
+        if len(actors) < limit and actor not in stage.organisers and predicate(actor):
+            actors.append(actor)
+    return actors

@@ -1,4 +1,4 @@
-"""What all scenes of the demo share: the people, the places, and what was answered."""
+"""State shared by the demo's steps: volunteers, organisations, activities and a response log."""
 
 import threading
 from collections import Counter
@@ -19,7 +19,7 @@ Plain = dict[str, Any]
 
 @dataclass(slots=True)
 class Actor:
-    """A volunteer who is registered and signed in. ``town`` is an index into Stage.towns."""
+    """A registered, signed-in volunteer. ``town`` is an index into the demo's towns."""
 
     made_up: MadeUp
     volunteer_id: str
@@ -35,7 +35,7 @@ class Actor:
 
 @dataclass(slots=True)
 class Staged:
-    """An activity of the programme as the API knows it; ``organiser`` shows its codes."""
+    """A published activity with its API data and its organiser."""
 
     planned: Planned
     data: Plain
@@ -48,17 +48,17 @@ class Staged:
 
     @property
     def shifts(self) -> list[Plain]:
-        found: list[Plain] = self.data["shifts"]
-        return found
+        shifts: list[Plain] = self.data["shifts"]
+        return shifts
 
 
 @dataclass(slots=True)
 class Log:
-    """What was answered 2xx, kept to be held against the databases. Safe over threads.
+    """A thread-safe log of successful requests, later compared with the databases.
 
-    ``check_ins`` and ``check_outs`` are attendance ids; ``contradictions`` are repeats that got
-    another answer than the first (I10). ``counts``: what was done about hours, by name;
-    ``certificates``: whose, and as they were answered.
+    ``check_ins`` and ``check_outs`` are attendance IDs. ``contradictions`` are duplicate requests
+    whose responses differed. ``counts`` tallies operations by name. ``certificates`` holds
+    (volunteer ID, certificate).
     """
 
     check_ins: set[str] = field(default_factory=set)
@@ -85,18 +85,21 @@ class Log:
         with self._lock:
             self.counts[what] += 1
 
-    def compare(self, what: str, first: object, again: object) -> None:
-        """A repeat of ``what`` must be answered as the first time."""
+    def compare(self, label: str, first: object, again: object) -> None:
+        """Record a contradiction if a duplicate request got a different response."""
         with self._lock:
             self.repeated += 1
             if first != again:
-                self.contradictions.append(f"{what}: {first} and then {again}")
+                self.contradictions.append(f"{label}: {first} and then {again}")
 
 
 @dataclass(slots=True)
 class Stage:
-    """Where the season is played. ``towns`` and ``unit`` are organisations of the county,
-    {organisation_id, name, villages: [id]}; ``administrator``, ``coordinator``: their tokens."""
+    """The clients and data of a running demo.
+
+    ``towns`` and ``unit`` are organisations: {organisation_id, name, villages: [id]}.
+    ``administrator`` and ``coordinator`` are access tokens.
+    """
 
     client: Client
     clock: RehearsalClock

@@ -1,4 +1,4 @@
-"""Servers, services and a clock of the demo's own in a folder that is gone afterwards."""
+"""Run a stack with a simulated clock in a temporary folder, for the demo."""
 
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
@@ -23,7 +23,7 @@ from deploy.verify.reading import open_databases
 
 THREADS = 24
 _ZONE = ZoneInfo("Asia/Shanghai")
-# A season lasts longer than a session, and its people sign in only once.
+# Tokens must outlast the season, because volunteers sign in only once.
 _SETTINGS = {
     "PASSWORD_PROFILE": "quick",
     "ACCESS_TOKEN_MINUTES": str(366 * 24 * 60),
@@ -33,15 +33,15 @@ _SETTINGS = {
 
 @dataclass(frozen=True, slots=True)
 class Theatre:
-    """A running stack, the stage in it, and the installation's first people."""
+    """A running stack with the demo's state and the initial accounts."""
 
     stack: Stack
     stage: Stage
     people: list[SignIn]
 
     def first(self, role: str) -> SignIn:
-        """The first person of a role."""
-        return next(one for one in self.people if one.role == role)
+        """Return the initial account that has this role."""
+        return next(account for account in self.people if account.role == role)
 
 
 @contextmanager
@@ -53,10 +53,10 @@ def opened(
     patience: float = 60,
     tell: Callable[[str], None] = lambda _: None,
 ) -> Iterator[Theatre]:
-    """A theatre for ``volunteers``; on leaving, every process is ended and the folder removed.
+    """Start a demo stack; on exit, stop its processes and remove its folder.
 
-    ``settings`` adds to what the services find in their environment; ``patience``: seconds a
-    phone tries again before it gives up.
+    ``settings`` are extra environment variables for the services. ``patience`` is how many seconds
+    the client keeps retrying a request.
     """
     with tempfile.TemporaryDirectory(prefix="kindhours-demo-", ignore_cleanup_errors=True) as name:
         folder = Path(name)

@@ -1,11 +1,12 @@
-"""Waiting for a condition; never for a time."""
+"""Poll for a condition, with a timeout."""
 
 import time
 from collections.abc import Callable
 
 PATIENT_SECONDS = 240
-"""For what many parts have to do, which may be killed meanwhile: each question is a request, and
-brings the next blow nearer (tests/faults)."""
+"""Timeout for work that spans several processes, which tests/faults may kill meanwhile. Kills there
+are triggered by the request count, so polling causes more of them.
+"""
 
 
 class NeverCame(RuntimeError):
@@ -13,7 +14,7 @@ class NeverCame(RuntimeError):
 
 
 def wait_for(condition: Callable[[], bool], what: str, *, seconds: float = 60) -> float:
-    """Ask until ``condition()`` says yes; returns the seconds it took. Raises NeverCame."""
+    """Poll until ``condition()`` is true and return the seconds elapsed. Raises NeverCame."""
     started, pause = time.monotonic(), 0.01
     while not condition():
         if time.monotonic() - started > seconds:

@@ -1,1 +1,1 @@
-"""docs/events.md and docs/asyncapi.json, made from the contracts and the catalogue."""
+"""Generate docs/events.md and docs/asyncapi.json from the event contracts and catalogue."""

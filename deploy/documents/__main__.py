@@ -1,7 +1,7 @@
-"""Write the documents made from the contracts, or check that they are up to date.
+"""Generate the event documentation, or check that it is up to date.
 
 python -m deploy.documents            writes docs/events.md and docs/asyncapi.json
-python -m deploy.documents --check    exits with 1 when what stands there is out of date
+python -m deploy.documents --check    exits with 1 if they are out of date
 """
 
 import json
@@ -15,7 +15,7 @@ DOCS = Path(__file__).resolve().parents[2] / "docs"
 
 
 def documents() -> dict[Path, str]:
-    """The text of each file."""
+    """Return the generated text of each file."""
     return {
         DOCS / "events.md": events_page(),
         DOCS / "asyncapi.json": json.dumps(asyncapi(), ensure_ascii=False, indent=2) + "\n",
@@ -23,7 +23,7 @@ def documents() -> dict[Path, str]:
 
 
 def out_of_date() -> list[str]:
-    """The names of the files whose text is not what the contracts say."""
+    """Return the names of the files that differ from their generated text."""
     return [
         path.name
         for path, text in documents().items()
@@ -32,7 +32,7 @@ def out_of_date() -> list[str]:
 
 
 def main(arguments: list[str]) -> int:
-    """The exit code."""
+    """Write or check the files and return the exit code."""
     if arguments == ["--check"]:
         stale = out_of_date()
         if stale:

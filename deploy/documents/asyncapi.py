@@ -1,4 +1,4 @@
-"""The bus as an AsyncAPI 3.0 document: what each service sends, what each handler receives."""
+"""Generate the AsyncAPI 3.0 document of published events and their consumers."""
 
 from typing import Any
 
@@ -10,13 +10,13 @@ Part = dict[str, Any]
 
 
 def asyncapi() -> Part:
-    """The whole document."""
+    """Build the complete document."""
     return {
         "asyncapi": "3.0.0",
         "info": {
             "title": "Kindhours events",
             "version": "1",
-            "description": "Made from shared/contracts by deploy/documents; see docs/events.md.",
+            "description": "Generated from shared/contracts; see docs/events.md.",
         },
         "defaultContentType": CONTENT_TYPE,
         "channels": {name: _type_channel(name) for name in sorted(CONTRACTS)}
@@ -37,14 +37,14 @@ ENVELOPE: JsonSchema = {
         "id", "source", "type", "specversion", "time", "subject", "dataversion", "requestid", "data"
     ],
     "properties": {
-        "id": {"type": "string", "description": "The key of every inbox."},
+        "id": {"type": "string", "description": "The event ID, used for deduplication."},
         "source": {"type": "string", "enum": [f"/{service}" for service in SERVICES]},
         "type": {"type": "string", "enum": sorted(CONTRACTS)},
         "specversion": {"const": "1.0"},
         "time": {"type": "string", "format": "date-time"},
-        "subject": {"type": "string", "description": "The id of the record it is about."},
+        "subject": {"type": "string", "description": "The ID of the record concerned."},
         "dataversion": {"type": "integer", "description": "The version of the contract."},
-        "requestid": {"type": "string", "description": "The request that caused the fact."},
+        "requestid": {"type": "string", "description": "The request that caused the event."},
         "data": {"type": "object"},
     },
 }  # fmt: skip
@@ -63,7 +63,7 @@ def _queue_channel(handler: str) -> Part:
     queue = {"name": handler, "durable": True, "exclusive": False, "autoDelete": False}
     return {
         "address": handler,
-        "description": f"What cannot be taken goes to {dead_letters_of(handler)}.",
+        "description": f"Events that cannot be processed go to {dead_letters_of(handler)}.",
         "messages": {
             kind.type: {"$ref": f"#/components/messages/{kind.type}"} for kind in HEARS[handler]
         },
@@ -80,7 +80,7 @@ def _receive(handler: str) -> Part:
 
 
 def _message(contract: Contract) -> Part:
-    """A CloudEvents batch: an array of events of one type."""
+    """Describe a message as a CloudEvents batch: an array of events of one type."""
     own = {
         "type": {"const": contract.type},
         "dataversion": {"type": "integer", "maximum": contract.version},

@@ -1,4 +1,4 @@
-"""docs/events.md: every event for people to read."""
+"""Generate docs/events.md, the event reference."""
 
 import inspect
 from collections.abc import Iterator
@@ -11,26 +11,28 @@ from shared.contracts.envelope import Contract
 _OPENING = """\
 # Events
 
-What the services tell each other. `python -m deploy.documents` makes this page from
-`shared/contracts/`, and the same as AsyncAPI 3.0: [asyncapi.json](asyncapi.json).
+The events that the services publish. `python -m deploy.documents` generates this page from
+`shared/contracts/`, along with an AsyncAPI 3.0 document: [asyncapi.json](asyncapi.json).
 
-The exchange is `<publisher>.events` (topic), the routing key is the event's type. Each handler has
-a queue of its name; what it can never take goes to `<handler>.dead`. New fields may come at any
-time, so let unknown ones pass. Changing or removing a field makes a new version, which hearers
-learn to take before anybody publishes it.
+The exchange is `<publisher>.events` (topic) and the routing key is the event type. Each handler has
+a queue with the same name; events it cannot process go to `<handler>.dead`. Fields may be added at
+any time, so consumers must ignore unknown ones. Changing or removing a field requires a new
+version, which consumers must support before it is published.
 """
 
 
 def events_page() -> str:
-    """The page in Markdown."""
+    """Render the page as Markdown."""
     return "\n".join([_OPENING, _envelope(), _types(), *_events()])
 
 
 def _in_order() -> Iterator[Contract]:
-    """By publisher in the order of the services, then as the contracts file has them."""
+    """Yield the contracts by publishing service, then in source order."""
     for service in SERVICES:
-        found = [one for one in CONTRACTS.values() if one.type.startswith(service + ".")]
-        yield from sorted(found, key=_place)
+        contracts = [
+            contract for contract in CONTRACTS.values() if contract.type.startswith(service + ".")
+        ]
+        yield from sorted(contracts, key=_place)
 
 
 def _place(contract: Contract) -> tuple[str, int]:
@@ -39,7 +41,11 @@ def _place(contract: Contract) -> tuple[str, int]:
 
 
 def _hearers(name: str) -> list[str]:
-    return [handler for handler, kinds in HEARS.items() if any(one.type == name for one in kinds)]
+    return [
+        handler
+        for handler, kinds in HEARS.items()
+        if any(contract.type == name for contract in kinds)
+    ]
 
 
 def _envelope() -> str:
@@ -49,42 +55,52 @@ def _envelope() -> str:
 
 def _types() -> str:
     rows = [
-        f"| [`{one.type}`](#{_anchor(one.type)}) | {one.version} | "
-        + (", ".join(f"`{name}`" for name in _hearers(one.type)) or "nobody; kept in the history")
+        f"| [`{contract.type}`](#{_anchor(contract.type)}) | {contract.version} | "
+        + (
+            ", ".join(f"`{name}`" for name in _hearers(contract.type))
+            or "none; stored in the history"
+        )
         + " |"
-        for one in _in_order()
+        for contract in _in_order()
     ]
     return "\n".join(
-        ["## Who hears what", "", "| type | version | heard by |", "|---|---|---|", *rows, ""]
+        [
+            "## Events and their consumers",
+            "",
+            "| type | version | consumers |",
+            "|---|---|---|",
+            *rows,
+            "",
+        ]
     )
 
 
 def _anchor(name: str) -> str:
-    """As GitHub makes anchors of headings: dots fall away."""
+    """Return GitHub's anchor for a heading, which omits dots."""
     return name.replace(".", "")
 
 
 def _events() -> Iterator[str]:
-    """Fields that several events have from one class are told once, before the first of them."""
-    told: set[type] = {Contract}
+    """Yield a section per event, preceded once by a section for any shared base class."""
+    documented: set[type] = {Contract}
     for contract in _in_order():
         family = type(contract).__mro__[1]
-        if family not in told:
-            told.add(family)
+        if family not in documented:
+            documented.add(family)
             yield _section(family.__name__, family(), Contract)
         yield _section(contract.type, contract, family)
 
 
 def _section(heading: str, contract: Contract, family: type[Contract]) -> str:
-    """``family``: whose fields are told elsewhere."""
+    """Render a contract, leaving out the fields inherited from ``family``."""
     lines = [f"## {heading}", ""]
-    if said := type(contract).__doc__:
-        lines += [inspect.cleandoc(said), ""]
-    known = schema_of(family())["properties"]
-    if known:
+    if docstring := type(contract).__doc__:
+        lines += [inspect.cleandoc(docstring), ""]
+    inherited = schema_of(family())["properties"]
+    if inherited:
         lines += [f"It has the fields of [{family.__name__}](#{family.__name__.lower()}).", ""]
     fields = schema_of(contract)["properties"]
-    own = {name: field for name, field in fields.items() if known.get(name) != field}
+    own = {name: field for name, field in fields.items() if inherited.get(name) != field}
     if own:
         lines += ["| field | type | notes |", "|---|---|---|", *_rows({"properties": own}, ""), ""]
     return "\n".join(lines)
@@ -101,20 +117,20 @@ def _rows(schema: JsonSchema, within: str) -> Iterator[str]:
 
 def _type_name(field: JsonSchema) -> str:
     kinds = field["type"] if isinstance(field["type"], list) else [field["type"]]
-    words = [_word(kind, field) for kind in kinds]
-    return " or ".join(words)
+    names = [_word(kind, field) for kind in kinds]
+    return " or ".join(names)
 
 
 def _word(kind: str, field: JsonSchema) -> str:
     if kind == "array":
         return f"list of {_type_name(field['items'])}"
     if field.get("format") == "date-time" and kind == "string":
-        return "instant"
-    return {"integer": "whole number", "string": "text", "boolean": "yes or no"}.get(kind, kind)
+        return "timestamp"
+    return kind
 
 
 def _notes(field: JsonSchema) -> str:
     notes = [field["description"].rstrip(".")] if "description" in field else []
     if "enum" in field:
-        notes.append("one of " + ", ".join(f"`{word}`" for word in field["enum"] if word))
+        notes.append("one of " + ", ".join(f"`{value}`" for value in field["enum"] if value))
     return "; ".join(notes)

@@ -1,4 +1,4 @@
-"""JSON Schema (draft 7, as AsyncAPI 3 has it) of a marshmallow schema, for the fields we use."""
+"""Convert marshmallow schemas to JSON Schema draft 7, as used by AsyncAPI 3."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ _PLAIN: dict[type[fields.Field[Any]], JsonSchema] = {
 
 
 def schema_of(schema: Schema) -> JsonSchema:
-    """An object; unknown properties are allowed, as in the contracts."""
+    """Convert a schema. Unknown properties are allowed, as in the contracts."""
     return {
         "type": "object",
         "properties": {name: field_schema(field) for name, field in schema.fields.items()},
@@ -27,17 +27,17 @@ def schema_of(schema: Schema) -> JsonSchema:
 
 
 def field_schema(field: fields.Field[Any]) -> JsonSchema:
-    """One property. Raises TypeError for a kind of field that no contract has used before."""
-    found = _shape(field)
+    """Convert a field. Raises TypeError for an unsupported field type or validator."""
+    schema = _shape(field)
     for rule in field.validators:
-        found |= _rule(rule)
+        schema |= _rule(rule)
     if field.allow_none:
-        found["type"] = [found["type"], "null"]
-        if "enum" in found:
-            found["enum"] = [*found["enum"], None]
-    if said := field.metadata.get("description"):
-        found["description"] = said
-    return found
+        schema["type"] = [schema["type"], "null"]
+        if "enum" in schema:
+            schema["enum"] = [*schema["enum"], None]
+    if description := field.metadata.get("description"):
+        schema["description"] = description
+    return schema
 
 
 def _shape(field: fields.Field[Any]) -> JsonSchema:

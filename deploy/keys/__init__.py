@@ -1,1 +1,1 @@
-"""The installation's keys: which there are, which are in use, and how one is changed."""
+"""Storage, usage counts and rotation of the installation's keys."""

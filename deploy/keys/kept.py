@@ -1,5 +1,4 @@
-"""Where the installation's secrets are kept: in the environment (compose: .env), else in the
-``secrets.json`` of the stack run here."""
+"""Read and save the installation's secrets: the environment overrides the local secrets.json."""
 
 import hashlib
 import os
@@ -14,7 +13,7 @@ from shared.settings import Keys, parse_keys
 
 _FILE = STATE / "secrets.json"
 SEALING = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
-"""What records are sealed with, or found by."""
+"""The keys that encrypt or index stored records."""
 _KNOWN = (
     *(*SEALING, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
     *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),
@@ -22,52 +21,54 @@ _KNOWN = (
 
 
 def secrets() -> dict[str, str]:
-    """All secrets that are known here, by name."""
-    found = keys.keys_of(STATE) if _FILE.exists() else {}
-    return found | {name: os.environ[name] for name in _KNOWN if os.environ.get(name)}
+    """Return all available secrets by name."""
+    stored = keys.keys_of(STATE) if _FILE.exists() else {}
+    return stored | {name: os.environ[name] for name in _KNOWN if os.environ.get(name)}
 
 
 def keep(changes: Mapping[str, str | None]) -> bool:
-    """Write changed secrets down (None: taken away); False where they lie in an environment that
-    only its owner can change."""
+    """Save changes to secrets.json (None removes a secret).
+
+    Returns False if the secrets come from the environment, which the operator must change.
+    """
     if not _FILE.exists() or os.environ.keys() & changes.keys():
         return False
-    found = {**keys.keys_of(STATE), **changes}
-    keys.keep(STATE, {name: value for name, value in found.items() if value is not None})
+    stored = {**keys.keys_of(STATE), **changes}
+    keys.keep(STATE, {name: value for name, value in stored.items() if value is not None})
     return True
 
 
 def must_be_known() -> None:
-    """Raises ClickException while the services run here with the secrets of before."""
+    """Raise ClickException if the local services are running with outdated secrets."""
     if run_file.knows_older_secrets(STATE):
         raise click.ClickException(
-            "the services do not know the changed keys yet: end `kindhours run`, start it again, "
-            "and type this once more"
+            "the services have not loaded the changed keys: restart `kindhours run`, "
+            "then run this command again"
         )
 
 
-def keys_called(name: str, known: Mapping[str, str]) -> Keys:
-    """The keys of one name by version. Raises ClickException when they miss or are no keys."""
+def keys_called(name: str, values: Mapping[str, str]) -> Keys:
+    """Return a setting's keys by version. Raises ClickException if they are missing or invalid."""
     try:
-        return parse_keys(known[name])
+        return parse_keys(values[name])
     except KeyError:
-        where = f"put the installation's {_FILE} back, or set {name}"
-        raise click.ClickException(f"{name} is not here: {where} (docs/operate.md)") from None
-    except ValidationError as fault:
-        raise click.ClickException(f"{name}: {fault}") from None
+        advice = f"restore the installation's {_FILE}, or set {name}"
+        raise click.ClickException(f"{name} is missing: {advice} (docs/operate.md)") from None
+    except ValidationError as error:
+        raise click.ClickException(f"{name}: {error}") from None
 
 
-def marks(known: Mapping[str, str]) -> dict[str, str]:
-    """By these it is seen whether somebody else has the keys that the data needs."""
+def marks(values: Mapping[str, str]) -> dict[str, str]:
+    """Return a fingerprint for each version of the keys that the data needs."""
     return {
         f"{name} {version}": hashlib.sha256(b"kindhours key" + key).hexdigest()[:16]
         for name in SEALING
-        if name in known
-        for version, key in keys_called(name, known).items()
+        if name in values
+        for version, key in keys_called(name, values).items()
     }
 
 
-def missing(wanted: Mapping[str, str], known: Mapping[str, str]) -> list[str]:
-    """Of the marks that are ``wanted``, those of keys that are others here, or none."""
-    here = marks(known)
-    return [name for name, mark in wanted.items() if here.get(name) != mark]
+def missing(required: Mapping[str, str], values: Mapping[str, str]) -> list[str]:
+    """Return the names of required keys that are absent or have another fingerprint."""
+    available = marks(values)
+    return [name for name, fingerprint in required.items() if available.get(name) != fingerprint]

@@ -1,4 +1,4 @@
-"""How much lies under which version of a key, and sealing it anew with the newest."""
+"""Count records by key version, and re-encrypt them with the newest keys."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
@@ -22,13 +22,16 @@ DatabaseOf = Callable[[str], Db]
 
 @dataclass(frozen=True, slots=True)
 class Used:
-    """``under``: how many of all records lie under each version; an index may have several."""
+    """Record counts for a key: the ``total``, and ``under`` each version.
+
+    A record can have blind indexes of several versions.
+    """
 
     total: int
     under: Mapping[int, int]
 
     def left(self, keys: Keys) -> int:
-        """How many do not lie under the newest key yet."""
+        """Count the records that do not use the newest key yet."""
         return self.total - self.under.get(max(keys), 0)
 
     def __add__(self, other: "Used") -> "Used":
@@ -36,10 +39,10 @@ class Used:
 
 
 def used(database_of: DatabaseOf) -> dict[str, Used]:
-    """By the setting that holds the keys."""
+    """Return the record counts for each key setting."""
     people, signing = database_of("volunteers")["people"], database_of("hours")["signing_keys"]
     versions = {"$map": {"input": "$identity.indexes", "in": {"$split": ["$$this", ":"]}}}
-    found: dict[str, tuple[Any, Any, list[Document]]] = {
+    sources: dict[str, tuple[Any, Any, list[Document]]] = {
         "IDENTITY_KEYS": (people, "$identity.key_version", []),
         "BLIND_INDEX_KEYS": (
             people,
@@ -48,36 +51,36 @@ def used(database_of: DatabaseOf) -> dict[str, Used]:
         ),
         "HOURS_KEYS_MASTER": (signing, "$version", []),
     }
-    counted = {
+    usage = {
         name: Used(rows.count_documents({}), _counted(rows.aggregate([*before, _by(version)])))
-        for name, (rows, version, before) in found.items()
+        for name, (rows, version, before) in sources.items()
     }
     proofs = database_of("hours")["proofs.files"]
-    counted["HOURS_KEYS_MASTER"] += _beside(proofs, "metadata.sealed.version")
-    counted["SENDING_KEYS"] = _beside(database_of("notifications")["sending"], "version")
+    usage["HOURS_KEYS_MASTER"] += _beside(proofs, "metadata.sealed.version")
+    usage["SENDING_KEYS"] = _beside(database_of("notifications")["sending"], "version")
     for name in ("second_factor", "second_factor_offered"):
-        counted["IDENTITY_KEYS"] += _beside(people, f"{name}.key_version")
-    return counted
+        usage["IDENTITY_KEYS"] += _beside(people, f"{name}.key_version")
+    return usage
 
 
 def _beside(rows: Any, version: str) -> Used:
-    """What else is sealed with the same keys, where it is there."""
-    there = {version: {"$exists": True}}
-    found = rows.aggregate([{"$match": there}, _by(f"${version}")])
-    return Used(rows.count_documents(there), _counted(found))
+    """Count by key version the documents that have an optional encrypted field."""
+    query = {version: {"$exists": True}}
+    groups = rows.aggregate([{"$match": query}, _by(f"${version}")])
+    return Used(rows.count_documents(query), _counted(groups))
 
 
 def files_wait(database_of: DatabaseOf) -> bool:
-    """Whether an import holds a file: it is sealed for a day at most, and never anew."""
+    """Check for a stored import file. These last a day at most and are never re-encrypted."""
     return database_of("volunteers")[jobs.COLLECTION].find_one({"file": {"$ne": None}}) is not None
 
 
 def renewed(
     database_of: DatabaseOf, identity: Keys, index: Keys, master: Keys, sending: Keys
 ) -> Iterator[int]:
-    """Seal and index everything with the newest keys; yields how many more are done.
+    """Re-encrypt and re-index all records with the newest keys, yielding each batch's size.
 
-    The workers do the same by and by; both at once, or cut off, do no harm.
+    Safe to interrupt, and to run while the workers do the same in the background.
     """
     own = VolunteerSettings("", identity, index)
     volunteers = VolunteersStore(database_of("volunteers"), own)
@@ -98,4 +101,4 @@ def _by(version: Any) -> Document:
 
 
 def _counted(groups: Any) -> dict[int, int]:
-    return {int(one["_id"]): int(one["count"]) for one in groups}
+    return {int(group["_id"]): int(group["count"]) for group in groups}

@@ -1,4 +1,4 @@
-"""The MongoDB of a stack that does not run, by itself: to look at what lies there."""
+"""Start only the MongoDB of a stopped stack, to read its data."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,18 +9,18 @@ from deploy.local import keys, mongo, mongo_data, ports, run_file
 
 @contextmanager
 def standing_mongo(folder: Path) -> Iterator[str]:
-    """An operator's URI of the data in ``folder``, which nobody else starts meanwhile.
+    """Lock ``folder``, start its MongoDB and yield a root URI.
 
     Raises AlreadyRunning, StartFailed.
     """
-    with run_file.lock(folder) as held:
+    with run_file.lock(folder) as lock_file:
         secrets, port = keys.keys_of(folder), ports.free_port()
         key_file = keys.key_file(folder / "mongo", secrets["MONGO_KEY"])
         log = folder / "logs" / "mongod.log"
         root = ("root", secrets["MONGO_ROOT"])
         mongo_data.bring_up(folder / "mongo", log, port, key_file, root)
         server = mongo.process(folder / "mongo", log, port, key_file=key_file)
-        server.keep_open = (held.fileno(),)
+        server.keep_open = (lock_file.fileno(),)
         server.start()
         try:
             mongo.make_ready(server, port, root=root)

@@ -1,4 +1,4 @@
-"""Temporary instances of the real parts, for tests: started, handed out, removed."""
+"""Temporary MongoDB and RabbitMQ servers for tests."""
 
 import secrets
 import shutil
@@ -17,10 +17,10 @@ _IN_MEMORY, _GIGABYTE = Path("/dev/shm"), 2**30  # noqa: S108 - a folder of our 
 
 @contextmanager
 def temporary_mongo(*, cache: str = "0.25", durable: bool = True) -> Iterator[str]:
-    """The URI of a fresh replica set of one, open to everybody on loopback.
+    """Yield the URI of a new single-node replica set on loopback, without authentication.
 
-    ``cache``: gigabytes it keeps at hand. Without ``durable`` no write waits for a disk: it is in
-    memory, where there is enough of it.
+    ``cache`` is in gigabytes. Unless ``durable``, writes do not wait for the disk, and data is kept
+    in memory if there is room.
     """
     with _folder(None if durable else _memory()) as folder:
         port = ports.free_port()
@@ -36,7 +36,7 @@ def temporary_mongo(*, cache: str = "0.25", durable: bool = True) -> Iterator[st
 
 @contextmanager
 def temporary_rabbitmq() -> Iterator[str]:
-    """The URI of a fresh broker, signed in as a user who may do everything in it."""
+    """Yield the URI of a new broker, for a user with all permissions."""
     with _folder() as folder:
         chosen = {name: ports.free_port() for name in ("amqp", "distribution", "epmd")}
         password = secrets.token_urlsafe(12)
@@ -62,6 +62,6 @@ def _folder(where: Path | None = None) -> Iterator[Path]:
 
 
 def _memory() -> Path | None:
-    """A folder in memory, where a gigabyte more or less is not missed; a container's is small."""
+    """Return /dev/shm if it has room to spare; in containers it is usually small."""
     roomy = _IN_MEMORY.is_dir() and shutil.disk_usage(_IN_MEMORY).free > 2 * _GIGABYTE
     return _IN_MEMORY if roomy and psutil.virtual_memory().available > 4 * _GIGABYTE else None

@@ -1,4 +1,4 @@
-"""Processes that are forked from a template instead of started anew."""
+"""Start processes by forking a preloaded template process (a fork server)."""
 
 import json
 import os
@@ -17,44 +17,43 @@ _LOOK_SECONDS = 0.02
 
 
 class Template(Process):
-    """What the webs, or the workers, are forked from: deploy/local/template.py."""
+    """The fork server for web or worker processes; it runs deploy/local/template.py."""
 
     def __init__(self, kind: str, log: Path) -> None:
         super().__init__(f"{kind}.template", [], log, SMALLER, ROOT)
         self._kind = kind
-        self._line: socket.socket | None = None
+        self._socket: socket.socket | None = None
 
     def start(self) -> None:
-        self._line, theirs = socket.socketpair()
-        with theirs:
-            self.keep_open = (theirs.fileno(),)
+        self._socket, child_socket = socket.socketpair()
+        with child_socket:
+            self.keep_open = (child_socket.fileno(),)
             self.command = [sys.executable, "-m", "deploy.local.template"]
-            self.command += [self._kind, str(theirs.fileno())]
+            self.command += [self._kind, str(child_socket.fileno())]
             super().start()
 
     def fork(self, process: Process) -> int:
-        """Start a process whose command is ``python -m …``; returns its id. OSError when there is
-        no template: it ended."""
-        if self._line is None:
+        """Fork a ``python -m …`` process and return its PID. Raises OSError if the template died."""
+        if self._socket is None:
             raise ConnectionError(f"{self.name} was not started")
-        wanted = {
+        request = {
             "name": process.name,
-            "command": [str(one) for one in process.command[2:]],
+            "command": [str(argument) for argument in process.command[2:]],
             "environment": {**inherited(), **process.environment},
             "log": str(process.log.absolute()),
             "folder": str(process.folder or ROOT),
             "parent": self.pid,
         }
         try:
-            self._line.sendall(json.dumps(wanted).encode() + b"\n")
-            return int(self._line.makefile("rb").readline())
-        except (OSError, ValueError):  # ValueError: it said nothing
+            self._socket.sendall(json.dumps(request).encode() + b"\n")
+            return int(self._socket.makefile("rb").readline())
+        except (OSError, ValueError):  # ValueError: empty reply
             raise ConnectionError(str(self.fail("ended"))) from None
 
 
 @dataclass
 class Fork(Process):
-    """A process of ``template``'s making: ended and started again as any other."""
+    """A process that is started by forking ``template``."""
 
     template: Template = field(kw_only=True)
 
@@ -64,13 +63,13 @@ class Fork(Process):
 
 
 class _Forked:
-    """What ``Process`` asks of its child, of one that somebody else started."""
+    """A Popen-like handle for a process that is not our direct child."""
 
     def __init__(self, pid: int) -> None:
         self.pid = pid
 
     def poll(self) -> int | None:
-        """None while it lives; how it ended, nobody tells us."""
+        """Return None while it runs, then 0: the real exit code is unavailable."""
         try:
             os.kill(self.pid, 0)
         except ProcessLookupError:
@@ -78,9 +77,9 @@ class _Forked:
         return None
 
     def wait(self, timeout: float | None = None) -> int:
-        until = None if timeout is None else time.monotonic() + timeout
+        deadline = None if timeout is None else time.monotonic() + timeout
         while self.poll() is None:
-            if until is not None and time.monotonic() > until:
+            if deadline is not None and time.monotonic() > deadline:
                 raise subprocess.TimeoutExpired(str(self.pid), timeout or 0)
             time.sleep(_LOOK_SECONDS)
         return 0

@@ -1,4 +1,4 @@
-"""The secrets of a local run, made at its first start and kept where only the owner reads."""
+"""Generate the secrets of a local run and store them in files that only the owner can read."""
 
 import base64
 import json
@@ -16,22 +16,22 @@ FIRST_ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
 def keys_of(folder: Path) -> dict[str, str]:
-    """The secrets of ``folder``/secrets.json; what is missing is made and added."""
+    """Load ``folder``/secrets.json, generating and saving any missing secrets."""
     path = folder / "secrets.json"
-    kept: dict[str, str] = json.loads(path.read_text()) if path.exists() else {}
-    if not {*_names()} <= kept.keys():
-        kept = {**generate(), **kept}
-        keep(folder, kept)
-    return kept
+    stored: dict[str, str] = json.loads(path.read_text()) if path.exists() else {}
+    if not {*_names()} <= stored.keys():
+        stored = {**generate(), **stored}
+        keep(folder, stored)
+    return stored
 
 
-def keep(folder: Path, known: Mapping[str, str]) -> None:
-    """Write ``folder``/secrets.json: all of it or, whatever happens, what was there."""
-    _write_private(folder / "secrets.json", json.dumps(known, indent=1))
+def keep(folder: Path, values: Mapping[str, str]) -> None:
+    """Write ``folder``/secrets.json atomically."""
+    _write_private(folder / "secrets.json", json.dumps(values, indent=1))
 
 
 def key_file(folder: Path, secret: str) -> Path:
-    """The file mongod and its peers know each other by; mongod wants it private."""
+    """Write the replica set's key file, which mongod requires to be private."""
     path = folder / "keyfile"
     _write_private(path, secret)
     return path
@@ -58,18 +58,20 @@ def _names() -> list[str]:
 
 def generate() -> dict[str, str]:
     """Generate a full set of secrets."""
-    made = {name: secrets.token_urlsafe(24) for name in _names()}
-    made["TOKEN_PRIVATE_KEY"], made["TOKEN_PUBLIC_KEY"] = token_pair()
-    made |= {f"FIRST_{role}": secrets.token_urlsafe(9) for role in FIRST_ROLES}  # to be typed
-    sealing = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
-    for name in (*sealing, "BACKUP_KEYS"):
-        made[name] = "1:" + new_key()
-    made["MONGO_KEY"] = base64.b64encode(secrets.token_bytes(96)).decode()
-    return made
+    values = {name: secrets.token_urlsafe(24) for name in _names()}
+    values["TOKEN_PRIVATE_KEY"], values["TOKEN_PUBLIC_KEY"] = token_pair()
+    values |= {
+        f"FIRST_{role}": secrets.token_urlsafe(9) for role in FIRST_ROLES
+    }  # short, for typing
+    data_keys = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
+    for name in (*data_keys, "BACKUP_KEYS"):
+        values[name] = "1:" + new_key()
+    values["MONGO_KEY"] = base64.b64encode(secrets.token_bytes(96)).decode()
+    return values
 
 
 def token_pair() -> tuple[str, str]:
-    """(private, public) PEM of a new key that signs access tokens."""
+    """Generate a (private, public) PEM key pair for signing access tokens."""
     private = Ed25519PrivateKey.generate().private_bytes(
         serialization.Encoding.PEM,
         serialization.PrivateFormat.PKCS8,
@@ -79,12 +81,12 @@ def token_pair() -> tuple[str, str]:
 
 
 def public_half(private: str) -> str:
-    """The public PEM of a private one."""
+    """Derive the public PEM key from a private one."""
     public = serialization.load_pem_private_key(private.encode(), None).public_key()
     form = serialization.PublicFormat.SubjectPublicKeyInfo
     return public.public_bytes(serialization.Encoding.PEM, form).decode()
 
 
 def new_key() -> str:
-    """256 random bits, base64."""
+    """Return 256 random bits in base64."""
     return base64.b64encode(secrets.token_bytes(32)).decode()

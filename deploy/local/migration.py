@@ -1,4 +1,4 @@
-"""The data brought to this release's format, before anybody serves."""
+"""Run ``kindhours migrate`` while the local stack starts."""
 
 import sys
 from pathlib import Path
@@ -8,13 +8,13 @@ from deploy.local.servers import Servers
 from deploy.local.surroundings import ROOT
 
 
-def migrate(found: Servers, log: Path) -> None:
-    """By a process of its own, which needs much. Whoever serves waits for it.
+def migrate(servers: Servers, log: Path) -> None:
+    """Run the migration in a subprocess, to keep the supervisor small, and wait for it.
 
-    Raises StartFailed, where data and program do not go together with the one line that says why.
+    Raises StartFailed, with a one-line reason if the data is incompatible with this release.
     """
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
-    environment = {"MONGO_URI": found.mongo_uri, "AMQP_URI": found.amqp_uri}
+    environment = {"MONGO_URI": servers.mongo_uri, "AMQP_URI": servers.amqp_uri}
     process = Process("migrate", command, log, environment, ROOT)
     process.start()
     code = process.wait()

@@ -1,4 +1,4 @@
-"""An embedded MongoDB: a real mongod, as a replica set of one on loopback."""
+"""Run a local mongod as a single-node replica set on loopback."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -22,18 +22,18 @@ def process(
     cache: str = "0.25",
     version: str = programs.VERSIONS["mongodb"],
 ) -> Process:
-    """mongod over ``folder``/data; with a key file, everybody has to sign in.
+    """Build the mongod process for ``folder``/data. A key file enables authentication.
 
-    ``cache``: gigabytes of what it read and wrote that it keeps at hand.
+    ``cache`` is the WiredTiger cache size in gigabytes.
     """
     data = folder / "data"
     data.mkdir(parents=True, exist_ok=True)
     parameters = {
-        # A killed worker leaves its transaction open; nobody waits the usual minute for it.
+        # Abort a killed worker's open transaction sooner than the default minute.
         "transactionLifetimeLimitSeconds": "8",
         "shutdownTimeoutMillisForSignaledShutdown": "100",
         "diagnosticDataCollectionEnabled": "false",
-        # Fixed, or it would measure ten times a second what suits it best.
+        # Fixed limits disable throughput probing, which runs ten times a second.
         "wiredTigerConcurrentReadTransactions": "128",
         "wiredTigerConcurrentWriteTransactions": "128",
     }
@@ -41,10 +41,10 @@ def process(
     command: list[str | Path] = [program, "--dbpath", data, "--port", str(port)]
     command += ["--bind_ip", "127.0.0.1", "--nounixsocket", "--replSet", REPLICA_SET]
     command += ["--wiredTigerCacheSizeGB", cache, "--oplogSize", "512", "--quiet"]
-    # Who waits for the disk does not wait for this: a majority write has the journal written now.
+    # Majority writes flush the journal at once, so this interval does not delay them.
     command += ["--journalCommitInterval", "500"]
-    # One thread clears the cache until there is work for more. The table of who reads and writes
-    # at once has 33,000 rows else, and takes 55 MB; each of our processes has some twenty.
+    # Start with one eviction thread. The default table of 33,000 sessions takes 55 MB; each of our
+    # processes needs about twenty.
     engine = "eviction=(threads_min=1,threads_max=4),session_max=2000"
     command += ["--wiredTigerEngineConfigString", engine]
     for name, value in parameters.items():
@@ -55,18 +55,18 @@ def process(
 
 
 def uri(port: int, *, user: str = "", password: str = "", database: str = "") -> str:
-    """A connection string for one user of the embedded server (users live in ``admin``)."""
-    sign_in = f"{user}:{password}@" if user else ""
+    """Build a connection string for the local server; users are defined in ``admin``."""
+    credentials = f"{user}:{password}@" if user else ""
     source = "&authSource=admin" if user else ""
-    return f"mongodb://{sign_in}127.0.0.1:{port}/{database}?replicaSet={REPLICA_SET}{source}"
+    return f"mongodb://{credentials}127.0.0.1:{port}/{database}?replicaSet={REPLICA_SET}{source}"
 
 
 def make_ready(
     server: Process, port: int, *, root: tuple[str, str] | None = None, durable: bool = True
 ) -> None:
-    """Wait for mongod; found its replica set and the ``root`` (name, password) when it is new.
+    """Wait for mongod, creating the replica set and ``root`` (name, password) if it is new.
 
-    Not ``durable``: a set founded now answers before its journal is on the disk.
+    Unless ``durable``, a new set acknowledges writes before they are journaled.
     """
     with direct(port) as client:
         wait_until(lambda: _found_set(client, port, durable), server)
@@ -78,10 +78,10 @@ def make_ready(
 
 
 def declare_users(client: MongoClient[dict[str, Any]], services: Mapping[str, str]) -> None:
-    """One user for each service (name -> password), who reaches ``kindhours_<name>`` only."""
-    known = {user["user"] for user in client.admin.command("usersInfo")["users"]}
+    """Create or update a user per service (name -> password), limited to ``kindhours_<name>``."""
+    existing = {user["user"] for user in client.admin.command("usersInfo")["users"]}
     for name, password in services.items():
-        verb = "updateUser" if name in known else "createUser"
+        verb = "updateUser" if name in existing else "createUser"
         roles = [{"role": "readWrite", "db": f"kindhours_{name}"}]
         client.admin.command(verb, name, pwd=password, roles=roles)
 
@@ -99,15 +99,15 @@ def direct(port: int, root: tuple[str, str] | None = None) -> MongoClient[dict[s
 
 
 def _found_set(client: MongoClient[dict[str, Any]], port: int, durable: bool) -> bool:
-    """Whether the server answers; founds the set at the first answer of a new one."""
-    wanted = {
+    """Initiate the replica set if needed; return whether the server responded."""
+    config = {
         "_id": REPLICA_SET,
         "members": [{"_id": 0, "host": f"127.0.0.1:{port}"}],
         "writeConcernMajorityJournalDefault": durable,
     }
     try:
-        client.admin.command("replSetInitiate", wanted)
-    except OperationFailure:  # founded earlier, or it asks us to sign in: then it is, too
+        client.admin.command("replSetInitiate", config)
+    except OperationFailure:  # already initiated (an authentication error implies that too)
         return True
     except PyMongoError:
         return False
@@ -119,20 +119,20 @@ def _is_primary(client: MongoClient[dict[str, Any]]) -> bool:
 
 
 def _follow_port(port: int, root: tuple[str, str] | None) -> None:
-    """Tell a set founded on another port that it is here now."""
-    here = f"127.0.0.1:{port}"
+    """Reconfigure the replica set if its port has changed."""
+    host = f"127.0.0.1:{port}"
     with direct(port, root) as client:
         try:
             config = client.admin.command("replSetGetConfig")["config"]
         except OperationFailure:  # a new server has no root yet
             return
-        if config["members"][0]["host"] != here:
-            config["members"][0]["host"] = here
+        if config["members"][0]["host"] != host:
+            config["members"][0]["host"] = host
             client.admin.command("replSetReconfig", config, force=True)
 
 
 def _create_root(client: MongoClient[dict[str, Any]], name: str, password: str) -> None:
-    """MongoDB lets the first user be created from loopback without signing in, and no second."""
+    """Create the first user through MongoDB's localhost exception, unless one exists."""
     try:
         client.admin.command("createUser", name, pwd=password, roles=["root"])
     except OperationFailure:

@@ -1,25 +1,25 @@
-"""Data that an older MongoDB wrote: a newer one opens only what the version before it left."""
+"""Upgrade MongoDB's data files, one major version at a time as MongoDB requires."""
 
 from pathlib import Path
 
 from deploy.local import mongo, programs
 
 _FIRST = "6.0"
-"""What wrote data that does not say so."""
+"""The version assumed for data that has no version file."""
 _TODAYS = programs.VERSIONS["mongodb"]
 _NEXT = {"6.0": "7.0", "7.0": "8.0"}
 
 
 def bring_up(folder: Path, log: Path, port: int, key_file: Path, root: tuple[str, str]) -> None:
-    """Let one version after the other open the data in ``folder``, up to today's.
+    """Upgrade the data in ``folder`` to the current version.
 
-    Cut off at any moment, it goes on from there. Raises StartFailed, FileNotFoundError.
+    Resumes after an interruption. Raises StartFailed, FileNotFoundError.
     """
-    said = folder / "version"
+    version_file = folder / "version"
     if not (folder / "data").exists():
         folder.mkdir(parents=True, exist_ok=True)
-        said.write_text(_TODAYS)
-    written_by = said.read_text() if said.exists() else _FIRST
+        version_file.write_text(_TODAYS)
+    written_by = version_file.read_text() if version_file.exists() else _FIRST
     while written_by != _TODAYS:
         written_by = _NEXT[written_by]
         server = mongo.process(folder, log, port, key_file=key_file, version=written_by)
@@ -30,4 +30,4 @@ def bring_up(folder: Path, log: Path, port: int, key_file: Path, root: tuple[str
                 client.admin.command("setFeatureCompatibilityVersion", written_by, confirm=True)
         finally:
             server.end()
-        said.write_text(written_by)
+        version_file.write_text(written_by)

@@ -1,4 +1,4 @@
-"""nginx in front: the table of deploy/nginx, filled in for this machine."""
+"""Run the local nginx reverse proxy, configured from the template in deploy/nginx."""
 
 import getpass
 import os
@@ -17,7 +17,7 @@ DEFAULTS = {
     "TRUSTED_PROXIES": "0.0.0.0/32",
 }
 ONE_ADDRESS_FOR_ALL = {"ADDRESS_RATE": "100000r/s", "ADDRESS_BURST": "100000"}
-"""For rehearsals: a whole county knocks from this machine."""
+"""Rate limits for simulations, where all requests come from one IP address."""
 
 _MAIN = """\
 {user}
@@ -41,22 +41,24 @@ http {{
 
 
 def fill(template: str, words: Mapping[str, str]) -> str:
-    """Put words for ``${NAMES}``, as the nginx image does; KeyError names one that is missing."""
-    return re.sub(r"\$\{([A-Z_]+)\}", lambda found: words[found[1]], template)
+    """Substitute ``${NAME}`` placeholders as the nginx image does. Raises KeyError."""
+    return re.sub(r"\$\{([A-Z_]+)\}", lambda match: words[match[1]], template)
 
 
 def process(
     folder: Path, log: Path, port: int, webs: Mapping[str, int], settings: Mapping[str, str]
 ) -> Process:
-    """nginx on ``port``, before the gunicorns of ``webs`` (service -> port); ``settings`` may
-    differ from DEFAULTS."""
+    """Build the nginx process that proxies ``port`` to ``webs`` (service -> port).
+
+    ``settings`` override DEFAULTS.
+    """
     folder.mkdir(parents=True, exist_ok=True)
-    (folder / "nginx.pid").unlink(missing_ok=True)  # left by one that was killed
-    words = {f"{name.upper()}_WEB": f"127.0.0.1:{web}" for name, web in webs.items()}
-    words["LISTEN"] = f"127.0.0.1:{port}"
-    words |= {name: settings.get(name) or default for name, default in DEFAULTS.items()}
-    (folder / "kindhours.conf").write_text(fill(TEMPLATE.read_text(), words))
-    # Started by root, its workers would become a user who cannot reach this folder.
+    (folder / "nginx.pid").unlink(missing_ok=True)  # stale after a kill
+    values = {f"{name.upper()}_WEB": f"127.0.0.1:{web}" for name, web in webs.items()}
+    values["LISTEN"] = f"127.0.0.1:{port}"
+    values |= {name: settings.get(name) or default for name, default in DEFAULTS.items()}
+    (folder / "kindhours.conf").write_text(fill(TEMPLATE.read_text(), values))
+    # Under root, workers would otherwise drop to a user who cannot read this folder.
     user = f"user {getpass.getuser()};" if os.geteuid() == 0 else ""
     (folder / "nginx.conf").write_text(_MAIN.format(user=user))
     program = programs.folder("nginx") / "bin" / "nginx"
@@ -65,9 +67,9 @@ def process(
 
 
 def wait_for_port(server: Process, folder: Path, port: int) -> None:
-    """Return when it is this nginx that listens on ``port``: it writes its id once it does.
+    """Wait for nginx's PID file, which it writes once it has bound ``port``.
 
-    Raises PortTaken when it is another program, else StartFailed.
+    Raises PortTaken if another program has the port, otherwise StartFailed.
     """
     try:
         wait_until((folder / "nginx.pid").exists, server)

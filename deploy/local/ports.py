@@ -1,28 +1,26 @@
-"""Free ports on loopback, held from the choice until whoever listens there has ended."""
+"""Find and reserve free loopback ports."""
 
 import random
 import socket
 from collections.abc import Iterable
 
-# Below the range the kernel hands to outgoing connections, so that none of those can take
-# a port between our look and the server's bind.
+# Below the kernel's ephemeral range, so that no outgoing connection takes a port before the server
+# binds it.
 _LOWEST, _HIGHEST = 20_000, 32_000
 
-# A server binds its port seconds after it was chosen. Until then a name says that it is taken: an
-# abstract socket, which the kernel keeps once a network namespace, as it does ports, and forgets
-# with this process.
+# A server binds its port seconds after it is chosen, so an abstract socket reserves it. Like ports,
+# these are unique per network namespace, and they vanish with this process.
 _held: dict[int, socket.socket] = {}
 
 
 class PortTaken(RuntimeError):
-    """Raised when somebody else listens where we have to."""
+    """Raised when a required port is in use."""
 
     def __init__(self, port: int) -> None:
-        super().__init__(f"port {port} is taken by another program: HTTP_PORT=… chooses another")
+        super().__init__(f"port {port} is in use by another program: set HTTP_PORT to a free port")
 
 
 def is_free(port: int) -> bool:
-    """Whether nobody listens on ``port``."""
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
@@ -33,23 +31,23 @@ def is_free(port: int) -> bool:
 
 
 def free_port(*, rather: int | None = None) -> int:
-    """A port nobody listens on or has chosen, held until ``release``; ``rather`` if it is free."""
-    wishes = [rather] if rather else []
-    for port in [*wishes, *random.sample(range(_LOWEST, _HIGHEST), 2_000)]:
+    """Reserve a free port until ``release``, preferring the port ``rather``."""
+    preferred = [rather] if rather else []
+    for port in [*preferred, *random.sample(range(_LOWEST, _HIGHEST), 2_000)]:
         if port not in _held and is_free(port) and _hold(port):
             return port
     raise OSError(f"no free port between {_LOWEST} and {_HIGHEST}")
 
 
 def release(ports: Iterable[int]) -> None:
-    """Let others choose these ports again."""
+    """Release the reservations of these ports."""
     for port in ports:
-        if held := _held.pop(port, None):
-            held.close()
+        if reservation := _held.pop(port, None):
+            reservation.close()
 
 
 def accepts(port: int) -> bool:
-    """Whether something on loopback accepts connections on ``port``."""
+    """Check whether a loopback server accepts connections on ``port``."""
     try:
         with socket.create_connection(("127.0.0.1", port), timeout=1):
             return True

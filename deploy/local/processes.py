@@ -1,4 +1,4 @@
-"""One child process: started in its own group, logged, ended with everything it started."""
+"""Start, log and stop a child process in its own process group."""
 
 import os
 import signal
@@ -12,15 +12,15 @@ from typing import Protocol
 
 LARGEST_LOG_BYTES = 20_000_000
 REFUSED = 78
-"""The exit code (EX_CONFIG) of a command of ours that would say the same next time."""
+"""The exit code (EX_CONFIG) for a failure that retrying would not fix."""
 
 
 class StartFailed(RuntimeError):
-    """Raised when a process ends or stays silent before it is ready; carries its last lines."""
+    """Raised when a process exits or times out before it is ready; includes the end of its log."""
 
 
 class Child(Protocol):
-    """What is asked of a child: as subprocess.Popen does it."""
+    """The part of the subprocess.Popen interface that ``Process`` uses."""
 
     @property
     def pid(self) -> int: ...
@@ -30,17 +30,16 @@ class Child(Protocol):
 
 
 def inherited() -> dict[str, str]:
-    """What every child finds of our environment."""
+    """Return the environment variables that every child inherits."""
     return {name: os.environ[name] for name in ("PATH", "LANG", "TZ") if name in os.environ}
 
 
 @dataclass
 class Process:
-    """A command that can be started, ended and started again.
+    """A command that can be started, stopped and restarted.
 
-    ``environment`` is all the child gets: nothing leaks from ours but PATH and the language.
-    ``patience`` is the seconds between the polite signal and SIGKILL; ``keep_open`` are file
-    descriptors it inherits.
+    The child gets only ``environment``, PATH, LANG and TZ. ``patience`` is the seconds between
+    ``polite_signal`` and SIGKILL. ``keep_open`` are file descriptors it inherits.
     """
 
     name: str
@@ -54,10 +53,10 @@ class Process:
     _child: "Child | None" = field(default=None, repr=False)
 
     def start(self) -> None:
-        """Start it. The caller's thread must live as long as the child is wanted.
+        """Start the child. The calling thread must outlive it.
 
-        ``setpriv`` has the kernel end the child when that thread dies, so that not even
-        ``kill -9`` of the supervisor leaves anything behind.
+        ``setpriv`` makes the kernel terminate the child when that thread dies, so even ``kill -9``
+        of the supervisor leaves no orphans.
         """
         self.make_room()
         with self.log.open("ab") as log:
@@ -73,14 +72,14 @@ class Process:
             )
 
     def make_room(self) -> None:
-        """For its log: one that is large becomes the old one."""
+        """Create the log folder and rotate the log if it is too large."""
         self.log.parent.mkdir(parents=True, exist_ok=True)
         if self.log.exists() and self.log.stat().st_size > LARGEST_LOG_BYTES:
             self.log.replace(self.log.with_suffix(".1.log"))
 
     @property
     def pid(self) -> int:
-        """The process id of the running child; RuntimeError when it was never started."""
+        """The child's PID. Raises RuntimeError if it was never started."""
         if self._child is None:
             raise RuntimeError(f"{self.name} was not started")
         return self._child.pid
@@ -90,19 +89,19 @@ class Process:
         return self._child is not None and self._child.poll() is None
 
     def wait(self) -> int:
-        """Wait until it ends by itself; returns its exit code."""
+        """Wait for the child to exit and return its exit code."""
         if self._child is None:
             raise RuntimeError(f"{self.name} was not started")
         return self._child.wait()
 
     def ask_to_end(self) -> None:
-        """Send the polite signal and return at once."""
+        """Send the shutdown signal without waiting."""
         if self.alive:
-            with suppress(ProcessLookupError):  # it ended by itself just now
+            with suppress(ProcessLookupError):  # it has just exited
                 os.kill(self.pid, self.polite_signal)
 
     def end(self) -> None:
-        """End it and its whole group; returns when the child is gone."""
+        """Stop the child and its process group, and wait for the child to exit."""
         if self._child is None:
             return
         self.ask_to_end()
@@ -114,7 +113,7 @@ class Process:
         self.sweep()
 
     def sweep(self) -> None:
-        """Kill what a dead child left behind in its group (nginx workers hold the port)."""
+        """Kill the rest of a dead child's group, such as nginx workers that hold the port."""
         try:
             os.killpg(self.pid, signal.SIGKILL)
         except ProcessLookupError:
@@ -130,7 +129,7 @@ class Process:
 
 
 def wait_until(ready: Callable[[], bool], process: Process, seconds: float = 120) -> None:
-    """Ask ``ready()`` until it says yes. Raises StartFailed when time or the process ends."""
+    """Poll ``ready()`` until it is true. Raises StartFailed on timeout or if the process exits."""
     deadline = time.monotonic() + seconds
     while not ready():
         if not process.alive:

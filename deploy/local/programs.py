@@ -1,6 +1,4 @@
-"""The servers' programs, from conda-forge: each installed once for all that is run here.
-
-Nothing of the system is touched or needed, so whoever runs Kindhours needs no other rights.
+"""Install the server binaries from conda-forge into a shared cache, without root.
 
 ``python -m deploy.local.programs nginx mongodb`` installs those that are missing.
 """
@@ -25,23 +23,23 @@ _ALTERNATIVES = {
 
 
 def folder(name: str, version: str = "") -> Path:
-    """Where a program lies, with its ``bin``; installs it where it is missing.
+    """Return a program's installation prefix, installing it if needed.
 
-    Raises FileNotFoundError that says what to do when that fails.
+    Raises FileNotFoundError, with advice, if the installation fails.
     """
     version = version or VERSIONS[name]
-    found = _folder(name, version)
-    if not _is_whole(found):
-        # By a process of its own: what installs takes 100 MB, and does not give them back.
+    prefix = _folder(name, version)
+    if not _is_whole(prefix):
+        # Use a subprocess: the installer allocates 100 MB and never frees it.
         command = [sys.executable, "-m", __name__, f"{name}={version}"]
-        ran = subprocess.run(command, stderr=subprocess.PIPE, text=True, check=False)
-        if ran.returncode:
-            raise FileNotFoundError(ran.stderr.strip())
-    return found
+        result = subprocess.run(command, stderr=subprocess.PIPE, text=True, check=False)
+        if result.returncode:
+            raise FileNotFoundError(result.stderr.strip())
+    return prefix
 
 
 def _folder(name: str, version: str) -> Path:
-    """In a checkout ``var/programs``, else the user's cache: deleted, they are installed again."""
+    """Return the prefix: under ``var/programs`` in a checkout, otherwise in the user's cache."""
     if (ROOT / "pyproject.toml").exists():
         return ROOT / "var" / "programs" / f"{name}-{version}"
     chosen = Path(os.environ.get("XDG_CACHE_HOME") or "")
@@ -49,42 +47,42 @@ def _folder(name: str, version: str) -> Path:
     return cache / "kindhours" / f"{name}-{version}"
 
 
-def _is_whole(found: Path) -> bool:
-    return (found / "whole").exists()
+def _is_whole(prefix: Path) -> bool:
+    return (prefix / "whole").exists()
 
 
 def _install(name: str, version: str) -> None:
-    found = _folder(name, version)
-    found.parent.mkdir(parents=True, exist_ok=True)
-    with found.with_name(f"{found.name}.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # two may want it at once
-        if _is_whole(found):
+    prefix = _folder(name, version)
+    prefix.parent.mkdir(parents=True, exist_ok=True)
+    with prefix.with_name(f"{prefix.name}.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # serialise concurrent installs
+        if _is_whole(prefix):
             return
         host.require_supported()
-        shutil.rmtree(found, ignore_errors=True)  # of one that was cut off
+        shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted install
         print(f"installing {name} {version} from conda-forge", flush=True)
         try:
-            asyncio.run(_from_conda_forge(f"{name} {version}.*", found))
-        except Exception as trouble:
+            asyncio.run(_from_conda_forge(f"{name} {version}.*", prefix))
+        except Exception as error:
             sys.exit(
-                f"{name} {version} could not be installed from conda-forge: {trouble}. "
+                f"{name} {version} could not be installed from conda-forge: {error}. "
                 f"Try again{_ALTERNATIVES.get(name, '')}."
             )
-        (found / "whole").touch()
+        (prefix / "whole").touch()
 
 
-async def _from_conda_forge(wanted: str, found: Path) -> None:
+async def _from_conda_forge(spec: str, prefix: Path) -> None:
     import rattler  # 60 MB
 
     packages = await rattler.solve(
-        ["conda-forge"], [wanted], virtual_packages=rattler.VirtualPackage.detect()
+        ["conda-forge"], [spec], virtual_packages=rattler.VirtualPackage.detect()
     )
-    await rattler.install(packages, target_prefix=found, show_progress=False)
+    await rattler.install(packages, target_prefix=prefix, show_progress=False)
 
 
 if __name__ == "__main__":
-    for word in sys.argv[1:]:
-        called, _, wanted = word.partition("=")
-        _install(called, wanted or VERSIONS[called])
+    for argument in sys.argv[1:]:
+        package, _, pinned = argument.partition("=")
+        _install(package, pinned or VERSIONS[package])
     sys.stdout.flush()
-    os._exit(0)  # rattler's threads live a moment longer, and crash in an interpreter that ends
+    os._exit(0)  # rattler's threads would crash during a normal interpreter shutdown

@@ -1,6 +1,7 @@
-"""A private RabbitMQ node over a folder of ours, on ports of ours.
+"""Run a private RabbitMQ node.
 
-It shares nothing with a RabbitMQ of the system: own name, cookie, data, plugins and port mapper.
+It has its own name, ports, cookie, data, plugins and port mapper, so it does not interfere with a
+system-wide RabbitMQ.
 """
 
 import json
@@ -27,7 +28,7 @@ disk_free_limit.absolute = 50MB
 
 
 def port_mapper(log: Path, port: int) -> Process:
-    """epmd as a child of ours: RabbitMQ would leave one running behind it."""
+    """Build the epmd process. If RabbitMQ started epmd itself, it would leave it running."""
     command: list[str | Path] = [
         _programs() / "bin" / "epmd",
         "-port",
@@ -41,16 +42,16 @@ def port_mapper(log: Path, port: int) -> Process:
 def process(
     folder: Path, log: Path, ports: Mapping[str, int], definitions: Mapping[str, Any]
 ) -> Process:
-    """The broker over ``folder``; ``ports``: amqp, distribution, epmd. Writes its files."""
+    """Write the broker's configuration and build its process. ``ports``: amqp, distribution, epmd."""
     (folder / "home").mkdir(parents=True, exist_ok=True)
     (folder / "definitions.json").write_text(json.dumps(definitions))
     (folder / "definitions.json").chmod(0o600)
     (folder / "plugins").write_text("[].\n")
     (folder / "rabbitmq.conf").write_text(_CONFIG.format(port=ports["amqp"]))
-    found = _programs()
-    environment = {  # paths within the folder: Erlang's files and scripts bear no others
+    prefix = _programs()
+    environment = {  # relative paths: Erlang's files and scripts cannot handle arbitrary ones
         "HOME": "home",
-        "PATH": f"{found / 'bin'}:{os.environ['PATH']}",  # Erlang
+        "PATH": f"{prefix / 'bin'}:{os.environ['PATH']}",  # Erlang
         "RUNNING_UNDER_SYSTEMD": "true",  # no shell between us and the broker
         "ERL_EPMD_PORT": str(ports["epmd"]),
         "ERL_EPMD_ADDRESS": "127.0.0.1",
@@ -59,21 +60,21 @@ def process(
         "RABBITMQ_ENABLED_PLUGINS_FILE": "plugins",
         "RABBITMQ_NODENAME": "kindhours@localhost",
         "RABBITMQ_DIST_PORT": str(ports["distribution"]),
-        # A newer one would not start on an older one's data: `migrate` fills its queues again.
+        # A newer broker cannot start on older data; `migrate` refills its queues.
         "RABBITMQ_MNESIA_BASE": f"data-{programs.VERSIONS['rabbitmq-server']}",
         "RABBITMQ_LOG_BASE": "log",
         "RABBITMQ_LOGS": "-",
         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": (
             "+S 2:2 -kernel inet_dist_use_interface {127,0,0,1}"
-            " +sbwt none +sbwtdcpu none +sbwtdio none"  # a scheduler without work sleeps
-            # Each queue counts itself so often for `rabbitmqctl list_queues`, which nobody reads
-            # here; every five seconds took half of the broker's time at rest.
+            " +sbwt none +sbwtdcpu none +sbwtdio none"  # no busy-waiting in idle schedulers
+            # The tick updates statistics for `rabbitmqctl list_queues`, unused here. The default of
+            # five seconds took half of the idle broker's CPU time.
             " -rabbit quorum_tick_interval 60000"
         ),
         "RABBITMQ_MAX_NUMBER_OF_PROCESSES": "50000",  # the table for a million takes 20 MB
     }
     return Process(
-        "rabbitmq", [found / "lib/rabbitmq/sbin/rabbitmq-server"], log, environment, folder
+        "rabbitmq", [prefix / "lib/rabbitmq/sbin/rabbitmq-server"], log, environment, folder
     )
 
 
@@ -82,7 +83,7 @@ def _programs() -> Path:
 
 
 def answers(port: int, user: str, password: str, vhost: str = "/") -> bool:
-    """Whether ``user`` can sign in and open a channel."""
+    """Check whether ``user`` can connect and open a channel."""
     try:
         with amqp.Connection(
             f"127.0.0.1:{port}", user, password, virtual_host=vhost, connect_timeout=5

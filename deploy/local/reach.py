@@ -1,4 +1,4 @@
-"""How operators' commands reach the servers: by the environment, else the stack run here."""
+"""Locate the servers for operator commands, from the environment or the local stack."""
 
 import os
 from pathlib import Path
@@ -13,7 +13,7 @@ from shared.storage.mongo import Db
 
 
 def _state() -> Path:
-    """``KINDHOURS_DATA``, or ``var`` in a checkout, or the user's data folder."""
+    """Return ``KINDHOURS_DATA``, or ``var`` in a checkout, or the user's data folder."""
     if chosen := os.environ.get("KINDHOURS_DATA"):
         return Path(chosen).expanduser().absolute()
     if (ROOT / "pyproject.toml").exists():
@@ -23,23 +23,23 @@ def _state() -> Path:
 
 
 STATE = _state()
-"""Where data, secrets and logs of the stack run here lie."""
+"""The folder with the local stack's data, secrets and logs."""
 
 
 def running(folder: Path = STATE) -> run_file.RunFile:
-    """What the stack of ``folder`` wrote down; ``MONGO_URI`` and ``AMQP_URI`` go before it."""
-    found = run_file.read(folder)
-    found.mongo_uri = os.environ.get("MONGO_URI") or found.mongo_uri
-    found.amqp_uri = os.environ.get("AMQP_URI") or found.amqp_uri
-    if not found.mongo_uri or not found.amqp_uri:
+    """Return the stack's recorded endpoints, overridden by ``MONGO_URI`` and ``AMQP_URI``."""
+    endpoints = run_file.read(folder)
+    endpoints.mongo_uri = os.environ.get("MONGO_URI") or endpoints.mongo_uri
+    endpoints.amqp_uri = os.environ.get("AMQP_URI") or endpoints.amqp_uri
+    if not endpoints.mongo_uri or not endpoints.amqp_uri:
         raise click.ClickException(
-            "nothing runs here: type `kindhours run`, or set MONGO_URI and AMQP_URI"
+            "Kindhours is not running: use `kindhours run`, or set MONGO_URI and AMQP_URI"
         )
-    return found
+    return endpoints
 
 
 def database_of(service: str) -> Db:
-    """The database of one service, as an operator who may read them all."""
+    """Connect to a service's database with the operator's credentials."""
     settings = Settings(
         service=service,
         mongo_uri=running().mongo_uri,

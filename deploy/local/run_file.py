@@ -1,4 +1,4 @@
-"""``run.json``: what a running stack remembers for its next start and for other commands."""
+"""The local stack's lock file, and ``run.json``, which records its ports and URIs."""
 
 import fcntl
 import json
@@ -21,7 +21,7 @@ class AlreadyRunning(RuntimeError):
 
 @dataclass
 class RunFile:
-    """Ports by the name of who listens, and how operators reach the servers."""
+    """The stack's ports by listener name, its URL and the operator's server URIs."""
 
     ports: dict[str, int] = field(default_factory=dict)
     url: str = ""
@@ -29,25 +29,24 @@ class RunFile:
     amqp_uri: str = ""
 
     def choose_ports(self, *, rather: int | None = None, only: int | None = None) -> None:
-        """Keep the ports of the last time that are still free, choose the others anew.
+        """Reserve ports until ``release_ports``, reusing the previous ones where they are free.
 
-        They are held until ``release_ports``. ``rather`` is the first choice for the address;
-        with ``only`` it is that port or PortTaken.
+        ``rather`` is the preferred HTTP port. ``only`` is a required one; raises PortTaken if it is
+        in use.
         """
         names = ["nginx", "mongod", "amqp", "distribution", "epmd"]
         names += [f"{service}.web" for service in SERVICES]
-        wishes = {"nginx": rather, **self.ports}
+        preferred = {"nginx": rather, **self.ports}
         if only:
-            wishes["nginx"] = only
+            preferred["nginx"] = only
         self.ports, self.url = {}, ""
         for name in names:
-            self.ports[name] = free_port(rather=wishes.get(name))
+            self.ports[name] = free_port(rather=preferred.get(name))
         if only and self.ports["nginx"] != only:
             raise PortTaken(only)
         self.url = f"http://127.0.0.1:{self.ports['nginx']}"
 
     def release_ports(self) -> None:
-        """Let others choose them, now that nobody listens there."""
         release(self.ports.values())
 
 
@@ -63,38 +62,38 @@ def write(folder: Path, run: RunFile) -> None:
 
 
 def knows_older_secrets(folder: Path) -> bool:
-    """Whether a stack runs here that was started before its secrets were changed."""
-    held, secrets = folder / "lock", folder / "secrets.json"
-    if not held.exists() or not secrets.exists() or not _lives(held.read_text()):
+    """Check whether the running stack was started before its secrets last changed."""
+    lock_file, secrets = folder / "lock", folder / "secrets.json"
+    if not lock_file.exists() or not secrets.exists() or not _lives(lock_file.read_text()):
         return False
     return secrets.stat().st_mtime > (folder / "run.json").stat().st_mtime
 
 
 def lock(folder: Path) -> IO[str]:
-    """Hold the folder until the returned file is closed here and in every child that got it.
+    """Lock the folder until this process and its children have closed the returned file.
 
-    Raises AlreadyRunning; but when only children of a killed supervisor are left, waits for
-    their end.
+    Raises AlreadyRunning. If only the children of a killed supervisor remain, waits for them to
+    exit.
     """
-    held = (folder / "lock").open("a+")
+    lock_file = (folder / "lock").open("a+")
     deadline = time.monotonic() + ENDING_SECONDS
     while True:
         try:
-            fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            fcntl.flock(lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            held.seek(0)
-            if _lives(held.read()) or time.monotonic() > deadline:
-                held.close()
+            lock_file.seek(0)
+            if _lives(lock_file.read()) or time.monotonic() > deadline:
+                lock_file.close()
                 url = read(folder).url
                 raise AlreadyRunning(
-                    f"already running at {url}" if url else "starting already"
+                    f"already running at {url}" if url else "already starting"
                 ) from None
             time.sleep(0.1)
         else:
-            held.truncate(0)
-            held.write(str(os.getpid()))
-            held.flush()
-            return held
+            lock_file.truncate(0)
+            lock_file.write(str(os.getpid()))
+            lock_file.flush()
+            return lock_file
 
 
 def _lives(pid: str) -> bool:

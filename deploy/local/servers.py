@@ -1,4 +1,4 @@
-"""MongoDB and RabbitMQ for a stack: given, or started and furnished with users."""
+"""Start MongoDB and RabbitMQ for a local stack and create their users."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ Keep = Callable[[Process], Process]
 
 @dataclass(frozen=True)
 class Servers:
-    """How everybody reaches the servers: operators (who may do all) and each service."""
+    """Connection URIs for the operator, who has full access, and for each service."""
 
     mongo_uri: str
     amqp_uri: str
@@ -24,7 +24,10 @@ class Servers:
 
 @dataclass(frozen=True)
 class Site:
-    """Where the servers of a stack live. ``keep`` starts a process; ``handles`` it inherits."""
+    """The folder, ports and secrets for a stack's servers.
+
+    ``keep`` starts and supervises a process; ``handles`` are file descriptors it inherits.
+    """
 
     folder: Path
     ports: Mapping[str, int]
@@ -37,7 +40,7 @@ class Site:
 
 
 def start(site: Site, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
-    """Start what is not given. MongoDB is ready then; RabbitMQ may still be on its way."""
+    """Start each server that has no external URI. Waits for MongoDB, but not for RabbitMQ."""
     if not amqp_uri:
         _start_rabbitmq(site)
     if not mongo_uri:
@@ -54,9 +57,9 @@ def start(site: Site, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
 
 def _start_rabbitmq(site: Site) -> None:
     secrets = site.secrets
-    everybody = [users.operator(secrets["BUS_OPERATOR"])]
-    everybody += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
-    definitions = users.definitions(everybody)
+    broker_users = [users.operator(secrets["BUS_OPERATOR"])]
+    broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
+    definitions = users.definitions(broker_users)
     folder, log = site.folder / "rabbitmq", site.log("rabbitmq")
     broker = rabbitmq.process(folder, log, site.ports, definitions)
     broker.keep_open = site.handles
@@ -74,7 +77,9 @@ def _start_mongo(site: Site) -> None:
     site.keep(server)
     mongo.make_ready(server, port, root=root)
     with mongo.direct(port, root) as client:
-        mongo.declare_users(client, {one: site.secrets[f"MONGO_{one}"] for one in SERVICES})
+        mongo.declare_users(
+            client, {service: site.secrets[f"MONGO_{service}"] for service in SERVICES}
+        )
 
 
 def _mongo_uri(site: Site, user: str, secret: str) -> str:

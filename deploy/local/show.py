@@ -1,4 +1,4 @@
-"""What ``make run`` says when everything is up."""
+"""The banner that ``kindhours run`` prints when the stack is ready."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from deploy.local.surroundings import ROOT
 
 @dataclass(frozen=True)
 class SignIn:
-    """One account of the first people."""
+    """The credentials of an initial account."""
 
     role: str
     name: str
@@ -24,26 +24,32 @@ class SignIn:
 def show_address(
     console: Console, url: str, sign_ins: Sequence[SignIn], try_first: Mapping[str, str] | None
 ) -> None:
-    """The one address, how to sign in, how to end, and what each role may try first: None where
-    there is no example to try it on."""
+    """Print the URL, the accounts and a suggestion for each role.
+
+    ``try_first`` is None if there is no example data.
+    """
     if console.is_terminal:
         table = Table(box=None, header_style="dim", pad_edge=False, padding=(0, 3, 0, 0))
-        for title in ("role", "name", "of", "phone", "password"):
+        for title in ("role", "name", "organisation", "phone", "password"):
             table.add_column(title)
-        for one in sign_ins:
-            table.add_row(one.role, one.name, one.organisation, one.phone, one.password)
+        for account in sign_ins:
+            table.add_row(
+                account.role, account.name, account.organisation, account.phone, account.password
+            )
         console.print(Panel(table, title=f"Kindhours 爱心计时  [bold]{url}[/]", expand=False))
     else:
         console.print(f"Kindhours is ready: {url}", soft_wrap=True)
-        for one in sign_ins:
-            line = f"{one.role:14} {one.name} {one.organisation}  {one.phone}  {one.password}"
+        for account in sign_ins:
+            line = f"{account.role:14} {account.name} {account.organisation}  {account.phone}  {account.password}"
             console.print(line, soft_wrap=True)
     console.print(
-        f"API: {url}/api/<service>/docs   Ctrl-C ends everything, the data stays.", soft_wrap=True
+        f"API: {url}/api/<service>/docs   Press Ctrl-C to stop. Your data is kept.", soft_wrap=True
     )
     if try_first is not None:
         program = "./kindhours" if (ROOT / "kindhours").exists() else "kindhours"
-        console.print(f"All people and hours are made up: `{program} example remove` ends that.")
+        console.print(
+            f"All people and hours are made up. To delete them: `{program} example remove`"
+        )
     if try_first:
         console.print("What to try first:")
     for role, sentence in (try_first or {}).items():

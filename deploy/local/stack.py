@@ -1,4 +1,4 @@
-"""The whole running system on this machine, as one object."""
+"""Start, supervise and stop the complete system on this machine."""
 
 import os
 import shutil
@@ -23,15 +23,17 @@ Tell = Callable[[str], None]
 
 
 class Stack:
-    """mongod, RabbitMQ, nginx and each service's web and worker, over one folder of state.
+    """The supervised processes of a local installation, with their state in one folder.
 
-    Processes: ``mongod``, ``epmd``, ``rabbitmq``, ``nginx``, ``<service>.web``,
-    ``<service>.worker``; whichever dies is started again. ``mongo_uri`` and ``amqp_uri`` stand
-    for servers that are there already: then none is started. ``environment`` adds to what the
-    services find. ``rather`` is the port to be reached at when it is free, ``only`` the one it has
-    to be. ``tell`` hears what goes on, a line at a time. ``prepare`` is called when the folder is
-    ours, before anything runs, and adds to the ``environment``; ``before_services`` with the
-    operator's address of MongoDB when that answers.
+    The processes are ``mongod``, ``epmd``, ``rabbitmq``, ``nginx``, ``<service>.web`` and
+    ``<service>.worker``. Any that dies is restarted.
+
+    mongo_uri, amqp_uri  external servers to use instead of starting local ones
+    environment          extra variables for the services
+    rather, only         the preferred or the required HTTP port
+    tell                 receives progress messages
+    prepare              called once the folder is locked; returns more variables
+    before_services      called with the operator's MongoDB URI once MongoDB is ready
     """
 
     def __init__(
@@ -49,13 +51,13 @@ class Stack:
     ) -> None:
         self.folder = folder.resolve()
         self.run = RunFile()
-        self._given = (mongo_uri, amqp_uri)
-        self._more = dict(environment or {})
+        self._external_uris = (mongo_uri, amqp_uri)
+        self._extra_env = dict(environment or {})
         self._rather, self._only = rather, only
         self.tell = tell
         self._prepare, self._before_services = prepare, before_services
         self._supervisor: Supervisor | None = None
-        self._around: Surroundings | None = None
+        self._environments: Surroundings | None = None
         self._lock: IO[str] | None = None
 
     def __enter__(self) -> "Stack":
@@ -75,28 +77,27 @@ class Stack:
         return self._running.names
 
     def process(self, name: str) -> Process:
-        """The process of that name: its ``pid``, ``alive``, ``log``."""
         return self._running.process(name)
 
     def restarts(self, name: str) -> int:
-        """How often the process died and was started again."""
+        """Return how often the process has been restarted."""
         return self._running.restarts(name)
 
     def run_beside(self, service: str, module: str, **environment: str) -> str:
-        """Run ``python -m module`` in the surroundings of ``service``; returns what it printed.
+        """Run ``python -m module`` with the service's environment and return its output.
 
-        Raises StartFailed with what it complained when it ends badly.
+        Raises StartFailed with its error output if it fails.
         """
-        if self._around is None:
+        if self._environments is None:
             raise RuntimeError("the stack is not started")
-        found = {"PATH": os.environ["PATH"], **self._around.of(service), **environment}
+        variables = {"PATH": os.environ["PATH"], **self._environments.of(service), **environment}
         command = [sys.executable, "-m", module]
-        ended = subprocess.run(
-            command, env=found, cwd=ROOT, capture_output=True, text=True, check=False
+        result = subprocess.run(
+            command, env=variables, cwd=ROOT, capture_output=True, text=True, check=False
         )
-        if ended.returncode != 0:
-            raise StartFailed(f"{module} failed:\n{ended.stderr}")
-        return ended.stdout
+        if result.returncode != 0:
+            raise StartFailed(f"{module} failed:\n{result.stderr}")
+        return result.stdout
 
     @property
     def _running(self) -> Supervisor:
@@ -105,14 +106,14 @@ class Stack:
         return self._supervisor
 
     def start(self) -> None:
-        """Start everything; returns when every service answers and every queue is heard.
+        """Start all processes and wait until every service responds and every queue has a consumer.
 
-        Raises AlreadyRunning, PortTaken, StartFailed (with the end of the log) or
-        FileNotFoundError (a part is not installed); nothing is left running then.
+        Raises AlreadyRunning, PortTaken, StartFailed (with the end of the log) or FileNotFoundError
+        (a program is not installed), leaving nothing running.
         """
         self.folder.mkdir(parents=True, exist_ok=True)
         self._lock = run_file.lock(self.folder)
-        self._more |= self._prepare()
+        self._extra_env |= self._prepare()
         self._supervisor = Supervisor(self._tell_restart)
         try:
             self._start(self._lock.fileno())
@@ -121,7 +122,7 @@ class Stack:
             raise
 
     def stop(self) -> None:
-        """End every process: the services first, then the servers they write to."""
+        """Stop all processes: the services first, then the servers they write to."""
         if self._supervisor is not None:
             services = [n for n in self._supervisor.names if n.endswith((".web", ".worker"))]
             self._supervisor.stop(["nginx"], services, ["rabbitmq", "mongod"])
@@ -141,28 +142,28 @@ class Stack:
             for kind in ("web", "worker")
         )
         site = Site(self.folder, self.run.ports, secrets, self._running.keep, (lock,))
-        found = servers.start(site, *self._given)
-        self.run.mongo_uri, self.run.amqp_uri = found.mongo_uri, found.amqp_uri
+        uris = servers.start(site, *self._external_uris)
+        self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri
         run_file.write(self.folder, self.run)
-        self._before_services(found.mongo_uri)
+        self._before_services(uris.mongo_uri)
         self.tell("starting the services")
         shutil.rmtree(self.folder / "tmp", ignore_errors=True)
         (self.folder / "tmp").mkdir()
-        around = self._around = Surroundings(
-            secrets, found.mongo_uris, found.amqp_uris, self.url, self._more
+        environments = self._environments = Surroundings(
+            secrets, uris.mongo_uris, uris.amqp_uris, self.url, self._extra_env
         )
-        for service in SERVICES:  # they need MongoDB only, RabbitMQ may take its time
-            self._running.keep(self._web(service, webs, around.of(service)))
-        migrate(found, self._log("migrate"))
+        for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
+            self._running.keep(self._web(service, webs, environments.of(service)))
+        migrate(uris, self._log("migrate"))
         for service in SERVICES:
-            self._running.keep(self._worker(service, workers, around.of(service)))
-        front = self._running.keep(self._front())
-        nginx.wait_for_port(front, self.folder / "nginx", self.run.ports["nginx"])
+            self._running.keep(self._worker(service, workers, environments.of(service)))
+        proxy = self._running.keep(self._front())
+        nginx.wait_for_port(proxy, self.folder / "nginx", self.run.ports["nginx"])
         self._wait_for_services()
 
     def _front(self) -> Process:
         webs = {service: self.run.ports[f"{service}.web"] for service in SERVICES}
-        port, settings = self.run.ports["nginx"], {**os.environ, **self._more}
+        port, settings = self.run.ports["nginx"], {**os.environ, **self._extra_env}
         return nginx.process(self.folder / "nginx", self._log("nginx"), port, webs, settings)
 
     def _web(self, service: str, template: Template, environment: dict[str, str]) -> Process:
@@ -171,7 +172,7 @@ class Stack:
         command += ["-c", ROOT / "deploy/gunicorn.conf.py", f"services.{service}.wsgi:app"]
         environment["BIND"] = f"127.0.0.1:{self.run.ports[name]}"
         environment.setdefault("WEB_WORKERS", str(WEB_WORKERS.get(service, 1)))
-        # What a gunicorn that is killed leaves behind goes with the folder.
+        # This folder is emptied at each start, which cleans up after a killed gunicorn.
         environment["TMPDIR"] = str(self.folder / "tmp")
         return Fork(name, command, self._log(name), environment, ROOT, template=template)
 
@@ -191,7 +192,7 @@ class Stack:
         return not readiness.unheard(self.run.amqp_uri, service)
 
     def _tell_restart(self, name: str, times: int) -> None:
-        self.tell(f"{name} ended and is started again (restart {times})")
+        self.tell(f"{name} exited and is being restarted (restart {times})")
 
     def _log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"

@@ -1,4 +1,4 @@
-"""Keeps processes alive: whatever dies is started again, whoever killed it."""
+"""A process supervisor that restarts dead processes with back-off."""
 
 import threading
 import time
@@ -20,12 +20,12 @@ class _Kept:
     started_at: float = 0.0
     failures: int = 0
     starts: int = 0
-    trouble: OSError | None = None
+    error: OSError | None = None
     first_start: threading.Event = field(default_factory=threading.Event)
 
     @property
     def due(self) -> bool:
-        """Not alive, and its back-off is over; a steady life forgives earlier failures."""
+        """Whether the process is dead and its back-off has elapsed."""
         if self.process.alive:
             return False
         pause = _BACK_OFF_SECONDS[min(self.failures, len(_BACK_OFF_SECONDS) - 1)]
@@ -33,83 +33,83 @@ class _Kept:
 
 
 class Supervisor:
-    """One thread that starts and restarts everything.
+    """A thread that starts and restarts all processes.
 
-    It must be this one thread that starts them: the kernel ends a child together with the
-    thread that started it. ``on_restart(name, times)`` is told of each restart.
+    This thread must start them, because the kernel terminates a child when the thread that started
+    it exits. ``on_restart(name, times)`` is called for each restart.
     """
 
     def __init__(self, on_restart: Callable[[str, int], None] | None = None) -> None:
-        self._kept: dict[str, _Kept] = {}
+        self._entries: dict[str, _Kept] = {}
         self._on_restart = on_restart
-        self._ending = threading.Event()
-        self._wanted = threading.Event()
+        self._stopping = threading.Event()
+        self._wake_up = threading.Event()
         self._lock = threading.Lock()
         self._thread = threading.Thread(target=self._watch, name="supervisor", daemon=True)
         self._thread.start()
 
     def keep(self, process: Kept) -> Kept:
-        """Start ``process`` and keep it alive until ``stop``; returns when it was started.
+        """Start ``process`` and keep it running until ``stop``.
 
-        Raises OSError when there is no such program.
+        Raises OSError if the program does not exist.
         """
-        kept = _Kept(process)
+        entry = _Kept(process)
         with self._lock:
-            self._kept[process.name] = kept
-        self._wanted.set()
-        kept.first_start.wait()
-        if kept.trouble:
-            raise kept.trouble
+            self._entries[process.name] = entry
+        self._wake_up.set()
+        entry.first_start.wait()
+        if entry.error:
+            raise entry.error
         return process
 
     def process(self, name: str) -> Process:
-        """The process of that name; KeyError lists the names there are."""
-        if name not in self._kept:
-            raise KeyError(f"no process {name}; there are {', '.join(self._kept)}")
-        return self._kept[name].process
+        """Return the named process. Raises KeyError, listing the valid names."""
+        if name not in self._entries:
+            raise KeyError(f"no process {name}; there are {', '.join(self._entries)}")
+        return self._entries[name].process
 
     @property
     def names(self) -> list[str]:
-        return list(self._kept)
+        return list(self._entries)
 
     def restarts(self, name: str) -> int:
-        return max(0, self._kept[name].starts - 1)
+        return max(0, self._entries[name].starts - 1)
 
     def stop(self, *waves: list[str]) -> None:
-        """End all: first each wave of names, its members side by side, then whatever is left."""
+        """Stop each group of names in turn, in parallel within a group, then all other processes."""
         with self._lock:
-            self._ending.set()
-        rest = [name for name in self._kept if not any(name in wave for wave in waves)]
+            self._stopping.set()
+        rest = [name for name in self._entries if not any(name in wave for wave in waves)]
         for wave in (*waves, rest):
-            ending = [self._kept[name].process for name in wave if name in self._kept]
-            for process in ending:
+            processes = [self._entries[name].process for name in wave if name in self._entries]
+            for process in processes:
                 process.ask_to_end()
-            for process in ending:
+            for process in processes:
                 process.end()
         self._thread.join()
 
     def _watch(self) -> None:
-        while not self._ending.is_set():
-            self._wanted.wait(_LOOK_SECONDS)
-            self._wanted.clear()
+        while not self._stopping.is_set():
+            self._wake_up.wait(_LOOK_SECONDS)
+            self._wake_up.clear()
             with self._lock:
-                for kept in self._kept.values():
-                    if kept.due and not self._ending.is_set():
-                        self._start(kept)
-        while any(kept.process.alive for kept in self._kept.values()):
+                for entry in self._entries.values():
+                    if entry.due and not self._stopping.is_set():
+                        self._start(entry)
+        while any(entry.process.alive for entry in self._entries.values()):
             time.sleep(_LOOK_SECONDS)
 
-    def _start(self, kept: _Kept) -> None:
-        if kept.starts:
-            steady = time.monotonic() - kept.started_at > _STEADY_SECONDS
-            kept.failures = 0 if steady else kept.failures + 1
-            kept.process.sweep()
+    def _start(self, entry: _Kept) -> None:
+        if entry.starts:
+            steady = time.monotonic() - entry.started_at > _STEADY_SECONDS
+            entry.failures = 0 if steady else entry.failures + 1
+            entry.process.sweep()
             if self._on_restart:
-                self._on_restart(kept.process.name, kept.starts)
-        kept.starts += 1
-        kept.started_at = time.monotonic()
+                self._on_restart(entry.process.name, entry.starts)
+        entry.starts += 1
+        entry.started_at = time.monotonic()
         try:
-            kept.process.start()
-        except OSError as trouble:
-            kept.trouble = trouble
-        kept.first_start.set()
+            entry.process.start()
+        except OSError as error:
+            entry.error = error
+        entry.first_start.set()

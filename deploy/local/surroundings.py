@@ -1,4 +1,4 @@
-"""What each service finds in its environment: its own secrets and nobody else's."""
+"""Build each service's environment variables, which include only its own secrets."""
 
 import os
 from collections.abc import Mapping
@@ -18,8 +18,8 @@ OWN_SECRETS = {
 }
 WEB_WORKERS = {"activities": 2}
 
-# What makes each process smaller (deploy/docker/Dockerfile sets the same): two heaps instead of
-# one for each thread, no resolver of eventlet's own (7 MB), no second copy of a dictionary.
+# Memory savings, also set in deploy/docker/Dockerfile: two malloc arenas instead of one per thread,
+# no eventlet DNS resolver (7 MB), and no copy of the pinyin dictionary.
 SMALLER = {
     "MALLOC_ARENA_MAX": "2",
     "EVENTLET_NO_GREENDNS": "yes",
@@ -29,7 +29,7 @@ SMALLER = {
 
 @dataclass(frozen=True)
 class Surroundings:
-    """The servers and secrets of one run; ``more`` overrides what is worked out here."""
+    """The server URIs and secrets of a run; ``more`` overrides the computed variables."""
 
     keys: Mapping[str, str]
     mongo_uris: Mapping[str, str]
@@ -38,7 +38,7 @@ class Surroundings:
     more: Mapping[str, str]
 
     def of(self, service: str) -> dict[str, str]:
-        """All variables of one service's web and worker."""
+        """Return the variables for a service's web and worker processes."""
         own = {name: self.keys[name] for name in OWN_SECRETS.get(service, ()) if name in self.keys}
         return {
             **_chosen_by_the_caller(),
@@ -55,7 +55,7 @@ class Surroundings:
 
 
 def _chosen_by_the_caller() -> dict[str, str]:
-    """Settings of .env.example that ``make run`` was called with, say SMTP_HOST."""
+    """Return the settings from .env.example that are set in the caller's environment."""
     lines = EXAMPLE.read_text().splitlines()
     names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
     names -= {"MONGO_URI", "AMQP_URI"}

@@ -1,8 +1,8 @@
-"""The process that webs, or workers, are forked from: it has loaded what they share.
+"""A fork server that preloads the code shared by web or worker processes.
 
-So each starts in a tenth of the time and needs a third of the memory. ``python -m
-deploy.local.template web 7`` reads from the socket 7 what to start, a line of JSON each, and
-answers with the id of the process.
+Forked processes start in a tenth of the time and need a third of the memory. ``python -m
+deploy.local.template web 7`` reads one JSON request per line from file descriptor 7 and replies
+with the new PID.
 """
 
 import ctypes
@@ -23,18 +23,15 @@ from shared.contracts.catalogue import SERVICES
 
 _SHARED = {
     "web": ("shared.web", "shared.pages", "gunicorn.app.wsgiapp", "gunicorn.workers.gthread"),
-    "worker": ("shared.worker",),  # first: it prepares for eventlet
+    "worker": ("shared.worker",),  # imported first, to patch for eventlet
 }
 _OWN = {"web": ("http", "pages"), "worker": ("consumers",)}
 _DIE_WITH_PARENT = 1  # PR_SET_PDEATHSIG
 
 
 def load(kind: str) -> None:
-    """Load what processes of that kind share, and what is each service's own: code is shared too.
-
-    Their settings are read after the fork.
-    """
-    if kind == "web":  # its value is read at each fork, whether there is one when it is loaded
+    """Import the shared and per-service modules. Settings are read only after the fork."""
+    if kind == "web":  # must be set at import; its value is read after each fork
         os.environ["PROMETHEUS_MULTIPROC_DIR"] = "/"
     for name in _SHARED[kind]:
         import_module(name)
@@ -43,34 +40,34 @@ def load(kind: str) -> None:
             if find_spec(name := f"services.{service}.{layer}"):
                 import_module(name)
     gc.collect()
-    gc.freeze()  # the collector would copy what it looks at
+    gc.freeze()  # garbage collection would trigger copy-on-write
 
 
 def serve(line: io.FileIO) -> None:
-    """Start what is asked for until nobody asks any more."""
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # who ends is gone, and not a zombie
-    while said := line.readline():
+    """Fork a process for each request until the socket closes."""
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # reap children automatically
+    while request := line.readline():
         if pid := os.fork():
             line.write(f"{pid}\n".encode())
         else:
             line.close()
-            become(**json.loads(said))
+            become(**json.loads(request))
 
 
 def become(
     name: str, command: list[str], environment: dict[str, str], log: str, folder: str, parent: int
 ) -> None:
-    """Go on as ``python -m command…`` does, in a group of its own."""
+    """Continue as ``python -m command…`` in a new process group."""
     setproctitle(f"kindhours {name}")
     ctypes.CDLL(None).prctl(_DIE_WITH_PARENT, signal.SIGTERM)
-    if os.getppid() != parent:  # it ended before we asked to be told
+    if os.getppid() != parent:  # the parent died before prctl took effect
         os._exit(1)
     os.setsid()
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    to = os.open(log, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
+    log_fd = os.open(log, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
     for stream in (1, 2):
-        os.dup2(to, stream)
-    os.close(to)
+        os.dup2(log_fd, stream)
+    os.close(log_fd)
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)

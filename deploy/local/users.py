@@ -1,4 +1,4 @@
-"""Who may do what on the bus: one user a service, who can speak in its own name only."""
+"""RabbitMQ users and permissions. Each service can publish only to its own exchanges."""
 
 import base64
 import hashlib
@@ -23,12 +23,12 @@ class BusUser:
 
 
 def operator(password: str) -> BusUser:
-    """Declares the topology and looks after dead letters; no service has its password."""
+    """Build the user that declares the topology and manages dead letters. No service uses it."""
     return BusUser(OPERATOR, password, ".*", ".*", ".*")
 
 
 def service(name: str, password: str) -> BusUser:
-    """Publishes to ``<name>.events`` and ``.dead``, hears its own queues, declares nothing."""
+    """Build a user limited to its own queues and to ``<name>.events`` and ``<name>.dead``."""
     own = re.escape(name)
     return BusUser(
         name,
@@ -40,7 +40,7 @@ def service(name: str, password: str) -> BusUser:
 
 
 def definitions(users: Iterable[BusUser]) -> dict[str, Any]:
-    """What RabbitMQ loads at its start. It keeps what it had: loading twice changes nothing."""
+    """Build the definitions that RabbitMQ loads at start-up. Loading is additive and idempotent."""
     users = list(users)
     return {
         "vhosts": [{"name": "/"}],

@@ -1,1 +1,1 @@
-"""Reads every database and says whether the invariants I1 to I8 hold; it changes nothing."""
+"""Read-only consistency checks across all services. ``verifier`` lists the invariants."""

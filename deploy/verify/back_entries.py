@@ -1,4 +1,4 @@
-"""Hours that were entered afterwards: two persons and a proof stand behind each of them."""
+"""Check that each back-entry has proof, and a submitter and approver other than the volunteer."""
 
 from collections.abc import Iterator, Mapping
 from itertools import groupby
@@ -8,14 +8,14 @@ from pymongo import ASCENDING
 from deploy.verify.reading import BACK_ENTRY, Databases, Document, standing
 
 Entries = dict[str, Document]
-"""One person's back-entries by their id, which is that of the attendance they stand for."""
+"""A volunteer's back-entries by ID, which is also the attendance ID."""
 _SEAL_BYTES = 28
-"""So much longer a sealed file is: its nonce and its tag."""
+"""The bytes that encryption adds to a file: nonce and tag."""
 _OF_THE_PRESENCE = ("volunteer_id", "shift_id", "check_in_at", "check_out_at")
 
 
 def back_entries(databases: Databases) -> Iterator[tuple[str, Entries]]:
-    """(volunteer_id, her approved back-entries) in that order."""
+    """Yield (volunteer_id, approved back-entries), ordered by volunteer."""
     rows = databases.hours["back_entries"].find(
         {"status": "approved"}, batch_size=2_000, allow_disk_use=True, session=databases.session
     )
@@ -25,7 +25,7 @@ def back_entries(databases: Databases) -> Iterator[tuple[str, Entries]]:
 
 
 def proofs(databases: Databases) -> dict[str, Document]:
-    """The files that stand as proof, by their ids as text: length and SHA-256."""
+    """Return the length and SHA-256 of each proof file, by file ID."""
     rows = databases.hours["proofs.files"].find(
         {},
         {"length": 1, "metadata.sha256": 1, "metadata.sealed.version": 1},
@@ -37,34 +37,33 @@ def proofs(databases: Databases) -> dict[str, Document]:
 def unfounded(
     chain: list[Document], entry: Document | None, files: Mapping[str, Document]
 ) -> str | None:
-    """Why the journals of an attendance that activities does not know are not founded on a
-    back-entry, or None."""
+    """Return why the journals are not backed by a valid back-entry, or None if they are."""
     if entry is None:
         return "no such attendance, and no approved back-entry"
     evidence = chain[0].get("evidence") or {}
     filer, approver = entry["filed_by"], (entry["decision"] or {}).get("by")
     if not filer or not approver or len({filer, approver, entry["volunteer_id"]}) < 3:
-        return "the back-entry was not vouched for by two other persons"
+        return "the back-entry was not submitted and approved by two other people"
     if (evidence.get("filed_by"), evidence.get("approved_by")) != (filer, approver):
-        return "names other persons than the back-entry"
+        return "its submitter or approver differs from the back-entry"
     if not (proof := entry["proof"]) or evidence.get("proof_sha256") != proof["sha256"]:
-        return "the back-entry has no proof, or another than was approved"
+        return "the back-entry has no proof, or not the approved proof"
     if "text" not in proof:
         file = files.get(str(proof.get("file_id")))
         if file is None or file["metadata"]["sha256"] != proof["sha256"]:
-            return "the file of its proof is gone, or is another"
-        more = _SEAL_BYTES if file["metadata"].get("sealed") else 0
-        if file["length"] != proof["bytes"] + more:
-            return "the file of its proof is not whole"
+            return "its proof file is missing or was replaced"
+        overhead = _SEAL_BYTES if file["metadata"].get("sealed") else 0
+        if file["length"] != proof["bytes"] + overhead:
+            return "its proof file has the wrong size"
     return _otherwise(chain, entry)
 
 
 def _otherwise(chain: list[Document], entry: Document) -> str | None:
     credit = standing(chain)
-    for one in [credit] if credit else []:
-        if one.get("checked_in_by") != BACK_ENTRY:
+    for journal in [credit] if credit else []:
+        if journal.get("checked_in_by") != BACK_ENTRY:
             return "is not marked as a back-entry"
         for field in _OF_THE_PRESENCE:
-            if one[field] != entry[field]:
-                return f"{field} is {one[field]}, not {entry[field]}"
+            if journal[field] != entry[field]:
+                return f"{field} is {journal[field]}, not {entry[field]}"
     return None

@@ -1,4 +1,4 @@
-"""The two books by themselves, step by step, for whoever watches: each fault as it is found."""
+"""The checks of the hours and time-credit ledgers, as steps that report progress and faults."""
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
@@ -13,7 +13,7 @@ Tell = Callable[[int], object]
 
 
 class Step(NamedTuple):
-    """``total``: about how many records are read; None where that cannot be said."""
+    """A named check. ``look`` runs it; ``total`` estimates the records to read, if known."""
 
     name: str
     total: int | None
@@ -21,7 +21,7 @@ class Step(NamedTuple):
 
 
 def steps(databases: Databases) -> Iterator[Step]:
-    """Chain, seals, sums, balances and evidence of both books."""
+    """Yield the checks of hash chains, signatures, sums, balances and evidence."""
     yield from _chains(databases, heads_too=True)
     yield _checks("借贷平衡 sums", databases, ledger.balanced, currency.balanced)
     yield _checks("余额 balances", databases, ledger.recounted, currency.recounted)
@@ -30,21 +30,23 @@ def steps(databases: Databases) -> Iterator[Step]:
 
 
 def before_rebuilding(databases: Databases) -> Iterator[Step]:
-    """What must hold before balances are restored from the journals: the journals themselves."""
+    """Yield the journal integrity checks that must pass before balances are rebuilt."""
     yield from _chains(databases, heads_too=False)
 
 
 def _chains(databases: Databases, *, heads_too: bool) -> Iterator[Step]:
     def step(name: str, book: Book) -> Step:
         total = databases.hours[book.journals].estimated_document_count()
-        return Step(name, total, lambda tell: proven(databases, book, tell, heads_too=heads_too))
+        return Step(
+            name, total, lambda advance: proven(databases, book, advance, heads_too=heads_too)
+        )
 
-    yield step("服务记录 blocks of the record", RECORD)
-    yield step("时间币 blocks of the currency", CURRENCY)
-    yield Step("印信 seals", None, lambda _: sealed(databases))
+    yield step("服务记录 hours ledger blocks", RECORD)
+    yield step("时间币 time-credit ledger blocks", CURRENCY)
+    yield Step("签名 signed checkpoints", None, lambda _: sealed(databases))
 
 
 def _checks(name: str, databases: Databases, *checks: Callable[[Databases], list[Finding]]) -> Step:
     return Step(
-        name, None, lambda _: (found.what for check in checks for found in check(databases))
+        name, None, lambda _: (finding.what for check in checks for finding in check(databases))
     )

@@ -1,4 +1,4 @@
-"""I7: nothing is on its way any more, nothing was lost on it, and what died was poison."""
+"""Check event delivery (invariant I7): outboxes, queues, dead letters and replicas."""
 
 from collections.abc import Collection, Iterator, Mapping
 from importlib import import_module
@@ -17,7 +17,8 @@ _COPIES = {
     "organisations": ("activities", "hours", "registers"),
     "teams": ("activities", "registers"),
 }
-# What owners tell of them; a copy has those it needs. (A revision also counts what is not told.)
+# Replicated fields; each replica has a subset. Revisions also count unpublished changes, so they
+# are not compared.
 _SHARED = (
     "name", "status", "number", "pinyin", "birth_date", "phone", "email", "wants_email",
     "language", "organisation_id", "organisation_path", "team_ids", "qualifications", "path",
@@ -27,7 +28,7 @@ _SHARED = (
 
 @check("I7")
 def published(databases: Databases) -> Iterator[str]:
-    """The outboxes are empty."""
+    """Check that the outboxes are empty."""
     for service in SERVICES:
         for collection in import_module(f"services.{service}.store").OUTBOXES:
             rows = databases.of(service)[collection]
@@ -37,7 +38,7 @@ def published(databases: Databases) -> Iterator[str]:
 
 @check("I7")
 def heard(amqp_uri: str) -> Iterator[str]:
-    """The queues are empty (messages delivered and not yet acknowledged do not show here)."""
+    """Check that the queues are empty. Unacknowledged messages are not counted."""
     with connection_to(amqp_uri) as connection:
         channel = connection.channel()
         for handler in HEARS:
@@ -47,19 +48,19 @@ def heard(amqp_uri: str) -> Iterator[str]:
 
 @check("I7")
 def buried(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> Iterator[str]:
-    """The dead letters are exactly the poison.
+    """Check that the dead letters are exactly the expected poison messages.
 
-    ``poison`` by handler: the event's id, or the body of what is no event. A worker killed between
-    burying and acknowledging buries again, so a poison may lie there twice.
+    ``poison`` maps handlers to event IDs, or to bodies for malformed messages. Duplicates are
+    allowed: a worker killed before acknowledging dead-letters the message again.
     """
     with connection_to(amqp_uri) as connection:
         for handler in HEARS:
-            wanted = set(poison.get(handler, ()))
-            found = dead_letters.read(connection.clone(), handler, dead_letters.MOST_READ)
-            for letter in found:
-                if _key(letter) not in wanted:
+            expected = set(poison.get(handler, ()))
+            letters = dead_letters.read(connection.clone(), handler, dead_letters.MOST_READ)
+            for letter in letters:
+                if _key(letter) not in expected:
                     yield f"dead letter of {handler}: {_key(letter)[:80]} ({letter.reason[:200]})"
-            for key in sorted(wanted - {_key(letter) for letter in found}):
+            for key in sorted(expected - {_key(letter) for letter in letters}):
                 yield f"poison {key[:80]} is not among the dead letters of {handler}"
 
 
@@ -69,13 +70,13 @@ def _key(letter: dead_letters.DeadLetter) -> str:
 
 @check("I7")
 def copied(databases: Databases) -> Iterator[str]:
-    """Each copy of a person, an organisation or a team says what its owner says."""
+    """Check that replicas of volunteers, organisations and teams match their source."""
     for collection, holders in _COPIES.items():
         for holder in holders:
-            owners = _records(databases.volunteers, collection)
-            copies = _records(databases.of(holder), collection)
-            for key, owned, copy in side_by_side(owners, copies):
-                if fault := _unlike(owned, copy):
+            sources = _records(databases.volunteers, collection)
+            replicas = _records(databases.of(holder), collection)
+            for key, source, replica in side_by_side(sources, replicas):
+                if fault := _unlike(source, replica):
                     yield f"{collection} {key} in {holder} {fault}"
 
 
@@ -85,10 +86,10 @@ def _records(database: Db, collection: str) -> Iterator[tuple[str, Document]]:
         yield row["_id"], row
 
 
-def _unlike(owned: Document | None, copy: Document | None) -> str | None:
-    if copy is None:
+def _unlike(source: Document | None, replica: Document | None) -> str | None:
+    if replica is None:
         return "is missing"
-    if owned is None:
-        return "is of nobody"
-    unlike = [name for name in owned.keys() & copy.keys() if owned[name] != copy[name]]
-    return f"has another {' and '.join(sorted(unlike))}" if unlike else None
+    if source is None:
+        return "has no source record"
+    differing = [name for name in source.keys() & replica.keys() if source[name] != replica[name]]
+    return f"differs in {' and '.join(sorted(differing))}" if differing else None

@@ -1,4 +1,4 @@
-"""I8: the blocks of both books prove their journals, and the seals prove the blocks."""
+"""Check the ledgers' hash chains and their seals, the signed checkpoints (invariant I8)."""
 
 from collections.abc import Callable, Iterator
 from itertools import groupby
@@ -17,12 +17,12 @@ from services.hours.store.ledger.chains import BOOKS, Book
 from services.hours.store.ledger.reading import entries, heads
 
 Said = tuple[str, str, int, bytes]
-"""Who says that a chain has a block of this number and digest."""
+"""A block that must exist: (source of the claim, chain, block number, digest)."""
 
 
 @check("I8")
 def chained(databases: Databases) -> Iterator[str]:
-    """Both books verify: no journal was changed, removed or added, no block, no seal."""
+    """Check that no journal, block or seal in either ledger was changed, removed or added."""
     for book in BOOKS:
         yield from proven(databases, book)
     yield from sealed(databases)
@@ -31,28 +31,28 @@ def chained(databases: Databases) -> Iterator[str]:
 def proven(
     databases: Databases,
     book: Book,
-    tell: Callable[[int], object] = lambda _: None,
+    advance: Callable[[int], object] = lambda _: None,
     *,
     heads_too: bool = True,
 ) -> Iterator[str]:
-    """What does not fit in one book; ``tell`` hears of each record that was read."""
-    kept = heads(databases.hours, book, databases.session) if heads_too else {}
-    proof = Proof(expectations(*_heads_say(kept), *_seals_say(databases, book)))
+    """Yield the faults in one ledger's hash chains, calling ``advance`` for each record read."""
+    stored_heads = heads(databases.hours, book, databases.session) if heads_too else {}
+    proof = Proof(expectations(*_heads_say(stored_heads), *_seals_say(databases, book)))
     for entry, digest in entries(databases.hours, book, databases.session):
         if digest is None:
             yield from proof.block(entry)
         else:
             proof.journal(entry["_id"], digest)
-        tell(1)
+        advance(1)
     yield from proof.end()
     for chain, last in proof.ends().items() if heads_too else ():
-        known = kept.get(chain, Head()).number
-        if known < last:
-            yield f"chain {chain} goes on to block {last}, its head stands at {known}"
+        head_number = stored_heads.get(chain, Head()).number
+        if head_number < last:
+            yield f"chain {chain} goes on to block {last}, but its head is at {head_number}"
 
 
-def _heads_say(kept: dict[str, Head]) -> Iterator[Said]:
-    for chain, head in kept.items():
+def _heads_say(stored_heads: dict[str, Head]) -> Iterator[Said]:
+    for chain, head in stored_heads.items():
         yield "its head", chain, head.number, head.digest
 
 
@@ -68,7 +68,7 @@ def _seals(databases: Databases) -> Iterator[Document]:
 
 
 def sealed(databases: Databases) -> Iterator[str]:
-    """What does not fit among the seals themselves."""
+    """Yield the faults in the seals' order, digests and signatures."""
     rows = databases.hours["signing_keys"].find(session=databases.session)
     keys = {row["_id"]: row["public"] for row in rows}
     for _, seals in groupby(_seals(databases), lambda seal: seal["chain"]):
@@ -91,9 +91,9 @@ def _fault(
         return "is not signed" if must_be_signed else None
     public = keys.get(seal["key_id"])
     if public is None or key_id_of(public) != seal["key_id"]:
-        return f"is signed with a key nobody has: {seal['key_id']}"
+        return f"is signed with an unknown key: {seal['key_id']}"
     try:
         Ed25519PublicKey.from_public_bytes(public).verify(seal["signature"], seal["seal"])
     except InvalidSignature:
-        return "has a false signature"
+        return "has an invalid signature"
     return None

@@ -1,4 +1,4 @@
-"""What a check finds: nothing, or some sentences about what is wrong."""
+"""The result type of consistency checks, and the decorator that defines a check."""
 
 from collections.abc import Callable, Iterable
 from functools import wraps
@@ -10,7 +10,7 @@ _Given = ParamSpec("_Given")
 
 
 class Finding(NamedTuple):
-    """``invariant`` is "I1" to "I8"; ``what`` names the record and what is wrong with it."""
+    """A violation of an invariant ("I1" to "I8"); ``what`` names the record and the problem."""
 
     invariant: str
     what: str
@@ -22,19 +22,19 @@ class Finding(NamedTuple):
 def check(
     invariant: str,
 ) -> Callable[[Callable[_Given, Iterable[str]]], Callable[_Given, list[Finding]]]:
-    """Make a generator of sentences a check that returns a list, empty where all holds.
+    """Turn a generator of fault messages into a check that returns a list of findings.
 
-    After MOST sentences it only counts: a broken ledger of millions still fits in a report.
+    Findings beyond the limit are only counted, which keeps the report short.
     """
 
-    def decorate(look: Callable[_Given, Iterable[str]]) -> Callable[_Given, list[Finding]]:
-        @wraps(look)
+    def decorate(find_faults: Callable[_Given, Iterable[str]]) -> Callable[_Given, list[Finding]]:
+        @wraps(find_faults)
         def checked(*args: _Given.args, **kwargs: _Given.kwargs) -> list[Finding]:
-            sentences = iter(look(*args, **kwargs))
-            found = [Finding(invariant, what) for what in islice(sentences, MOST)]
-            if more := sum(1 for _ in sentences):
-                found.append(Finding(invariant, f"and {more} more like these"))
-            return found
+            messages = iter(find_faults(*args, **kwargs))
+            findings = [Finding(invariant, message) for message in islice(messages, MOST)]
+            if remaining := sum(1 for _ in messages):
+                findings.append(Finding(invariant, f"and {remaining} more like these"))
+            return findings
 
         return checked
 

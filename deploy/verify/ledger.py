@@ -1,4 +1,4 @@
-"""I2, I4 and I5: the ledger in itself."""
+"""Check the hours ledger: no double counting, zero sums and balances (invariants I2, I4, I5)."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
@@ -21,25 +21,25 @@ _OF_AN_ACCOUNT = ("minutes", "back_minutes", "journals", "attendances")
 
 @check("I2")
 def counted_once(databases: Databases) -> Iterator[str]:
-    """No minute counts twice: not by event, not by interval, not by overlap."""
+    """Check that no minute is credited twice through duplicate events, intervals or overlaps."""
     for volunteer_id, chains in journals(databases):
         for attendance_id, chain in chains.items():
             if fault := _broken(attendance_id, chain):
                 yield fault
-        counting = [found for chain in chains.values() if (found := standing(chain))]
-        yield from _same_interval_twice(volunteer_id, counting)
-        yield from _overlapping(volunteer_id, counting)
+        active_credits = [credit for chain in chains.values() if (credit := standing(chain))]
+        yield from _same_interval_twice(volunteer_id, active_credits)
+        yield from _overlapping(volunteer_id, active_credits)
 
 
 def _broken(attendance_id: str, chain: list[Document]) -> str | None:
-    """A chain is credit, reversal, credit …, numbered without a gap."""
-    for place, journal in enumerate(chain):
-        if journal["_id"] != f"{attendance_id}-{place:03d}":
-            return f"journal {journal['_id']} stands at place {place} of its attendance"
-        if journal["kind"] != ("reversal" if place % 2 else "credit"):
+    """Return a fault unless credits and reversals alternate and are numbered without gaps."""
+    for position, journal in enumerate(chain):
+        if journal["_id"] != f"{attendance_id}-{position:03d}":
+            return f"journal {journal['_id']} is at position {position} of its attendance"
+        if journal["kind"] != ("reversal" if position % 2 else "credit"):
             return f"journal {journal['_id']} is a second {journal['kind']} in a row"
-        if place % 2 and _unlike(journal, chain[place - 1]):
-            return f"journal {journal['_id']} does not undo {chain[place - 1]['_id']}"
+        if position % 2 and _unlike(journal, chain[position - 1]):
+            return f"journal {journal['_id']} does not undo {chain[position - 1]['_id']}"
     return None
 
 
@@ -49,22 +49,25 @@ def _unlike(reversal: Document, credit: Document) -> bool:
     return reversal["reverses"] != credit["_id"] or undone != done
 
 
-def _same_interval_twice(volunteer_id: str, counting: Iterable[Document]) -> Iterator[str]:
+def _same_interval_twice(volunteer_id: str, active_credits: Iterable[Document]) -> Iterator[str]:
     times = Counter(
-        (one["shift_id"], one["check_in_at"], one["check_out_at"])
-        for one in counting
-        if minutes_of(one)
+        (credit["shift_id"], credit["check_in_at"], credit["check_out_at"])
+        for credit in active_credits
+        if minutes_of(credit)
     )
     for (shift_id, check_in_at, _), count in times.items():
         if count > 1:
             yield f"{volunteer_id} has {count} credits for {shift_id} from {check_in_at}"
 
 
-def _overlapping(volunteer_id: str, counting: Iterable[Document]) -> Iterator[str]:
-    """Windows that share time count no more, all together, than the time they cover."""
+def _overlapping(volunteer_id: str, active_credits: Iterable[Document]) -> Iterator[str]:
+    """Yield a fault where overlapping credits add up to more than the time they cover."""
     begin = end = None
     counted = 0
-    windows = ((one["window"]["start"], one["window"]["end"], minutes_of(one)) for one in counting)
+    windows = (
+        (credit["window"]["start"], credit["window"]["end"], minutes_of(credit))
+        for credit in active_credits
+    )
     for start, stop, minutes in sorted(windows):
         if begin is None or end is None or start >= end:
             begin, end, counted = start, stop, 0
@@ -76,60 +79,60 @@ def _overlapping(volunteer_id: str, counting: Iterable[Document]) -> Iterator[st
 
 @check("I4")
 def balanced(databases: Databases) -> Iterator[str]:
-    """Every journal sums to zero, and so does the whole ledger; minutes are whole."""
+    """Check that each journal, and the whole ledger, sum to zero in whole minutes."""
     rows = databases.hours["journals"]
-    uneven = {**NO_PAGE, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
-    for row in rows.find(uneven, {"lines": 1}, session=databases.session):
-        yield f"journal {row['_id']} sums to {sum(one['minutes'] for one in row['lines'])}"
-    part = {"lines": {"$elemMatch": {"minutes": {"$not": {"$type": ["int", "long"]}}}}}
+    unbalanced = {**NO_PAGE, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
+    for row in rows.find(unbalanced, {"lines": 1}, session=databases.session):
+        yield f"journal {row['_id']} sums to {sum(entry['minutes'] for entry in row['lines'])}"
+    fractional = {"lines": {"$elemMatch": {"minutes": {"$not": {"$type": ["int", "long"]}}}}}
     pair = {"lines": {"$size": 2}}
-    broken = {**NO_PAGE, "$or": [part, {"$nor": [pair]}]}
+    broken = {**NO_PAGE, "$or": [fractional, {"$nor": [pair]}]}
     for row in rows.find(broken, {"_id": 1}, session=databases.session):
-        yield f"journal {row['_id']} is no pair of whole minutes"
-    together = [{"$group": {"_id": None, "minutes": {"$sum": "$minutes"}}}]
-    for total in databases.hours["accounts"].aggregate(together, session=databases.session):
+        yield f"journal {row['_id']} does not have two entries in whole minutes"
+    pipeline = [{"$group": {"_id": None, "minutes": {"$sum": "$minutes"}}}]
+    for total in databases.hours["accounts"].aggregate(pipeline, session=databases.session):
         if total["minutes"] != 0:
             yield f"the accounts sum to {total['minutes']} minutes"
 
 
 @check("I5")
 def recounted(databases: Databases) -> Iterator[str]:
-    """Each account is the sum of its lines, counts them, and counts the times somebody came."""
+    """Check each account's minutes, journal count and attendance count against its journals."""
     issued: defaultdict[str, Counter[str]] = defaultdict(Counter)
     for volunteer_id, account, chains in side_by_side(
         _accounts(databases, "volunteer"), journals(databases)
     ):
         own = _count(chains or {}, issued)
         yield from _differences(f"volunteer:{volunteer_id}", account, own)
-    kept = dict(_accounts(databases, "issued"))
-    for name in sorted(issued.keys() | kept.keys()):
-        yield from _differences(f"issued:{name}", kept.get(name), issued[name])
+    stored = dict(_accounts(databases, "issued"))
+    for name in sorted(issued.keys() | stored.keys()):
+        yield from _differences(f"issued:{name}", stored.get(name), issued[name])
 
 
 def _accounts(databases: Databases, kind: str) -> Iterator[tuple[str, Document]]:
-    """The accounts of a kind, by what follows it in their id, in that order."""
-    wanted = {"_id": {"$gte": f"{kind}:", "$lt": f"{kind};"}}
-    rows = databases.hours["accounts"].find(wanted, batch_size=2_000, session=databases.session)
+    """Yield (ID without prefix, account) for one kind of account, in ID order."""
+    query = {"_id": {"$gte": f"{kind}:", "$lt": f"{kind};"}}
+    rows = databases.hours["accounts"].find(query, batch_size=2_000, session=databases.session)
     for row in rows.sort("_id", 1):
         yield row["_id"].removeprefix(f"{kind}:"), row
 
 
 def _count(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[str]:
-    """One person's own sums; what her hours took from organisations is added to ``issued``."""
+    """Return a volunteer's totals, and add the organisations' side to ``issued``."""
     own: Counter[str] = Counter()
-    held = set()
+    attended = set()
     for chain in chains.values():
         for journal in chain:
-            mine, source = journal["lines"]
-            own.update(minutes=mine["minutes"], journals=1)
+            entry, source = journal["lines"]
+            own.update(minutes=entry["minutes"], journals=1)
             issued[_name(source)].update(minutes=source["minutes"], journals=1)
             if journal.get("checked_in_by") == BACK_ENTRY:
-                own.update(back_minutes=mine["minutes"])
+                own.update(back_minutes=entry["minutes"])
                 issued[_name(source)].update(back_minutes=source["minutes"])
         credit = standing(chain)
         if credit and not credit["void"]:
-            held.add((_name(credit["lines"][1]), credit["shift_id"], credit["day"]))
-    for name, _, _ in held:
+            attended.add((_name(credit["lines"][1]), credit["shift_id"], credit["day"]))
+    for name, _, _ in attended:
         own.update(attendances=1)
         issued[name].update(attendances=1)
     return own
@@ -141,6 +144,6 @@ def _name(line: Document) -> str:
 
 def _differences(name: str, account: Document | None, counted: Counter[str]) -> Iterator[str]:
     for field in _OF_AN_ACCOUNT:
-        kept = (account or {}).get(field, 0)
-        if kept != counted[field]:
-            yield f"account {name} has {kept} {field}, its journals {counted[field]}"
+        stored = (account or {}).get(field, 0)
+        if stored != counted[field]:
+            yield f"account {name} has {stored} {field}, its journals {counted[field]}"

@@ -1,4 +1,4 @@
-"""``python -m deploy.verify.main``: check the running system from outside."""
+"""The ``kindhours verify`` command: run the consistency checks and print the results."""
 
 from datetime import datetime
 
@@ -14,21 +14,21 @@ from deploy.verify.verifier import INVARIANTS, Evidence, Verdict, verify
 
 
 def show(verdict: Verdict, console: Console) -> None:
-    """The invariants with their answers, then what was found."""
-    table = Table(title="不变式 · invariants", title_justify="left")
+    """Print the status of each invariant, then the findings."""
+    table = Table(title="一致性检查 · invariants", title_justify="left")
     table.add_column("")
     table.add_column("")
     table.add_column("秒 · s", justify="right")
-    for name, words in INVARIANTS.items():
+    for name, label in INVARIANTS.items():
         sign = "[red]✗[/]" if verdict.of(name) else "[green]✓[/]"
-        table.add_row(name, f"{sign} {words}", f"{verdict.seconds.get(name, 0):.2f}")
+        table.add_row(name, f"{sign} {label}", f"{verdict.seconds.get(name, 0):.2f}")
     console.print(table)
     for finding in verdict.findings:
         console.print(f"[red]✗[/] {escape(str(finding))}", soft_wrap=True)
 
 
 def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Console) -> bool:
-    """Check and show; says whether all holds."""
+    """Run and print the checks; return whether all passed."""
     databases = open_databases(mongo_uri)
     verdict = verify(databases, amqp_uri, Evidence(since=since))
     show(verdict, console)
@@ -42,19 +42,21 @@ def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Conso
 @click.option(
     "--since",
     type=click.DateTime(["%Y-%m-%d"]),
-    help="Look for messages from this day on only, where older ones have been forgotten.",
+    help="Check messages only from this day on, if older ones have expired.",
 )
 def command(since: datetime | None) -> None:
-    """Read every database and check I1 to I8; the exit code is 1 when one of them fails.
+    """Check data consistency across services.
 
-    A name that contains an identity number is reported too, and also gives exit code 1.
+    Exits with 1 if a check fails or a name contains an ID number.
 
-    Run it while little happens: a check-out that is still on its way to the hour bank is found
-    as one without a journal.
+    Run it at a quiet time: a check-out that is still being processed is reported as having no
+    journal.
     """
-    at = running()
+    endpoints = running()
     since = since.astimezone() if since else None
-    if not report(at.mongo_uri, at.amqp_uri, since, Console(highlight=False, emoji=False)):
+    if not report(
+        endpoints.mongo_uri, endpoints.amqp_uri, since, Console(highlight=False, emoji=False)
+    ):
         raise SystemExit(1)
 
 

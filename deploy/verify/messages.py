@@ -1,4 +1,4 @@
-"""I6: what people were told is what the ledger says."""
+"""Check that events, inbox messages and totals match the stored records (invariant I6)."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
@@ -30,46 +30,46 @@ _AT_ONCE = 1_000
 
 @check("I6")
 def told(databases: Databases, since: datetime | None = None) -> Iterator[str]:
-    """Each fact about a person has its message for that person once, and no message is more.
+    """Check that each notifiable event has exactly one message, and that there are no extras.
 
-    ``since``: facts before it are left out, where old messages have been forgotten.
+    Events before ``since`` are skipped, because old messages expire.
     """
     expected = 0
     for events in _in_lots(_facts(databases, TOLD, since)):
         expected += len(events)
         yield from _untold(events, databases.notifications)
-    kept = databases.notifications["messages"].count_documents(
+    stored = databases.notifications["messages"].count_documents(
         {"at": {"$gte": since}} if since else {}
     )
-    if kept > expected:
-        yield f"there are {kept} messages for {expected} facts"
+    if stored > expected:
+        yield f"there are {stored} messages for {expected} events"
 
 
 @check("I6")
 def recorded(databases: Databases) -> Iterator[str]:
-    """The last fact of each sign-up was published: the history knows its revision."""
-    facts = (name for name in TOLD if name.startswith("activities."))
+    """Check that the latest revision of each sign-up was published."""
+    event_types = (name for name in TOLD if name.startswith("activities."))
     last: dict[str, int] = {}
-    for event in outbox.history(databases.activities, list(facts)):
+    for event in outbox.history(databases.activities, list(event_types)):
         data = event["data"]
-        # What an organiser wrote changes no sign-up, nor does what a course has come to.
+        # Organisers' messages and course results do not change a sign-up.
         if "revision" in data and "sign_up_id" in data:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
     fields = {"revision": 1, "marks": 1}
     rows = databases.activities["sign_ups"].find({}, fields, batch_size=_AT_ONCE)
-    kept = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
-    for key, told_of, row in side_by_side(iter(sorted(last.items())), kept):
+    stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
+    for key, published, row in side_by_side(iter(sorted(last.items())), stored):
         revision = row and row["revision"]
-        # What was entered afterwards is written into the row, and told by the hour bank.
-        entered = row and BACK_ENTRY in row.get("marks", ()) and row["revision"] >= (told_of or 0)
-        # One sign-up for a course is told once: the rows of its other lessons are at 0.
-        if (told_of or 0) != revision and not entered:
-            yield f"sign-up {key} is at revision {revision}, {told_of} was published last"
+        # A back-entry updates the sign-up, but the hours service publishes its event.
+        entered = row and BACK_ENTRY in row.get("marks", ()) and row["revision"] >= (published or 0)
+        # A course sign-up is published once; its other lessons stay at revision 0.
+        if (published or 0) != revision and not entered:
+            yield f"sign-up {key} is at revision {revision}, {published} was published last"
 
 
 @check("I6")
 def announced(databases: Databases) -> Iterator[str]:
-    """Each attendance's last posting was announced once, with the minutes that count now."""
+    """Check that each attendance's latest journal was published once, with the right minutes."""
     minutes: dict[str, int] = {}
     for event in _facts(databases, _LEDGER, None):
         data = event["data"]
@@ -80,14 +80,14 @@ def announced(databases: Databases) -> Iterator[str]:
         for chain in chains.values():
             last = chain[-1]
             counts = minutes_of(last) if last["kind"] == "credit" else 0
-            said = minutes.get(last["_id"])
-            if said != counts:
-                yield f"journal {last['_id']} counts {counts} minutes, {said} were announced"
+            published = minutes.get(last["_id"])
+            if published != counts:
+                yield f"journal {last['_id']} counts {counts} minutes, {published} were announced"
 
 
 @check("I6")
 def totalled(databases: Databases) -> Iterator[str]:
-    """An organisation's total is what its journals gave to volunteers."""
+    """Check that each organisation's total equals the minutes its journals credited."""
     rows = databases.hours["journals"].aggregate(
         [
             {"$match": NO_PAGE},
@@ -96,7 +96,7 @@ def totalled(databases: Databases) -> Iterator[str]:
         ],
         allowDiskUse=True,
     )
-    given = {row["_id"]: row["minutes"] for row in rows}
+    credited = {row["_id"]: row["minutes"] for row in rows}
     accounts = databases.hours["accounts"].aggregate(
         [
             {"$match": {"organisation_id": {"$exists": True}}},
@@ -104,18 +104,18 @@ def totalled(databases: Databases) -> Iterator[str]:
         ]
     )
     totals = {row["_id"]: -row["minutes"] for row in accounts}
-    for key in sorted(given.keys() | totals.keys()):
-        if given.get(key, 0) != totals.get(key, 0):
-            yield f"organisation {key} totals {totals.get(key, 0)}, gave {given.get(key, 0)}"
+    for key in sorted(credited.keys() | totals.keys()):
+        if credited.get(key, 0) != totals.get(key, 0):
+            yield f"organisation {key} totals {totals.get(key, 0)}, gave {credited.get(key, 0)}"
 
 
 def _facts(
     databases: Databases, types: Iterable[str], since: datetime | None
 ) -> Iterator[Document]:
-    """Everything ever published of these types, from the outbox histories."""
+    """Yield the published events of these types from the outbox histories."""
     for publisher in PUBLISHERS:
-        mine = [kind for kind in types if kind.startswith(publisher + ".")]
-        for event in outbox.history(databases.of(publisher), mine) if mine else ():
+        own_types = [kind for kind in types if kind.startswith(publisher + ".")]
+        for event in outbox.history(databases.of(publisher), own_types) if own_types else ():
             if since is None or event["time"] >= instant(since):
                 yield event
 
@@ -127,13 +127,13 @@ def _in_lots(events: Iterator[Document]) -> Iterator[list[Document]]:
 
 def _untold(events: list[Document], notifications: Db) -> Iterator[str]:
     keys = {id_from(event["id"], event["data"]["volunteer_id"], "inbox"): event for event in events}
-    found = notifications["messages"].find(
+    rows = notifications["messages"].find(
         {"_id": {"$in": list(keys)}}, {"volunteer_id": 1, "kind": 1}
     )
-    kept = {row["_id"]: row for row in found}
+    stored = {row["_id"]: row for row in rows}
     for key, event in keys.items():
         kind, volunteer_id = event["type"].split(".", 1)[1], event["data"]["volunteer_id"]
-        row = kept.get(key)
+        row = stored.get(key)
         if row is None:
             yield f"{volunteer_id} has no message about {kind} {event['id']}"
         elif (row["volunteer_id"], row["kind"]) != (volunteer_id, kind):

@@ -1,4 +1,4 @@
-"""I1 and I3: what was attended, or entered afterwards, is what was credited."""
+"""Check that credited hours match attendances and back-entries (invariants I1 and I3)."""
 
 from collections.abc import Iterable, Iterator, Mapping, Set
 
@@ -19,15 +19,15 @@ from deploy.verify.reading import (
 
 @check("I1")
 def credited(
-    databases: Databases, answered: Iterable[str] = (), taken_back: Set[str] = frozenset()
+    databases: Databases, acknowledged: Iterable[str] = (), taken_back: Set[str] = frozenset()
 ) -> Iterator[str]:
-    """Every check-out has exactly one journal that counts, about its latest revision; or it waits
-    until it is known who was there.
+    """Check that each check-out has one active credit for its latest revision.
 
-    ``answered``: attendance ids of check-outs that somebody saw answered 2xx, ``taken_back``: of
-    credits a coordinator reversed; without the latter any reversal passes for wanted.
+    Attendances that await the volunteer's identification are exempt. ``acknowledged`` are
+    attendance IDs whose check-out got a 2xx response. ``reversed_ids`` are those a coordinator
+    reversed; if it is empty, any reversal is accepted.
     """
-    missing, held = set(answered), waiting(databases)
+    missing, held = set(acknowledged), waiting(databases)
     for _, intervals, chains in side_by_side(attendances(databases), journals(databases)):
         for attendance_id, interval in (intervals or {}).items():
             missing.discard(attendance_id)
@@ -39,40 +39,41 @@ def credited(
         for key in (entries or {}).keys() - (chains or {}).keys():
             yield f"approved back-entry {key} has no journal"
     for attendance_id in sorted(missing):
-        yield f"check-out {attendance_id} was answered and is not in the database"
+        yield f"check-out {attendance_id} was acknowledged but is not in the database"
 
 
 def _uncredited(
-    interval: Document, chain: list[Document] | None, taken_back: Set[str]
+    interval: Document, chain: list[Document] | None, reversed_ids: Set[str]
 ) -> str | None:
     if not chain:
         return "has no journal"
     credit = standing(chain)
     if credit is None:
-        wanted = not taken_back or interval["attendance_id"] in taken_back
-        return None if wanted else "has a reversal that nobody asked for"
+        is_expected = not reversed_ids or interval["attendance_id"] in reversed_ids
+        return None if is_expected else "has an unexpected reversal"
     if credit["attendance_revision"] != interval["revision"]:
-        said = f"revision {credit['attendance_revision']}, not {interval['revision']}"
-        return f"is credited in {said}"
+        mismatch = f"revision {credit['attendance_revision']}, not {interval['revision']}"
+        return f"is credited in {mismatch}"
     return None
 
 
 @check("I3")
 def attended(databases: Databases) -> Iterator[str]:
-    """Nothing invented: each journal's attendance stands in activities and says the same, or is an
-    approved back-entry with two persons and its proof."""
+    """Check that each journal matches an attendance or a valid, approved back-entry."""
     files = proofs(databases)
-    for volunteer_id, attended_, chains in side_by_side(_known(databases), journals(databases)):
-        intervals, entries = attended_ or (None, None)
+    for volunteer_id, sources, chains in side_by_side(_known(databases), journals(databases)):
+        intervals, entries = sources or (None, None)
         yield from _invented(volunteer_id, intervals or {}, chains or {}, entries or {}, files)
 
 
 def _known(
     databases: Databases,
 ) -> Iterator[tuple[str, tuple[dict[str, Document] | None, Entries | None]]]:
-    """What is known of each volunteer: her attendances, and her back-entries."""
-    for who, intervals, entries in side_by_side(attendances(databases), back_entries(databases)):
-        yield who, (intervals, entries)
+    """Yield each volunteer's attendances and back-entries."""
+    for volunteer_id, intervals, entries in side_by_side(
+        attendances(databases), back_entries(databases)
+    ):
+        yield volunteer_id, (intervals, entries)
 
 
 def _invented(
@@ -90,7 +91,7 @@ def _invented(
             continue
         if chain[0].get("checked_in_by") == BACK_ENTRY:
             yield f"journal {chain[0]['_id']} of {volunteer_id}: says back-entry, was checked in"
-        if any(one["attendance_revision"] > interval["revision"] for one in chain):
+        if any(journal["attendance_revision"] > interval["revision"] for journal in chain):
             yield f"attendance {attendance_id} is credited in a revision it never had"
         credit = standing(chain)
         if credit and credit["attendance_revision"] == interval["revision"]:

@@ -1,7 +1,6 @@
-"""The databases as the checks read them: streams in the order of volunteers.
+"""Database readers for the consistency checks.
 
-Attendances and journals of one volunteer are few, so that a stream of volunteers needs little
-memory however long the ledger is.
+Records are streamed one volunteer at a time, so memory use does not grow with the ledger.
 """
 
 from collections.abc import Iterator, Mapping
@@ -19,14 +18,14 @@ from shared.contracts.catalogue import SERVICES
 Document = dict[str, Any]
 Db = Database[Document]
 Chains = dict[str, list[Document]]
-"""One person's journals by attendance, in the order of the chain."""
+"""A volunteer's journals by attendance ID, in posting order."""
 Left = TypeVar("Left")
 Right = TypeVar("Right")
 
 BACK_ENTRY = "back_entry"
-"""How somebody checked in whose presence was entered afterwards."""
+"""The check-in method of a back-entered attendance."""
 NO_PAGE = {"kind": {"$ne": "page"}}
-"""Journals, and not the blocks of the ledger that stand among them."""
+"""A filter that excludes the hash-chain blocks stored among the journals."""
 _BATCH = 2_000
 _OF_A_JOURNAL = (
     "attendance_id", "attendance_revision", "volunteer_id", "shift_id", "day", "kind", "reverses",
@@ -36,8 +35,7 @@ _OF_A_JOURNAL = (
 
 @dataclass(frozen=True, slots=True)
 class Databases:
-    """Each service's own, read with rights no service has; within ``session`` where there is
-    one."""
+    """All services' databases, opened as the operator, and an optional snapshot session."""
 
     volunteers: Db
     activities: Db
@@ -47,40 +45,39 @@ class Databases:
     session: ClientSession | None = None
 
     def of(self, service: str) -> Db:
-        found: Db = getattr(self, service)
-        return found
+        database: Db = getattr(self, service)
+        return database
 
 
 def open_databases(mongo_uri: str, names: Mapping[str, str] | None = None) -> Databases:
-    """``mongo_uri`` is an operator's; ``names``: databases by service, where they are not the
-    usual ``kindhours_<service>``."""
+    """Connect with an operator's URI. ``names`` overrides the default ``kindhours_<service>``."""
     client: MongoClient[Document] = MongoClient(
         mongo_uri, tz_aware=True, readConcernLevel="majority", appname="verify"
     )
-    usual = {service: f"kindhours_{service}" for service in SERVICES}
-    found = {service: client[name] for service, name in {**usual, **(names or {})}.items()}
+    defaults = {service: f"kindhours_{service}" for service in SERVICES}
+    by_service = {service: client[name] for service, name in {**defaults, **(names or {})}.items()}
     return Databases(
-        found["volunteers"],
-        found["activities"],
-        found["hours"],
-        found["notifications"],
-        found["registers"],
+        by_service["volunteers"],
+        by_service["activities"],
+        by_service["hours"],
+        by_service["notifications"],
+        by_service["registers"],
     )
 
 
 @contextmanager
 def at_one_moment(databases: Databases) -> Iterator[Databases]:
-    """The databases as they were at the first read, whatever is written meanwhile.
+    """Yield the databases with a snapshot session, pinned at the first read.
 
-    MongoDB keeps the past for some minutes (minSnapshotHistoryWindowInSeconds, 300): a check that
-    takes longer fails and says so.
+    A check fails if it outlasts MongoDB's snapshot history (minSnapshotHistoryWindowInSeconds,
+    300).
     """
     with databases.hours.client.start_session(snapshot=True) as session:
         yield replace(databases, session=session)
 
 
 def journals(databases: Databases) -> Iterator[tuple[str, Chains]]:
-    """(volunteer_id, chains) in the order of the ids."""
+    """Yield (volunteer_id, journals by attendance), ordered by volunteer."""
     rows = databases.hours["journals"].find(
         NO_PAGE,
         dict.fromkeys(_OF_A_JOURNAL, 1),
@@ -91,13 +88,13 @@ def journals(databases: Databases) -> Iterator[tuple[str, Chains]]:
     ordered = rows.sort([("volunteer_id", ASCENDING), ("check_in_at", -1), ("_id", -1)])
     for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
         chains: Chains = {}
-        for row in sorted(group, key=lambda one: one["_id"]):
+        for row in sorted(group, key=lambda journal: journal["_id"]):
             chains.setdefault(row["attendance_id"], []).append(row)
         yield volunteer_id, chains
 
 
 def waiting(databases: Databases) -> dict[str, int]:
-    """Attendances that the hour bank holds until it is known who was there, with their revision."""
+    """Return the revision of each attendance that awaits the volunteer's identification."""
     rows = databases.hours["unidentified"].find(
         {}, {"event.data.revision": 1}, batch_size=_BATCH, session=databases.session
     )
@@ -105,24 +102,24 @@ def waiting(databases: Databases) -> dict[str, int]:
 
 
 def standing(chain: list[Document]) -> Document | None:
-    """The credit of a chain that counts now: its last journal, when that is a credit."""
+    """Return an attendance's last journal if it is a credit, otherwise None."""
     return chain[-1] if chain[-1]["kind"] == "credit" else None
 
 
 def minutes_of(journal: Document) -> int:
-    """What a journal adds to its volunteer's hours."""
+    """Return the minutes that a journal adds to the volunteer's hours."""
     return int(journal["lines"][0]["minutes"])
 
 
 SERVED: Document = {"gives": {"$in": [None, "service"]}}
-"""Sign-ups for a role that gives hours."""
+"""A filter for sign-ups whose role earns hours."""
 
 
 def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:
-    """(volunteer_id, closed intervals by attendance_id, each with its shift_id) in that order.
+    """Yield (volunteer_id, closed intervals by attendance_id), ordered by volunteer.
 
-    Not those entered afterwards: of these the roster only repeats what the hour bank told it. Nor
-    those of learners, which earn no hours.
+    Each interval gains its shift_id. Excludes back-entries, which the roster only mirrors from the
+    hours service, and learners, who earn no hours.
     """
     fields = {"volunteer_id": 1, "shift_id": 1, "intervals": 1}
     rows = databases.activities["sign_ups"].find(
@@ -148,16 +145,16 @@ def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]
 def side_by_side(
     left: Iterator[tuple[str, Left]], right: Iterator[tuple[str, Right]]
 ) -> Iterator[tuple[str, Left | None, Right | None]]:
-    """Two streams by the same growing key as one; None where one side has nothing."""
-    one, other = next(left, None), next(right, None)
-    while one is not None or other is not None:
-        if other is None or (one is not None and one[0] < other[0]):
-            assert one is not None  # noqa: S101 (else both were at their end)
-            yield one[0], one[1], None
-            one = next(left, None)
-        elif one is None or other[0] < one[0]:
-            yield other[0], None, other[1]
-            other = next(right, None)
+    """Outer-join two streams sorted by key, with None for a missing side."""
+    left_row, right_row = next(left, None), next(right, None)
+    while left_row is not None or right_row is not None:
+        if right_row is None or (left_row is not None and left_row[0] < right_row[0]):
+            assert left_row is not None  # noqa: S101 (else both were at their end)
+            yield left_row[0], left_row[1], None
+            left_row = next(left, None)
+        elif left_row is None or right_row[0] < left_row[0]:
+            yield right_row[0], None, right_row[1]
+            right_row = next(right, None)
         else:
-            yield one[0], one[1], other[1]
-            one, other = next(left, None), next(right, None)
+            yield left_row[0], left_row[1], right_row[1]
+            left_row, right_row = next(left, None), next(right, None)

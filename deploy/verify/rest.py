@@ -1,4 +1,4 @@
-"""Verify a system that has just worked: wait until it is at rest, then check everything."""
+"""Wait until the system has processed all events, then run the consistency checks."""
 
 import time
 from collections.abc import Sequence
@@ -16,11 +16,10 @@ _LOOK_SECONDS = 0.2
 
 
 def at_rest(databases: Databases, amqp_uri: str) -> bool:
-    """Nothing unpublished, nothing queued, and as many credits and messages as there should be.
+    """Check that outboxes and queues are empty and all expected credits and messages exist.
 
-    This only counts, so that it can be asked often. Events that are being worked on right now
-    stand in no queue; the counts miss them until they are done. While MongoDB or the broker is
-    away nothing is at rest.
+    Only compares counts, so it is cheap to poll; the counts also reveal in-flight events. Returns
+    False while MongoDB or the broker is unreachable.
     """
     try:
         return _counts(databases, amqp_uri)
@@ -29,7 +28,7 @@ def at_rest(databases: Databases, amqp_uri: str) -> bool:
 
 
 def copies_arrived(databases: Databases) -> bool:
-    """Whether every service knows the people, organisations and teams as they are now."""
+    """Check that all replicas of volunteers, organisations and teams are up to date."""
     try:
         return not bus.published(databases) and not bus.copied(databases)
     except PyMongoError:
@@ -39,8 +38,8 @@ def copies_arrived(databases: Databases) -> bool:
 def _counts(databases: Databases, amqp_uri: str) -> bool:
     if bus.published(databases) or bus.heard(amqp_uri):
         return False
-    facts = sum(_published(databases.of(service), TOLD) for service in PUBLISHERS)
-    if databases.notifications["messages"].count_documents({}) < facts:
+    events = sum(_published(databases.of(service), TOLD) for service in PUBLISHERS)
+    if databases.notifications["messages"].count_documents({}) < events:
         return False
     chains = _published(databases.hours, ["hours.hours_credited"])
     held = databases.hours["unidentified"].count_documents({})
@@ -56,17 +55,17 @@ def _closed_intervals(databases: Databases) -> int:
         {"$match": {"intervals.attendance_id": {"$exists": True}, **SERVED}},
         {"$group": {"_id": None, "all": {"$sum": {"$size": "$intervals"}}}},
     ]
-    found = next(databases.activities["sign_ups"].aggregate(steps), {"all": 0})
-    return int(found["all"])
+    totals = next(databases.activities["sign_ups"].aggregate(steps), {"all": 0})
+    return int(totals["all"])
 
 
 def verify_at_rest(
     databases: Databases, amqp_uri: str, evidence: Evidence, *, patience: float = 60
 ) -> tuple[Verdict, float]:
-    """The verdict, and the seconds until the system was at rest.
+    """Return the verdict and the seconds the system took to become idle.
 
-    What is found is looked for again until ``patience`` (seconds) is over: a correction on its
-    way is not counted by ``at_rest``. So a finding that is returned has stood all that time.
+    Failed checks are retried for ``patience`` seconds, because the idle check does not detect a
+    correction in flight.
     """
     started = time.monotonic()
     while not at_rest(databases, amqp_uri) and time.monotonic() - started < patience:

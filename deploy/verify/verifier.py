@@ -1,4 +1,4 @@
-"""All invariants over one running system, each with the seconds its checks took."""
+"""Define the consistency invariants I1 to I8, and run and time their checks."""
 
 import time
 from collections.abc import Callable, Collection, Mapping, Set
@@ -11,20 +11,25 @@ from deploy.verify.reading import Databases
 
 INVARIANTS = {
     "I1": "每次签退恰有一条有效计时 · each check-out has exactly one journal",
-    "I2": "没有重复计时 · no double",
-    "I3": "没有凭空计时 · nothing invented",
+    "I2": "没有重复计时 · no time is credited twice",
+    "I3": "每笔时长均有依据 · every credit has evidence",
     "I4": "每条分录与总账平衡 · journals and ledger sum to zero",
     "I5": "账户余额等于重算 · balances equal a recount",
     "I6": "消息与合计等于账本 · messages and totals equal the ledger",
-    "I7": "发件箱与队列已空 · outboxes and queues empty, only poison died",
-    "I8": "账页相扣、印信相符 · the hash chain and its seals verify",
+    "I7": "无积压事件和异常死信 · no backlog or unexpected dead letters",
+    "I8": "哈希链与签名有效 · hash chains and signatures are valid",
 }
 
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """What somebody outside knows: attendances whose check-out was answered 2xx, attendances whose
-    credit a coordinator reversed, and poison by handler. Nothing known checks less."""
+    """Optional client-side observations that make the checks stricter.
+
+    answered    attendances whose check-out got a 2xx response
+    taken_back  attendances whose credit a coordinator reversed
+    poison      expected dead letters, by handler
+    since       ignore messages before this time
+    """
 
     answered: Collection[str] = ()
     taken_back: Set[str] = frozenset()
@@ -34,7 +39,7 @@ class Evidence:
 
 @dataclass(slots=True)
 class Verdict:
-    """``findings`` is empty when all holds; ``seconds`` by invariant."""
+    """The result: ``findings`` (empty on success) and the ``seconds`` spent per invariant."""
 
     findings: list[Finding] = field(default_factory=list)
     seconds: dict[str, float] = field(default_factory=dict)
@@ -44,11 +49,11 @@ class Verdict:
         return not self.findings
 
     def of(self, invariant: str) -> list[Finding]:
-        return [one for one in self.findings if one.invariant == invariant]
+        return [finding for finding in self.findings if finding.invariant == invariant]
 
 
 def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence()) -> Verdict:
-    """Check I1 to I8. The system should be at rest: what is on its way is found as missing."""
+    """Check all invariants. The system should be idle: in-flight events count as missing."""
     checks: dict[str, list[Callable[[], list[Finding]]]] = {
         "I1": [lambda: presence.credited(databases, evidence.answered, evidence.taken_back)],
         "I2": [lambda: ledger.counted_once(databases)],
@@ -70,9 +75,9 @@ def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence())
         "I8": [lambda: chain.chained(databases)],
     }
     verdict = Verdict()
-    for invariant, looks in checks.items():
+    for invariant, invariant_checks in checks.items():
         started = time.monotonic()
-        for look in looks:
-            verdict.findings += look()
+        for check in invariant_checks:
+            verdict.findings += check()
         verdict.seconds[invariant] = round(time.monotonic() - started, 2)
     return verdict
