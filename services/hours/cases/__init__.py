@@ -1,4 +1,4 @@
-"""What people file and others decide, kind by kind, and the addresses of their routes and pages."""
+"""Case kinds (submit-and-decide workflows) of the hours service, by URL path."""
 
 from services.hours.cases.evaluations import EVALUATIONS
 from services.hours.cases.freezes import FREEZES
@@ -8,7 +8,7 @@ from services.hours.cases.stars import STARS
 from services.hours.cases.transfers import SUCCESSIONS, TRANSFERS
 
 ROUTES = {"stars/applications": STARS}
-"""Under /api/v1/."""
+"""Case kinds by path under /api/v1/."""
 PAGES = {
     "objections": OBJECTIONS,
     "hours/stars": STARS,
@@ -16,6 +16,6 @@ PAGES = {
     "transfers/successions": SUCCESSIONS,
     "hours/freezes": FREEZES,
 }
-"""Under /office/."""
+"""Case kinds by path under /office/."""
 RECORDS = {"honours": HONOURS, "trainings": TRAININGS, "evaluations": EVALUATIONS}
-"""What is kept of a person beside her hours."""
+"""Volunteer records other than hours, by path."""

@@ -1,7 +1,7 @@
-"""Somebody's service at an activity, as its organiser or those served found it.
+"""Evaluations of a volunteer's service at an activity, by its organiser or a beneficiary.
 
-Order 67, articles 10 and 11: with a date, within ten working days after the activity. Those served
-have no account with us, so an organiser enters what they said, and who said it.
+Order 67, articles 10 and 11, requires a dated record within ten working days of the activity.
+Beneficiaries have no account, so an organiser enters their evaluation and their name.
 """
 
 from datetime import date, timedelta
@@ -27,22 +27,25 @@ _MOST = 200
 
 
 def _said(case: Case) -> None:
-    """Raises NoSuchActivity, OutOfScope, AboutOneself, NoSuchVolunteer, SpeakerMissing, NotOverYet,
-    WasNotThere, AlreadyEvaluated."""
-    store, typed = case.context.store, case.typed
-    activity = store.copies.activity(typed["activity_id"])
+    """Validate a new evaluation and add its activity details and due date.
+
+    Raises NoSuchActivity, OutOfScope, AboutOneself, NoSuchVolunteer, SpeakerMissing, NotOverYet,
+    WasNotThere, AlreadyEvaluated.
+    """
+    store, values = case.context.store, case.typed
+    activity = store.copies.activity(values["activity_id"])
     if activity is None:
         raise NoSuchActivity(field="activity_id")
     case.by.must_reach("organiser", store.copies.path_of(activity))
-    who = whom(case)["_id"]
-    if (typed["kind"] == SERVED) is (typed["said_by"] is None):
+    volunteer_id = whom(case)["_id"]
+    if (values["kind"] == SERVED) is (values["said_by"] is None):
         raise SpeakerMissing(field="said_by")
     if activity["end"] > case.at:
         raise NotOverYet
-    if not store.services.at_activity(who, activity):
+    if not store.services.at_activity(volunteer_id, activity):
         raise WasNotThere(field="volunteer_id")
-    standing = ":".join((activity["_id"], who, typed["kind"]))
-    if case.rows.standing(standing, case.session):
+    unique_key = ":".join((activity["_id"], volunteer_id, values["kind"]))
+    if case.rows.standing(unique_key, case.session):
         raise AlreadyEvaluated
     due = _due_day(activity, case.context)
     case.record |= {
@@ -52,24 +55,26 @@ def _said(case: Case) -> None:
         "date": case.today.isoformat(),
         "due": due.isoformat(),
         "late": case.today > due,
-        "standing": standing,
+        "standing": unique_key,
     }
 
 
 def _due_day(activity: Record, context: Any) -> date:
-    """The last day for recording what happened at an activity."""
+    """Return the deadline for recording an activity's evaluations."""
     ended: date = activity["end"].astimezone(context.zone).date()
     rules = context.store.rules.book()
-    allowed = rules.value("recording_days", activity["organisation_path"], ended)
-    found: date = context.store.calendar.days().after(ended, allowed)
-    return found
+    working_days = rules.value("recording_days", activity["organisation_path"], ended)
+    deadline: date = context.store.calendar.days().after(ended, working_days)
+    return deadline
 
 
 def _activities(by: Identity, context: Any) -> list[tuple[str, str]]:
-    """What ended in the last three months."""
+    """Return the caller's activities that ended in the last three months, as choices."""
     now, paths = context.clock(), by.paths("organiser")
-    found = context.store.copies.ended(paths, now - _LOOK_BACK, now, _MOST)
-    return [(one["_id"], f"{day(one['end'])} {one['title']}") for one in found]
+    activities = context.store.copies.ended(paths, now - _LOOK_BACK, now, _MOST)
+    return [
+        (activity["_id"], f"{day(activity['end'])} {activity['title']}") for activity in activities
+    ]
 
 
 EVALUATIONS = Kind(
@@ -81,26 +86,45 @@ EVALUATIONS = Kind(
         Field(name="activity_id", zh="活动", en="activity", kind="id", choose=_activities),
         Field(name="activity_title", zh="活动", en="activity", asked=False),
         Field(
-            name="kind", zh="谁的评价", en="who says so", kind="choice",
+            name="kind",
+            zh="评价类型",
+            en="evaluation type",
+            kind="choice",
             choices={
                 ORGANISER: ("组织者评价", "By the organiser"),
-                SERVED: ("服务对象评价", "By those served"),
+                SERVED: ("服务对象评价", "By a beneficiary"),
             },
         ),
         Field(
-            name="score", zh="评分", en="score", kind="number", least=1, most=5,
-            about="1 to 5, the best.", hint=("1 至 5，5 为最好。", "1 to 5, the best."),
+            name="score",
+            zh="评分",
+            en="score",
+            kind="number",
+            least=1,
+            most=5,
+            about="From 1 (lowest) to 5 (highest).",
+            hint=("1 至 5，5 为最好。", "From 1 (lowest) to 5 (highest)."),
         ),
         Field(name="late", zh="超过期限", en="late", kind="yes", asked=False),
         Field(
-            name="said_by", zh="服务对象", en="who of those served", least=1, most=100,
-            needed=False, blank=None, hint=("服务对象评价时填写。", "Where those served say so."),
+            name="said_by",
+            zh="服务对象",
+            en="beneficiary's name",
+            least=1,
+            most=100,
+            needed=False,
+            blank=None,
+            hint=("服务对象评价时填写。", "Only for an evaluation by a beneficiary."),
         ),
-        Field(name="text", zh="评语", en="text", most=1000, needed=False),
+        Field(name="text", zh="评语", en="comments", most=1000, needed=False),
         Field(name="date", zh="日期", en="date", kind="date", asked=False),
         Field(
-            name="due", zh="应在此前登记", en="due", kind="date", asked=False,
-            about="The last day by order 67, article 11.",
+            name="due",
+            zh="登记期限",
+            en="due",
+            kind="date",
+            asked=False,
+            about="The deadline under Order 67, article 11.",
         ),
     ),
     steps=revoking(),
@@ -108,7 +132,7 @@ EVALUATIONS = Kind(
     begin=_said,
     about=(
         "活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
-        "Within ten working days after the activity (order 67, articles 10 and 11).",
+        "Record within ten working days of the activity (Order 67, articles 10 and 11).",
     ),
     **ALIKE,
-)  # fmt: skip
+)

@@ -1,5 +1,6 @@
-"""Settling what looks like cheating: a coordinator whom it does not concern finds nothing in it, or
-freezes wallets while somebody looks into it."""
+"""Review of anomalies (possible fraud): an uninvolved coordinator dismisses the anomaly, or freezes
+wallets during an investigation.
+"""
 
 from services.hours.cases.freezes import FREEZES
 from services.hours.domain.findings.refusals import (
@@ -20,49 +21,49 @@ def _dismiss(case: Case) -> None:
 
 
 def _freeze(case: Case) -> None:
-    """All the wallets, or none; one that is frozen already stays so. Where nobody is named: of all
-    whose hours they are.
+    """Freeze the selected wallets atomically, skipping those already frozen.
 
-    Raises NotInFinding, OutOfScope for a person of another organisation.
+    Defaults to all volunteers whose hours are in the anomaly. Raises NotInFinding, or OutOfScope
+    for a person in another organisation.
     """
     row, copies = case.record, case.context.store.copies
-    asked = row["decision"].pop("volunteer_ids")
-    wanted = list(dict.fromkeys(asked)) or row["people"]
-    people = copies.people(wanted, case.session)
-    if not {*row["people"], *row["recorders"]} & {*people} >= {*wanted}:
+    selected_ids = row["decision"].pop("volunteer_ids")
+    volunteer_ids = list(dict.fromkeys(selected_ids)) or row["people"]
+    people = copies.people(volunteer_ids, case.session)
+    if not {*row["people"], *row["recorders"]} & {*people} >= {*volunteer_ids}:
         raise NotInFinding(field="volunteer_ids")
-    for one in people.values():
-        case.by.must_reach("coordinator", one["organisation_path"])
+    for person in people.values():
+        case.by.must_reach("coordinator", person["organisation_path"])
     frozen, freezes = [], rows_of(FREEZES, case.context)
-    for who in wanted:
-        if freezes.latest({"volunteer_id": who, "lifted": None}, None, 1, case.session):
+    for volunteer_id in volunteer_ids:
+        if freezes.latest({"volunteer_id": volunteer_id, "lifted": None}, None, 1, case.session):
             continue
-        typed = {"volunteer_id": who, "reason": row["decision"]["reason"]}
-        name = id_from("freeze", row["_id"], who)
-        file_in(case.session, name, FREEZES, typed, by=case.by, context=case.context)
-        frozen.append(who)
+        values = {"volunteer_id": volunteer_id, "reason": row["decision"]["reason"]}
+        freeze_id = id_from("freeze", row["_id"], volunteer_id)
+        file_in(case.session, freeze_id, FREEZES, values, by=case.by, context=case.context)
+        frozen.append(volunteer_id)
     row["decision"] |= {"number": case.by.number, "frozen": frozen}
 
 
 _WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
 _WHOSE = Field(
-    name="volunteer_ids", zh="冻结谁的时间币", en="whose wallets", kind="ids", most=MOST_PEOPLE,
+    name="volunteer_ids", zh="冻结对象", en="wallets to freeze", kind="ids", most=MOST_PEOPLE,
     needed=False, blank=[],
 )  # fmt: skip
 _NEVER = {"people": ConcernedHerself, "recorders": ConcernedHerself}
 FINDINGS = Kind(
     "finding",
-    ("异常线索", "Findings"),
+    ("异常线索", "Anomalies"),
     "findings",
     fields=(),
     states={
-        "open": ("待处理", "Waiting"),
-        "dismissed": ("没有问题", "Dismissed"),
+        "open": ("待处理", "Pending"),
+        "dismissed": ("已排除", "Dismissed"),
         "frozen": ("已冻结", "Frozen"),
     },
     steps=(
         Step(
-            "dismiss", "没有问题", "Nothing in it", to="dismissed", never=_NEVER, asks=(_WHY,),
+            "dismiss", "排除线索", "Dismiss", to="dismissed", never=_NEVER, asks=(_WHY,),
             then=_dismiss, mark="decision",
         ),
         Step(

@@ -1,5 +1,8 @@
-"""What members say against lines in public notice: a line is held until a coordinator who is not
-concerned has decided. Then it is reversed, or goes on to become final."""
+"""Objections to hour entries on public notice.
+
+The entry is held until an uninvolved coordinator decides. It is then either reversed or released to
+become final.
+"""
 
 from typing import Any
 
@@ -26,26 +29,26 @@ from shared.web.problems import language
 
 
 def _object(case: Case) -> Record | None:
-    """One objection a person and line: a second one meets the first. Whose hours they are is told
-    that the line is held, and why, and not by whom.
+    """Hold the entry and notify its volunteer of the reason, without naming the objector.
 
-    Raises NoSuchJournal, OwnLine, NotOfTheOrganisation, NotInNotice.
+    A second objection by the same person to the same entry returns the first. Raises NoSuchJournal,
+    OwnLine, NotOfTheOrganisation, NotInNotice.
     """
     store, key = case.context.store, case.record["journal_id"]
     case.record["_id"] = id_from("objection", key, case.by.volunteer_id)
-    if before := case.rows.find(case.record["_id"], case.session):
-        return before
+    if existing := case.rows.find(case.record["_id"], case.session):
+        return existing
     journal = store.journals.find(key, case.session)
     if journal is None or "volunteer_id" not in journal:
         raise NoSuchJournal
     _must_be_a_member(case.by, journal, store)
     if store.notices.hold(key, 1, case.session) is None:
         raise NotInNotice
-    about = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
-    home = {name: journal[name] for name in ("organisation_id", "organisation_path")}
-    case.record |= about | home
+    subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
+    organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}
+    case.record |= subject | organisation
     minutes, reason = journal["lines"][0]["minutes"], case.record["reason"]
-    case.tell(CreditHeld, **about, journal_id=key, minutes=minutes, reason=reason)
+    case.tell(CreditHeld, **subject, journal_id=key, minutes=minutes, reason=reason)
     return None
 
 
@@ -53,14 +56,19 @@ def _must_be_a_member(by: Identity, journal: Record, store: Any) -> None:
     if journal["volunteer_id"] == by.volunteer_id:
         raise OwnLine
     person = store.copies.person(by.volunteer_id)
-    own, its = (person or {}).get("organisation_path", ""), journal["organisation_path"]
-    member = own and (own.startswith(its) or its.startswith(own))
-    if not member and not by.reaches("organiser", its):
+    member_path, journal_path = (
+        (person or {}).get("organisation_path", ""),
+        journal["organisation_path"],
+    )
+    member = member_path and (
+        member_path.startswith(journal_path) or journal_path.startswith(member_path)
+    )
+    if not member and not by.reaches("organiser", journal_path):
         raise NotOfTheOrganisation
 
 
 def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:
-    """Nor approved, what is objected to. Raises NeedsAnotherPerson."""
+    """Raise NeedsAnotherPerson if the caller recorded or approved the disputed entry."""
     journal = context.store.journals.find(record["journal_id"]) or {}
     approved_by = journal.get("evidence", {}).get("approved_by")
     if by.volunteer_id in (journal.get("recorded_by"), approved_by):
@@ -68,28 +76,28 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:
 
 
 def _take_back(case: Case) -> None:
-    """Reverse the credit, where it stands."""
+    """Reverse the credit, unless it is already reversed, and release the hold."""
     store, key = case.context.store, case.record["journal_id"]
     journal = store.journals.find(key, case.session)
     chain = store.journals.chains([journal["attendance_id"]], case.session) if journal else []
-    if journal and not any(one.get("reverses") == key for one in chain):
-        why = case.record["decision"]["reason"]
-        reverse_in(case.session, journal, why, context=case.context, at=case.at)
+    if journal and not any(entry.get("reverses") == key for entry in chain):
+        reason = case.record["decision"]["reason"]
+        reverse_in(case.session, journal, reason, context=case.context, at=case.at)
     _let_go(case)
 
 
 def _let_go(case: Case) -> None:
-    """Both sides are told: whose line it is, and who objected."""
+    """Release the hold and notify both the volunteer and the objector."""
     row = case.record
     case.context.store.notices.hold(row["journal_id"], -1, case.session)
-    told = {name: row[name] for name in ("activity_id", "activity_title", "journal_id")}
-    told |= {"reason": row["decision"]["reason"], "verdict": row["status"]}
-    case.tell(HeldCreditDecided, **told, volunteer_id=row["volunteer_id"])
-    case.tell(Told, **told, volunteer_id=row["by"])
+    event_data = {name: row[name] for name in ("activity_id", "activity_title", "journal_id")}
+    event_data |= {"reason": row["decision"]["reason"], "verdict": row["status"]}
+    case.tell(HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"])
+    case.tell(Told, **event_data, volunteer_id=row["by"])
 
 
 def _hours(record: Record, context: Any) -> list[Fact]:
-    """The hours it is about."""
+    """Return the detail rows that describe the disputed entry."""
     journal = context.store.journals.find(record["journal_id"])
     if journal is None:
         return []
@@ -97,18 +105,18 @@ def _hours(record: Record, context: Any) -> list[Fact]:
     span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
     entry = (line["back_entry"] or {}).get("back_entry_id")
     href = f"/office/back-entries/{entry}"
-    proof = Fact(t("补录", "Back-entry"), t("查看补录与证明", "See its proof"), href)
+    proof = Fact(t("补录", "Back-entry"), t("查看补录与证明", "View evidence"), href)
     return [
-        Fact(t("班次", "Shift"), span),
-        Fact(t("现记时长", "Counted now"), words.minutes(line["minutes"])),
-        Fact(t("由来", "Why"), line["explanation"]),
+        Fact(t("场次", "Shift"), span),
+        Fact(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
+        Fact(t("计算说明", "Calculation"), line["explanation"]),
         *([proof] if entry else []),
     ]
 
 
 _WHY = Field(
     name="reason", zh="理由", en="reason", least=2, most=500,
-    hint=("双方都会看到。", "Both sides read it."),
+    hint=("双方都会看到。", "The volunteer and the objector will see this."),
 )  # fmt: skip
 _DECIDE: dict[str, Any] = {
     "at": "decide",
@@ -124,22 +132,22 @@ OBJECTIONS = Kind(
     fields=(
         Field(name="activity_title", zh="活动", en="activity", asked=False),
         Field(name="reason", zh="异议", en="objection", least=2, most=500),
-        Field(name="volunteer_id", zh="被异议的志愿者", en="whose hours", kind="person",
+        Field(name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person",
               asked=False),
         Field(name="journal_id", zh="时长", en="hours", kind="key", most=40),
     ),
     states={
-        "open": ("待处理", "Waiting"),
+        "open": ("待处理", "Pending"),
         "upheld": ("异议成立", "Upheld"),
         "dismissed": ("不成立", "Dismissed"),
     },
     steps=(
         Step(
-            "uphold", "异议成立：收回这条时长", "Upheld: the hours are taken back", to="upheld",
+            "uphold", "异议成立：冲销该时长", "Uphold and reverse the hours", to="upheld",
             then=_take_back, **_DECIDE,
         ),
         Step(
-            "dismiss", "异议不成立：继续公示", "Dismissed: the hours go on", to="dismissed",
+            "dismiss", "异议不成立：继续公示", "Dismiss and keep the hours", to="dismissed",
             then=_let_go, **_DECIDE,
         ),
     ),
@@ -148,8 +156,8 @@ OBJECTIONS = Kind(
     hers="by",
     more=_hours,
     about=(
-        "公示期内有人提出异议的时长会暂停，等您决定。提出人的姓名不会公开。",
-        "Hours that somebody objects to are held until you decide. Who objects is not shown.",
+        "公示期内被提出异议的时长暂缓生效，待您处理。提出人的姓名不会公开。",
+        "Disputed hours are on hold until you decide. The objector's name is not shown.",
     ),
     missing=NoSuchObjection,
     settled=ObjectionDecided,

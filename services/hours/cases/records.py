@@ -1,6 +1,6 @@
-"""Honours and trainings, which are kept of a person beside her hours (order 67, articles 8 and 9).
+"""A volunteer's honours and training records (Order 67, articles 8 and 9).
 
-What was recorded in error is revoked, and kept.
+A record made in error is revoked, not deleted.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -37,9 +37,16 @@ from shared.storage.repeats import is_repeat
 
 WHO = Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
 WHY = Field(
-    name="reason", zh="撤销的理由", en="why it is revoked", least=2, most=500,
-    hint=("本人会看到；记录和理由会保留。", "She reads it; the record is kept with it."),
-)  # fmt: skip
+    name="reason",
+    zh="撤销的理由",
+    en="reason for revoking",
+    least=2,
+    most=500,
+    hint=(
+        "本人会看到；记录和理由会保留。",
+        "The volunteer will see this. The record and the reason are kept.",
+    ),
+)
 _TITLE = Field(name="title", zh="名称", en="title", least=1, most=100)
 LEVELS = {
     "village": ("村", "Village"),
@@ -60,17 +67,17 @@ ALIKE: dict[str, Any] = {
 
 
 def revoking(then: Callable[[Case], None] | None = None) -> tuple[Step, ...]:
-    """The one step there is about what was recorded."""
+    """Return the transitions common to these records: revocation only."""
     never = {"volunteer_id": AboutOneself}
     return (Step("revoke", "撤销", "Revoke", to="revoked", never=never, asks=(WHY,), then=then),)
 
 
 def whom(case: Case) -> Document:
-    """Whom it is about. Raises AboutOneself, NoSuchVolunteer."""
-    who = case.typed["volunteer_id"]
-    if who == case.by.volunteer_id:
+    """Return the volunteer the record is about. Raises AboutOneself, NoSuchVolunteer."""
+    volunteer_id = case.typed["volunteer_id"]
+    if volunteer_id == case.by.volunteer_id:
         raise AboutOneself(field="volunteer_id")
-    person: Document | None = case.context.store.copies.person(who)
+    person: Document | None = case.context.store.copies.person(volunteer_id)
     if person is None:
         raise NoSuchVolunteer(field="volunteer_id")
     return person
@@ -79,22 +86,28 @@ def whom(case: Case) -> Document:
 def records_of(
     kind: Kind, volunteer_id: str, cursor: str | None, limit: int, *, by: Identity, context: Context
 ) -> dict[str, Any]:
-    """{items, next_cursor}: the latest first, also those revoked; for herself and the coordinators
-    of her organisation. Raises NoSuchVolunteer, OutOfScope, CursorInvalid."""
+    """Return a page {items, next_cursor} of records, newest first, including revoked ones.
+
+    Readable by the volunteer and their organisation's coordinators. Raises NoSuchVolunteer,
+    OutOfScope, CursorInvalid.
+    """
     authorise_read(volunteer_id, by, context=context)
     return rows_of(kind, context).page({"volunteer_id": volunteer_id}, cursor, limit)
 
 
 def _award(case: Case) -> None:
-    """Raises OutOfScope, DateImpossible, and what ``whom`` raises."""
-    person, typed = whom(case), case.typed
+    """Validate a new honour and publish HonourAwarded.
+
+    Raises OutOfScope, DateImpossible, AboutOneself, NoSuchVolunteer.
+    """
+    person, values = whom(case), case.typed
     case.by.must_reach("coordinator", person["organisation_path"])
-    must_be_possible(date.fromisoformat(typed["date"]), case.today)
-    home = case.context.store.copies.organisation(person["organisation_id"]) or {}
+    must_be_possible(date.fromisoformat(values["date"]), case.today)
+    organisation = case.context.store.copies.organisation(person["organisation_id"]) or {}
     case.record |= {
         "organisation_id": person["organisation_id"],
         "organisation_path": person["organisation_path"],
-        "unit": typed["unit"] or home.get("name", ""),
+        "unit": values["unit"] or organisation.get("name", ""),
     }
     case.tell(HonourAwarded, **_told(case.record))
 
@@ -105,8 +118,8 @@ def _tell_revoked(case: Case) -> None:
 
 def _told(row: Record) -> dict[str, Any]:
     names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
-    told = {"honour_id": row["_id"], **{name: row[name] for name in names}}
-    return {**told, "level": row.get("level")}
+    data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
+    return {**data, "level": row.get("level")}
 
 
 def _revoke_training(case: Case) -> None:
@@ -144,7 +157,7 @@ _REINSTATE = Step(
     since=("revoked",),
     never={"volunteer_id": AboutOneself},
     may=_check_revoked_by_office,
-    asks=(replace(WHY, zh="恢复的理由", en="why it is reinstated"),),
+    asks=(replace(WHY, zh="恢复的理由", en="reason for reinstating"),),
     then=_reinstate_training,
     mark="reinstated",
     undo=True,
@@ -158,28 +171,41 @@ HONOURS = Kind(
         _TITLE,
         _DATE,
         Field(
-            name="unit", zh="授予单位", en="who gave it", least=1, most=100, needed=False,
-            blank=None, filled=True, hint=("不填即本人所在组织。", "Left empty: her organisation."),
+            name="unit",
+            zh="授予单位",
+            en="awarded by",
+            least=1,
+            most=100,
+            needed=False,
+            blank=None,
+            filled=True,
+            hint=("不填即本人所在组织。", "Leave blank to use the volunteer's organisation."),
         ),
         Field(
-            name="level", zh="级别", en="level", kind="choice", choices=LEVELS, needed=False,
-            blank=None, about="Of who gave it.",
+            name="level",
+            zh="级别",
+            en="level",
+            kind="choice",
+            choices=LEVELS,
+            needed=False,
+            blank=None,
+            about="The level of the awarding body.",
         ),
     ),
     steps=revoking(_tell_revoked),
     begin=_award,
     **ALIKE,
-)  # fmt: skip
+)
 TRAININGS = Kind(
     "training",
-    ("培训", "Trainings"),
+    ("培训", "Training"),
     "trainings",
     fields=(
         replace(WHO, asked=False),
         replace(_TITLE, asked=False),
-        Field(name="minutes", zh="时长", en="length", kind="minutes", asked=False),
+        Field(name="minutes", zh="时长", en="duration", kind="minutes", asked=False),
         replace(_DATE, asked=False),
-        Field(name="unit", zh="举办单位", en="who held it", asked=False),
+        Field(name="unit", zh="举办单位", en="provider", asked=False),
         Field(name="content", zh="内容", en="content", asked=False),
     ),
     steps=(*revoking(_revoke_training), _REINSTATE),
@@ -189,38 +215,45 @@ TRAININGS = Kind(
     ),
     files="organiser",
     **ALIKE,
-)  # fmt: skip
+)
 
 
 def record_training(
     typed: Mapping[str, Any], volunteer_ids: Sequence[str], *, by: Identity, context: Context
 ) -> list[Document]:
-    """Return a record for each participant, in their order; all are written or none.
+    """Create a training record for each participant atomically; return them in input order.
 
     Raises NoSuchOrganisation, NoSuchVolunteer, OutOfScope, AboutOneself, DateImpossible.
     """
     copies, rows, at = context.store.copies, rows_of(TRAININGS, context), context.clock()
-    home = copies.known_organisation(typed["organisation_id"])
-    by.must_reach("organiser", home["path"])
+    organisation = copies.known_organisation(typed["organisation_id"])
+    by.must_reach("organiser", organisation["path"])
     people = copies.people(volunteer_ids)
-    for place, one in enumerate(volunteer_ids):
-        if one not in people:
-            raise NoSuchVolunteer(field=f"volunteer_ids.{place}")
-        by.must_reach("organiser", people[one]["organisation_path"])
+    for index, volunteer_id in enumerate(volunteer_ids):
+        if volunteer_id not in people:
+            raise NoSuchVolunteer(field=f"volunteer_ids.{index}")
+        by.must_reach("organiser", people[volunteer_id]["organisation_path"])
     if by.volunteer_id in people:
         raise AboutOneself(field="volunteer_ids")
     must_be_possible(date.fromisoformat(typed["date"]), context.today)
-    same = {**typed, "organisation_path": home["path"], "unit": typed["unit"] or home["name"]}
-    same |= {"by": by.volunteer_id, "at": at, "revoked": None, "status": TRAININGS.first}
+    common = {
+        **typed,
+        "organisation_path": organisation["path"],
+        "unit": typed["unit"] or organisation["name"],
+    }
+    common |= {"by": by.volunteer_id, "at": at, "revoked": None, "status": TRAININGS.first}
     command = command_id()
-    keys = {id_from(command, one): one for one in volunteer_ids}
+    keys = {id_from(command, volunteer_id): volunteer_id for volunteer_id in volunteer_ids}
 
     def write(session: ClientSession) -> list[Document]:
-        if before := rows.some([*keys], session):
-            return sorted(before, key=lambda row: [*keys].index(row["_id"]))
-        made = [{"_id": key, "volunteer_id": one, **same} for key, one in keys.items()]
-        rows.add_all(made, session)
-        return made
+        if existing := rows.some([*keys], session):
+            return sorted(existing, key=lambda row: [*keys].index(row["_id"]))
+        records = [
+            {"_id": key, "volunteer_id": volunteer_id, **common}
+            for key, volunteer_id in keys.items()
+        ]
+        rows.add_all(records, session)
+        return records
 
-    done: list[Document] = context.store.transaction(write)
-    return done
+    trainings: list[Document] = context.store.transaction(write)
+    return trainings

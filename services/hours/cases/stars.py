@@ -1,4 +1,4 @@
-"""Stars that are applied for, where an organisation's rules say so (``stars_on_application``)."""
+"""Applications for a star rating, used where the rule ``stars_on_application`` is on."""
 
 from dataclasses import replace
 
@@ -14,74 +14,81 @@ from shared.storage.outbox import seal
 
 
 class NoSuchApplication(NotFound):
-    """Raised when there is no application of that id."""
+    """Raised when no application has the given id."""
 
     zh = "没有这条星级申请。"
-    en = "There is no such application."
+    en = "Star application not found."
 
 
 class NotOnApplication(Conflict):
-    """Raised when somebody applies where stars come by themselves."""
+    """Raised when the applicant's organisation awards stars automatically."""
 
     zh = "您所在组织的星级自动授予，无需申请。"
-    en = "In your organisation stars come by themselves."
+    en = "Your organisation awards stars automatically. You do not need to apply."
 
 
 class NoStarToApplyFor(Conflict):
-    """Raised when the service does not reach a star she does not have."""
+    """Raised when the volunteer's hours do not qualify for a higher star rating."""
 
     zh = "您的服务时长尚未达到更高星级的标准。"
-    en = "Your service does not reach a star that you do not have."
+    en = "You do not have enough hours for a higher star rating yet."
 
 
 class ApplicationDecided(Conflict):
-    """Raised when an application was decided before."""
+    """Raised when an application has already been decided."""
 
     zh = "这条星级申请已有处理结果。"
-    en = "This application was decided already."
+    en = "This application has already been decided."
 
 
 class OwnApplication(Forbidden):
-    """Raised when somebody decides about her own star."""
+    """Raised when a coordinator reviews their own application."""
 
     zh = "不能审核自己的星级申请。"
-    en = "You cannot decide about your own application."
+    en = "You cannot review your own application."
 
 
 class WhyMissing(Invalid):
     """Raised when an application is declined without a reason."""
 
-    zh = "不通过时请填写原因。"
-    en = "Please say why it is declined."
+    zh = "驳回时请填写原因。"
+    en = "Enter a reason for rejecting the application."
 
 
 def _reached(case: Case) -> Record | None:
-    """The star her service reaches; while an application is open, that one."""
-    store, who = case.context.store, case.by.volunteer_id
-    person = store.copies.person(who)
+    """Apply for the highest star the caller qualifies for, or return their open application."""
+    store, volunteer_id = case.context.store, case.by.volunteer_id
+    person = store.copies.person(volunteer_id)
     if person is None:
         raise NotYet
     rules = store.rules.book().rules_for(person["organisation_path"], case.today)
     if not rules.stars_on_application:
         raise NotOnApplication
-    if waiting := case.rows.standing(who, case.session):
-        return waiting
-    name = volunteer_account(who)
+    if pending := case.rows.standing(volunteer_id, case.session):
+        return pending
+    name = volunteer_account(volunteer_id)
     account = store.accounts.of([name], case.session).get(name, {"minutes": 0})
     star = star_of(account["minutes"], rules.stars)
-    if star <= held(account, star, store.cases.star(who, case.session), on_application=True):
+    if star <= held(
+        account, star, store.cases.star(volunteer_id, case.session), on_application=True
+    ):
         raise NoStarToApplyFor
-    home = {name: person[name] for name in ("organisation_id", "organisation_path")}
-    case.record |= {"volunteer_id": who, **home, "star": star, "minutes": account["minutes"]}
-    case.record["standing"] = who
+    organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
+    case.record |= {
+        "volunteer_id": volunteer_id,
+        **organisation,
+        "star": star,
+        "minutes": account["minutes"],
+    }
+    case.record["standing"] = volunteer_id
     return None
 
 
 def _tell_star(case: Case) -> None:
-    """With the same id as if the star had come by itself: it is told once."""
+    """Publish the award under the event id an automatic award would have, so it is sent once."""
     row = case.record
-    told = tell_star(row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get())
-    case.facts += seal([told])
+    event = tell_star(row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get())
+    case.facts += seal([event])
 
 
 def _tell_why(case: Case) -> None:
@@ -95,9 +102,17 @@ def _tell_why(case: Case) -> None:
 
 
 WHY = Field(
-    name="reason", zh="理由", en="reason", least=2, most=500, missing=WhyMissing,
-    hint=("不通过时必填，本人会看到。", "Needed when declined; she reads it."),
-)  # fmt: skip
+    name="reason",
+    zh="理由",
+    en="reason",
+    least=2,
+    most=500,
+    missing=WhyMissing,
+    hint=(
+        "驳回时必填，本人会看到。",
+        "Required if you reject the application. The volunteer will see this.",
+    ),
+)
 _HERS = {"volunteer_id": OwnApplication}
 STARS = Kind(
     "application",
@@ -105,33 +120,51 @@ STARS = Kind(
     "star_applications",
     fields=(
         Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", asked=False),
-        Field(name="star", zh="申请的星级", en="star", kind="number", asked=False),
+        Field(name="star", zh="申请的星级", en="star rating", kind="number", asked=False),
         Field(
-            name="minutes", zh="申请时的服务时长", en="served when she applied", kind="minutes",
-            asked=False, about="Served when she applied.",
+            name="minutes",
+            zh="申请时的服务时长",
+            en="hours at application",
+            kind="minutes",
+            asked=False,
+            about="Minutes volunteered at the time of the application.",
         ),
     ),
     states={
-        "open": ("待处理", "Waiting"),
-        "granted": ("已授予", "Granted"),
-        "declined": ("未通过", "Declined"),
+        "open": ("待处理", "Pending"),
+        "granted": ("已授予", "Awarded"),
+        "declined": ("已驳回", "Rejected"),
     },
     steps=(
         Step(
-            "grant", "授予", "Grant it", to="granted", at="decide", mark="decision",
-            asks=(replace(WHY, needed=False, blank=None),), never=_HERS, then=_tell_star,
+            "grant",
+            "授予",
+            "Award star",
+            to="granted",
+            at="decide",
+            mark="decision",
+            asks=(replace(WHY, needed=False, blank=None),),
+            never=_HERS,
+            then=_tell_star,
         ),
         Step(
-            "decline", "不通过", "Decline", to="declined", at="decide", mark="decision",
-            asks=(WHY,), never=_HERS, then=_tell_why,
+            "decline",
+            "驳回",
+            "Reject",
+            to="declined",
+            at="decide",
+            mark="decision",
+            asks=(WHY,),
+            never=_HERS,
+            then=_tell_why,
         ),
     ),
     files="volunteer",
     begin=_reached,
     about=(
-        "有的组织规定星级须申请。达到标准的志愿者在这里等您审核。",
-        "Where the rules say so, stars are applied for. Those who have served enough wait here.",
+        "计时规则规定星级须申请的，达到标准的志愿者提交申请后在此审核。",
+        "Review applications from organisations that do not award stars automatically.",
     ),
     missing=NoSuchApplication,
     settled=ApplicationDecided,
-)  # fmt: skip
+)

@@ -1,8 +1,8 @@
-"""Who keeps and certifies what another organisation has recorded.
+"""Transfers and mergers, which let one organisation certify hours recorded by another.
 
-Transfers: a volunteer asks for it; her asking is the consent that the practice of 2012 wants, and
-the receiving organisation answers. Successions: after a merger or dissolution the successor
-certifies (民发〔2015〕149号). Journals stay as they are: who recorded an hour is a fact.
+A volunteer requests a transfer, which is the consent the 2012 practice requires, and the receiving
+organisation decides. After a merger or dissolution (a succession) the successor certifies
+(民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
 """
 
 from typing import Any
@@ -26,27 +26,30 @@ from shared.storage.repeats import is_repeat
 
 
 def _ask(case: Case) -> Record | None:
-    """Raises ToItself, NoSuchOrganisation, ReceiverClosed, TransferAsked, NotActive."""
-    copies, who = case.context.store.copies, case.by.volunteer_id
-    start, end = case.record["from_id"], case.record["to_id"]
-    if start == end and case.context.store.cases.keeper(who, start) == start:
+    """Validate a new transfer request.
+
+    Raises ToItself, NoSuchOrganisation, ReceiverClosed, TransferAsked, NotActive.
+    """
+    copies, volunteer_id = case.context.store.copies, case.by.volunteer_id
+    from_id, to_id = case.record["from_id"], case.record["to_id"]
+    if from_id == to_id and case.context.store.cases.keeper(volunteer_id, from_id) == from_id:
         raise ToItself(field="to_organisation_id")
-    copies.known_organisation(start, field="from_organisation_id")
-    receiver = copies.known_organisation(end, field="to_organisation_id")
+    copies.known_organisation(from_id, field="from_organisation_id")
+    receiver = copies.known_organisation(to_id, field="to_organisation_id")
     if receiver["status"] != "active":
         raise ReceiverClosed
-    asked = {"volunteer_id": who, "from_id": start, "status": "asked"}
-    for before in case.rows.latest(asked, None, 1, case.session):
-        if is_repeat(before):
-            return before
+    query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "asked"}
+    for existing in case.rows.latest(query, None, 1, case.session):
+        if is_repeat(existing):
+            return existing
         raise TransferAsked
-    copies.must_be_active(who, case.session)
-    case.record |= {"volunteer_id": who, "to_path": receiver["path"]}
+    copies.must_be_active(volunteer_id, case.session)
+    case.record |= {"volunteer_id": volunteer_id, "to_path": receiver["path"]}
     return None
 
 
 def _take_over(case: Case) -> None:
-    """Raises NotActive."""
+    """Accept a transfer and notify the volunteer. Raises NotActive."""
     case.context.store.copies.must_be_active(case.record["volunteer_id"], case.session)
     _tell(case)
 
@@ -61,7 +64,12 @@ def _tell(case: Case) -> None:
 
 
 _WHY = Field(
-    name="reason", zh="说明", en="reason", least=2, most=500, hint=("本人会看到。", "She reads it.")
+    name="reason",
+    zh="说明",
+    en="reason",
+    least=2,
+    most=500,
+    hint=("本人会看到。", "The volunteer will see this."),
 )
 _ANSWER: dict[str, Any] = {
     "at": "decide", "mark": "decision", "never": {"volunteer_id": OwnTransfer}, "asks": (_WHY,)
@@ -79,13 +87,13 @@ TRANSFERS = Kind(
         *_WAY,
     ),
     states={
-        "asked": ("待答复", "Waiting"),
-        "accepted": ("已转入", "Taken over"),
+        "asked": ("待答复", "Pending"),
+        "accepted": ("已转入", "Transferred"),
         "declined": ("不同意", "Declined"),
         "withdrawn": ("已撤回", "Withdrawn"),
     },
     steps=(
-        Step("accept", "同意转入", "Take it over", to="accepted", then=_take_over, **_ANSWER),
+        Step("accept", "同意转入", "Accept transfer", to="accepted", then=_take_over, **_ANSWER),
         Step("decline", "不同意", "Decline", to="declined", then=_tell, **_ANSWER),
         Step("withdraw", "撤回", "Withdraw", to="withdrawn", role=HERSELF, mark="decision"),
     ),
@@ -95,7 +103,7 @@ TRANSFERS = Kind(
     place="to",
     about=(
         "志愿者本人同意后申请把记录转入您的组织，由您的组织出具证明。",
-        "Volunteers ask that your organisation certifies what another one has recorded.",
+        "These volunteers have asked your organisation to certify hours recorded by another.",
     ),
     missing=NoSuchTransfer,
     settled=TransferDecided,
@@ -103,20 +111,22 @@ TRANSFERS = Kind(
 
 
 def _succeed(case: Case) -> None:
-    """It takes an administrator above both. Raises ToItself, NoSuchOrganisation, OutOfScope,
-    ReceiverClosed, HasSuccessor, InACircle."""
-    store, start, end = case.context.store, case.record["from_id"], case.record["to_id"]
-    if start == end:
+    """Record a successor. The caller must administer both organisations.
+
+    Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle.
+    """
+    store, from_id, to_id = case.context.store, case.record["from_id"], case.record["to_id"]
+    if from_id == to_id:
         raise ToItself(field="to_organisation_id")
-    for field, key in (("from_organisation_id", start), ("to_organisation_id", end)):
+    for field, key in (("from_organisation_id", from_id), ("to_organisation_id", to_id)):
         organisation = store.copies.known_organisation(key, field=field)
         case.by.must_reach("administrator", organisation["path"])
-        if key == end and organisation["status"] != "active":
+        if key == to_id and organisation["status"] != "active":
             raise ReceiverClosed
-    known = store.cases.successors(case.session)
-    if start in known:
+    successors = store.cases.successors(case.session)
+    if from_id in successors:
         raise HasSuccessor
-    if last_of(end, known) == start:
+    if last_of(to_id, successors) == from_id:
         raise InACircle
     case.record |= {"to_path": organisation["path"]}
     case.record["decision"] |= {"by": case.by.volunteer_id, "at": case.at}
@@ -129,13 +139,13 @@ def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
 
 SUCCESSIONS = Kind(
     "succession",
-    ("机构合并承接", "Successions"),
+    ("机构合并承接", "Mergers"),
     "custody",
     fields=(
         *_WAY,
         Field(name="reason", zh="理由", en="reason", least=2, most=500, key="decision.reason"),
     ),
-    states={"accepted": ("已承接", "Taken over"), "revoked": ("已撤销", "Revoked")},
+    states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
     steps=(
         Step(
             "revoke",

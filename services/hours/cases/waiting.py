@@ -1,4 +1,4 @@
-"""What waits for somebody's own decision, kind by kind."""
+"""Counts of the items awaiting a user's decision, by kind."""
 
 from dataclasses import dataclass
 
@@ -22,7 +22,7 @@ MOST = 99
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """``more``: there are others beside those counted."""
+    """The number of pending items of one kind; ``more`` is true if the count was capped."""
 
     kind: str
     count: int
@@ -30,31 +30,38 @@ class Waiting:
 
 
 def decisions_for(by: Identity, *, context: Context) -> list[Waiting]:
-    """How much waits of each kind she may decide about as a coordinator, and of requests for
-    correction that she may check as an organiser; at most 99 are counted."""
-    most, store = MOST + 1, context.store
+    """Count the items the caller can decide as a coordinator, and the correction requests they can
+    check as an organiser. Each count is capped at 99.
+    """
+    limit, store = MOST + 1, context.store
 
     def cases(kind: Kind) -> list[Document]:
-        found = within(kind, kind.first, None, most, by=by, context=context)
-        return list(found["items"])
+        page = within(kind, kind.first, None, limit, by=by, context=context)
+        return list(page["items"])
 
     def filed(among: Filed, state: str, *, waiting: bool = True) -> list[Document]:
-        wanted = Wanted(None, state, waiting=waiting)
-        found = filed_in_scope(wanted, None, most, by=by, among=among, store=store)
-        return list(found["items"])
+        query = Wanted(None, state, waiting=waiting)
+        page = filed_in_scope(query, None, limit, by=by, among=among, store=store)
+        return list(page["items"])
 
     checks = filed(store.corrections, "filed", waiting=False)
-    found = {"checks": [one for one in checks if one["volunteer_id"] != by.volunteer_id]}
+    pending = {
+        "checks": [
+            correction for correction in checks if correction["volunteer_id"] != by.volunteer_id
+        ]
+    }
     if by.has("coordinator"):
-        opened = FindingsWanted((), None, "open")
-        found |= {
-            "approvals": waiting_for(by, None, most, store=store)["items"],
+        open_findings = FindingsWanted((), None, "open")
+        pending |= {
+            "approvals": waiting_for(by, None, limit, store=store)["items"],
             "objections": cases(OBJECTIONS),
             "back_entries": filed(store.back_entries, "filed"),
             "corrections": filed(store.corrections, "checked"),
             "stars": cases(STARS),
             "transfers": cases(TRANSFERS),
-            "findings": findings_in_scope(None, opened, None, most, by=by, store=store)["items"],
-            "rules": rules_to_confirm(by, context.today, most, store=store),
+            "findings": findings_in_scope(None, open_findings, None, limit, by=by, store=store)[
+                "items"
+            ],
+            "rules": rules_to_confirm(by, context.today, limit, store=store),
         }
-    return [Waiting(kind, min(len(rows), MOST), len(rows) > MOST) for kind, rows in found.items()]
+    return [Waiting(kind, min(len(rows), MOST), len(rows) > MOST) for kind, rows in pending.items()]
