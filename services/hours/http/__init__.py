@@ -1,4 +1,4 @@
-"""The HTTP API of the hour bank: route → schema → operation or view → answer."""
+"""The HTTP API of the hours service."""
 
 from flask_smorest import Blueprint
 
@@ -24,7 +24,7 @@ from shared.cases.routes import routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """All routes of this service."""
+    """Return all API blueprints of this service."""
     return [
         hours.blueprint(context),
         journals.blueprint(context),

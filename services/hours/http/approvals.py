@@ -1,4 +1,4 @@
-"""Routes of long days: what waits, and the decision."""
+"""API routes to list and decide extra hours (hours over the daily limit)."""
 
 from datetime import date
 from typing import Any
@@ -18,8 +18,9 @@ from shared.web.schemas import CursorArgs, Input, Instant, Prose, WholeNumber
 
 
 class LongDayBody(Input):
-    """``minutes_up_to``: how much of the day counts in all; as much as may be where it is not
-    named. The volunteer reads the reason."""
+    """A decision on extra hours. ``minutes_up_to`` is the day's total to credit and defaults to the
+    maximum allowed. The volunteer sees the reason.
+    """
 
     decision = fields.String(required=True, validate=validate.OneOf(("approve", "decline")))
     minutes_up_to = WholeNumber(unit=MINUTES, load_default=None, min=0, max=24 * 60)
@@ -29,7 +30,9 @@ class LongDayBody(Input):
 class Decided(Schema):
     decision = fields.String()
     stage = fields.Integer()
-    minutes = fields.Integer(metadata={"description": "How much of the day counts since then."})
+    minutes = fields.Integer(
+        metadata={"description": ("The day's credited minutes after this decision.")}
+    )
     by = fields.String()
     at = Instant()
     reason = fields.String()
@@ -49,14 +52,14 @@ class LongDay(Schema):
     volunteer_id = fields.String()
     name = fields.String(allow_none=True)
     date = fields.String()
-    minutes = fields.Integer(metadata={"description": "What counts."})
-    held = fields.Integer(metadata={"description": "What is over the limit."})
-    waiting = fields.Boolean(metadata={"description": "Whether a decision is still asked for."})
+    minutes = fields.Integer(metadata={"description": "Minutes credited."})
+    held = fields.Integer(metadata={"description": "Minutes over the daily limit."})
+    waiting = fields.Boolean(metadata={"description": "Whether a decision is pending."})
     stage = fields.Integer(
         allow_none=True, metadata={"description": "1: the parent organisation, 2: the level above"}
     )
     ceiling = fields.Integer(
-        allow_none=True, metadata={"description": "Minutes up to which this stage may approve."}
+        allow_none=True, metadata={"description": "The most minutes this stage can approve."}
     )
     claims = fields.List(fields.Nested(Part()))
     decisions = fields.List(fields.Nested(Decided()))
@@ -68,9 +71,9 @@ class LongDays(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/approvals."""
+    """Build the routes under /api/v1/approvals."""
     routes = Blueprint(
-        "approvals", __name__, url_prefix="/api/v1/approvals", description="Long days"
+        "approvals", __name__, url_prefix="/api/v1/approvals", description="Extra hours"
     )
     _reading(routes, context.store)
 
@@ -79,7 +82,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(LongDayBody())
     @routes.response(200, LongDay())
     def post_decision(body: dict[str, Any], volunteer_id: str, day: str) -> Document:
-        """Approve more of a day, or decline; never one's own, nor what one recorded oneself."""
+        """Approve or reject extra hours.
+
+        You cannot decide on your own hours or on hours you recorded.
+        """
         approve = body["decision"] == "approve"
         return decide_long_day(
             volunteer_id,
@@ -98,7 +104,7 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, LongDays())
     def get_approvals(args: dict[str, Any]) -> dict[str, Any]:
-        """The long days that wait for my approval, the oldest first."""
+        """List extra hours awaiting your approval, oldest first."""
         return waiting_for(current(), **args, store=store)
 
     @routes.get("/me")
@@ -106,12 +112,12 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, LongDays())
     def get_my_long_days(args: dict[str, Any]) -> dict[str, Any]:
-        """My own long days, the latest first, and what was decided about them."""
+        """List your extra hours and their decisions, newest first."""
         return long_days_of(current().volunteer_id, **args, store=store)
 
 
 def _day(text: str) -> date:
-    """Raises NoSuchLongDay where it is none."""
+    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
     try:
         return date.fromisoformat(text)
     except ValueError:

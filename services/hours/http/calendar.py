@@ -1,4 +1,4 @@
-"""Routes of the calendar of working days: what is announced, and what an office says itself."""
+"""API routes for the working-day calendar: official holidays and local exceptions."""
 
 from datetime import date
 from typing import Any
@@ -22,7 +22,7 @@ class DayArgs(Input):
 
 
 class DayBody(DayArgs):
-    """Whether a day is worked, and who said so: the State Council's notice, or a local one."""
+    """Whether a date is a working day, and the source (a State Council or local notice)."""
 
     working = fields.Boolean(required=True, truthy={True}, falsy={False})
     reason = Prose(required=True, min=2, max=200)
@@ -42,14 +42,14 @@ class Year(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/calendar."""
+    """Build the routes under /api/v1/calendar."""
     routes = Blueprint("calendar", __name__, url_prefix="/api/v1/calendar", description="Calendar")
 
     @routes.get("/<int(min=2017,max=2100):year>")
     @allow("volunteer")
     @routes.response(200, Year())
     def get_year(year: int) -> dict[str, Any]:
-        """The days of a year that differ from plain weekdays."""
+        """List a year's holidays and make-up working days."""
         return year_of(year, store=context.store, language=language())
 
     @routes.put("/days")
@@ -57,7 +57,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(DayBody())
     @routes.response(200, DayOut())
     def put_day(body: dict[str, Any]) -> dict[str, Any]:
-        """Say of a day whether it is worked: time limits count it so from now on."""
+        """Mark a date as a working or non-working day for deadlines."""
         by = of_all(context.store)
         context.store.calendar.say(**body, by=by.volunteer_id, at=context.clock())
         return body
@@ -67,7 +67,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(DayArgs(), location="query")
     @routes.response(204)
     def delete_day(args: dict[str, Any]) -> None:
-        """Take back what was said of a day. Doing it again changes nothing."""
+        """Delete a calendar exception. Safe to repeat."""
         of_all(context.store)
         context.store.calendar.forget(args["day"])
 
@@ -75,7 +75,7 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def of_all(store: Store) -> Identity:
-    """The calendar is everybody's: it takes an administrator of the whole tree."""
+    """Return the caller, who must administer the root organisation: the calendar is site-wide."""
     by, root = current(), store.copies.root()
     by.must_reach("administrator", root["path"] if root else "/")
     return by

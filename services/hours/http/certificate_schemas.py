@@ -1,4 +1,4 @@
-"""What is taken and answered about certificates. Minutes are whole, days are local."""
+"""Request and response schemas for certificates. Minutes are integers; dates are local."""
 
 from marshmallow import Schema, fields, validate
 
@@ -6,7 +6,9 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
 
 
 class CertificateBody(Input):
-    """The days are within; ten years at most. Without ``activity_ids`` all of them count."""
+    """A certificate request for an inclusive period of up to ten years. Omit ``activity_ids`` to
+    include all activities.
+    """
 
     first = fields.Date(required=True, data_key="from")
     last = fields.Date(required=True, data_key="to")
@@ -19,23 +21,25 @@ class CertificateBody(Input):
 
 
 class CertificatesArgs(CursorArgs):
-    """Pages of one's own certificates."""
+    """Pagination of the caller's certificates."""
 
 
 class CheckArgs(Input):
-    """``c``: the code on the paper."""
+    """Verification parameters. ``c`` is the code printed on the certificate."""
 
     code = fields.String(required=True, data_key="c", validate=validate.Length(min=1, max=64))
 
 
 class RevokeBody(Input):
-    """Why a certificate is taken back; the volunteer reads it."""
+    """The reason for revoking a certificate, shown to the volunteer."""
 
     reason = Prose(required=True, min=2, max=500)
 
 
 class IssuerBody(Input):
-    """Who signs (民发〔2015〕149号). ``name``: as on the unit's seal, where it has another."""
+    """An organisation's signatories (民发〔2015〕149号). ``name`` is the name on its official seal,
+    if different.
+    """
 
     name = Prose(load_default=None, allow_none=True, min=2, max=100)
     responsible = Prose(required=True, min=1, max=60)
@@ -61,14 +65,16 @@ class Signatories(Schema):
 
 
 class CertificateAnswer(Schema):
-    """``since``: when it was superseded or revoked."""
+    """A certificate summary. ``since`` is when it was superseded or revoked."""
 
     number = fields.String()
-    state = fields.String(metadata={"description": "stands, superseded or revoked"})
+    state = fields.String(metadata={"description": "stands (valid), superseded or revoked"})
     since = Instant(allow_none=True)
     reason = fields.String(allow_none=True)
     code = fields.String()
-    check_url = fields.String(metadata={"description": "Who has it may look."})
+    check_url = fields.String(
+        metadata={"description": ("Anyone with this URL can view the certificate.")}
+    )
     language = fields.String()
     first = fields.String(data_key="from", attribute="from")
     last = fields.String(data_key="to", attribute="to")
@@ -77,13 +83,13 @@ class CertificateAnswer(Schema):
     issuer_id = fields.String()
     issuer = fields.Nested(Signatories())
     minutes = fields.Integer()
-    back_minutes = fields.Integer(metadata={"description": "Of these, entered afterwards."})
-    left_out = fields.Integer(metadata={"description": "Services somebody objects to."})
+    back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    left_out = fields.Integer(metadata={"description": "Entries omitted because of an objection."})
     key_id = fields.String()
 
 
 class CertificatesMade(Schema):
-    """One for each organisation that certifies: who records it certifies it."""
+    """The certificates issued, one per certifying organisation."""
 
     items = fields.List(fields.Nested(CertificateAnswer()))
 
@@ -99,7 +105,7 @@ class Person(Schema):
 
 
 class Service(Schema):
-    """``spans``: [[start, end], …], the instants between which minutes count."""
+    """A service entry. ``spans`` lists the credited intervals as [[start, end], …]."""
 
     date = fields.String()
     spans = fields.List(fields.List(Instant()))
@@ -110,11 +116,11 @@ class Service(Schema):
     unit = fields.String()
     minutes = fields.Integer()
     back_entry = fields.Boolean()
-    in_notice = fields.Boolean(metadata={"description": "Still in public notice when printed."})
+    in_notice = fields.Boolean(metadata={"description": "Still on public notice when issued."})
 
 
 class PrintedFacts(Schema):
-    """What the holder printed, and nothing else of her."""
+    """The details printed on a certificate, with no other personal data."""
 
     number = fields.String(attribute="_id")
     language = fields.String()
@@ -131,7 +137,9 @@ class PrintedFacts(Schema):
 
 
 class CheckAnswer(Schema):
-    state = fields.String(metadata={"description": "stands, superseded, revoked or unknown"})
+    state = fields.String(
+        metadata={"description": ("stands (valid), superseded, revoked or unknown")}
+    )
     since = Instant(allow_none=True)
     certificate = fields.Nested(PrintedFacts(), allow_none=True)
 
@@ -140,4 +148,4 @@ class KeyAnswer(Schema):
     key_id = fields.String()
     organisation_id = fields.String()
     name = fields.String(allow_none=True)
-    pem = fields.String(metadata={"description": "The public half; keep it to check offline."})
+    pem = fields.String(metadata={"description": "The public key, for offline verification."})

@@ -1,4 +1,4 @@
-"""Routes to make, print, check and revoke certificates."""
+"""API routes to issue, download, verify and revoke certificates."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/certificates; ``url`` is the address people reach the site at."""
+    """Build the routes under /api/v1/certificates."""
     routes = Blueprint(
         "certificates", __name__, url_prefix="/api/v1/certificates", description="Certificates"
     )
@@ -41,22 +41,22 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.CertificateBody())
     @routes.response(201, schemas.CertificatesMade())
     def post_certificates(body: Plain) -> Plain:
-        """Make certificates of my own services in a period: free, one for each recording unit."""
-        chosen = body["activity_ids"]
-        wanted = CertificateRequest(
-            **{**body, "activity_ids": frozenset(chosen) if chosen else None}
+        """Issue your certificates for a period, one per organisation."""
+        activity_ids = body["activity_ids"]
+        certificate_request = CertificateRequest(
+            **{**body, "activity_ids": frozenset(activity_ids) if activity_ids else None}
         )
-        made = issue_certificates(wanted, by=current(), context=context)
-        return {"items": [summary(one, context.url) for one in made]}
+        certificates = issue_certificates(certificate_request, by=current(), context=context)
+        return {"items": [summary(certificate, context.url) for certificate in certificates]}
 
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(schemas.CertificatesArgs(), location="query")
     @routes.response(200, schemas.CertificatesAnswer())
     def get_my_certificates(args: Plain) -> Plain:
-        """My certificates, the newest first."""
-        mine = current().volunteer_id
-        return certificates_of(mine, args["cursor"], args["limit"], context=context)
+        """List your certificates, newest first."""
+        volunteer_id = current().volunteer_id
+        return certificates_of(volunteer_id, args["cursor"], args["limit"], context=context)
 
 
 def _paper(routes: Blueprint, context: Context) -> None:
@@ -64,12 +64,12 @@ def _paper(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @sends(routes, "application/pdf")
     def get_paper(number: str) -> Response:
-        """My certificate as a PDF, as long as it stands."""
+        """Download your valid certificate as a PDF."""
         certificate, signer = prepare_paper(number, by=current(), context=context)
-        paper = drawn(certificate, signer, context=context)
-        answer = Response(paper, mimetype="application/pdf")
-        answer.headers["Content-Disposition"] = f'inline; filename="certificate-{number}.pdf"'
-        return answer
+        pdf = drawn(certificate, signer, context=context)
+        response = Response(pdf, mimetype="application/pdf")
+        response.headers["Content-Disposition"] = f'inline; filename="certificate-{number}.pdf"'
+        return response
 
 
 def _checks(routes: Blueprint, context: Context) -> None:
@@ -78,7 +78,7 @@ def _checks(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.CheckArgs(), location="query")
     @routes.response(200, schemas.CheckAnswer())
     def get_check(args: Plain, number: str) -> Plain:
-        """Whether a certificate stands, and what its holder printed; for whoever has its code."""
+        """Verify a certificate by its number and code."""
         address = household()
         return check_certificate(number, args["code"], address=address, context=context)
 
@@ -86,14 +86,14 @@ def _checks(routes: Blueprint, context: Context) -> None:
     @allow("public")
     @routes.response(200, schemas.KeyAnswer())
     def get_key(key_id: str) -> Plain:
-        """The public key of an organisation, in use or not: what it signed stays checkable."""
+        """Get an organisation's current or retired public key."""
         return key_of(key_id, store=context.store)
 
     @routes.get("/keys/<string:key_id>.pem")
     @allow("public")
     @sends(routes, "application/x-pem-file")
     def get_key_file(key_id: str) -> Response:
-        """The same key alone, as a file for `kindhours certificate check --key`."""
+        """Download a public key for `kindhours certificate check --key`."""
         return Response(
             key_of(key_id, store=context.store)["pem"], mimetype="application/x-pem-file"
         )
@@ -105,9 +105,9 @@ def _offices(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.RevokeBody())
     @routes.response(200, schemas.CertificateAnswer())
     def post_revocation(body: Plain, number: str) -> Plain:
-        """Take back a certificate that should not have been made; its hours stay."""
-        taken = revoke_certificate(number, body["reason"], by=current(), context=context)
-        return {**summary(taken, context.url), "code": "", "check_url": ""}
+        """Revoke a certificate. Its hours are unaffected."""
+        revoked = revoke_certificate(number, body["reason"], by=current(), context=context)
+        return {**summary(revoked, context.url), "code": "", "check_url": ""}
 
     def load_issuer(organisation_id: str) -> Plain:
         organisation = context.store.copies.known_organisation(organisation_id)
@@ -129,6 +129,9 @@ def _offices(routes: Blueprint, context: Context) -> None:
     @routes.response(200, schemas.IssuerAnswer())
     @if_match(load_issuer)
     def put_issuer(body: Plain, organisation_id: str) -> Tagged:
-        """Name who signs for an organisation and for those below it that name nobody."""
+        """Set an organisation's signatories.
+
+        Sub-organisations without their own signatories inherit them.
+        """
         issuer = name_issuer(organisation_id, body, by=current(), context=context)
         return issuer, etag(issuer)

@@ -1,4 +1,4 @@
-"""Routes of the time currency: what a wallet holds, and giving it away. Nothing undoes a gift."""
+"""API routes for time credits: wallets, statements, and irreversible donations and transfers."""
 
 from typing import Any
 
@@ -23,9 +23,9 @@ from shared.web.problems import language
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/currency."""
+    """Build the routes under /api/v1/currency."""
     routes = Blueprint(
-        "currency", __name__, url_prefix="/api/v1/currency", description="Time currency"
+        "currency", __name__, url_prefix="/api/v1/currency", description="Time credits"
     )
     _wallets(routes, context)
     _statements(routes, context)
@@ -42,28 +42,28 @@ def _wallets(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, schemas.Purse())
     def get_my_wallet() -> dict[str, Any]:
-        """My time currency, and my teams'."""
+        """Get your wallet and your teams' wallets."""
         return wallet(current().volunteer_id)
 
     @routes.get("/volunteers/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(200, schemas.Purse())
     def get_wallet(volunteer_id: str) -> dict[str, Any]:
-        """A volunteer's time currency: for herself and the coordinators of her organisation."""
+        """Get a volunteer's wallet (the volunteer or their coordinators)."""
         return wallet(volunteer_id)
 
     @routes.get("/teams/<string:team_id>")
     @allow("volunteer")
     @routes.response(200, schemas.TeamPurse())
     def get_team_wallet(team_id: str) -> dict[str, Any]:
-        """What a team was given: for its members and the coordinators of its organisation."""
+        """Get a team's wallet (its members or coordinators)."""
         return team_wallet_of(team_id, current(), store=context.store)
 
     @routes.get("/organisations/<string:organisation_id>")
     @allow("organiser")
     @routes.response(200, schemas.OrganisationPurses())
     def get_organisation_wallets(organisation_id: str) -> dict[str, Any]:
-        """What an organisation was given and paid."""
+        """Get an organisation's donated, redeemed and expired time credits."""
         return organisation_wallets(organisation_id, current(), store=context.store)
 
 
@@ -77,7 +77,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.CurrencyStatement())
     def get_my_statement(args: dict[str, Any]) -> dict[str, Any]:
-        """What moved my time currency, the latest first."""
+        """List your time credit transactions, newest first."""
         return statement(volunteer_wallet(current().volunteer_id), args)
 
     @routes.get("/volunteers/<string:volunteer_id>/statement")
@@ -85,7 +85,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.CurrencyStatement())
     def get_statement(args: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
-        """What moved a volunteer's: for herself and the coordinators of her organisation."""
+        """List a volunteer's transactions (the volunteer or their coordinators)."""
         authorise_read(volunteer_id, current(), context=context)
         return statement(volunteer_wallet(volunteer_id), args)
 
@@ -94,7 +94,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.CurrencyStatement())
     def get_team_statement(args: dict[str, Any], team_id: str) -> dict[str, Any]:
-        """Who gave to a team, by number, and what it donated."""
+        """List the donations a team has received and made."""
         must_reach_team(team_id, current(), store=context.store)
         return statement(team_wallet(team_id), args)
 
@@ -108,24 +108,24 @@ def _gifts(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.DonationBody())
     @routes.response(201, schemas.CurrencyLine())
     def post_donation(body: dict[str, Any]) -> dict[str, Any]:
-        """Donate to my organisation's pool, or to a team of mine. Nothing undoes it."""
-        made = donate_minutes(**body, by=current(), context=context)
-        return line(made, volunteer_wallet(current().volunteer_id))
+        """Donate to your organisation's pool or your team. Cannot be undone."""
+        journal = donate_minutes(**body, by=current(), context=context)
+        return line(journal, volunteer_wallet(current().volunteer_id))
 
     @routes.post("/teams/<string:team_id>/donations")
     @allow("volunteer")
     @routes.arguments(schemas.Gift())
     @routes.response(201, schemas.CurrencyLine())
     def post_team_donation(body: dict[str, Any], team_id: str) -> dict[str, Any]:
-        """Donate what my team was given to its organisation's pool. Nothing undoes it."""
-        made = donate_for_team(team_id, **body, by=current(), context=context)
-        return line(made, team_wallet(team_id))
+        """Donate team credits to the organisation's pool. Cannot be undone."""
+        journal = donate_for_team(team_id, **body, by=current(), context=context)
+        return line(journal, team_wallet(team_id))
 
     @routes.post("/transfers")
     @allow("volunteer")
     @routes.arguments(schemas.TransferBody())
     @routes.response(201, schemas.CurrencyLine())
     def post_transfer(body: dict[str, Any]) -> dict[str, Any]:
-        """Transfer to another volunteer by her number. Nothing undoes it."""
-        made = transfer_minutes(**body, by=current(), context=context)
-        return line(made, volunteer_wallet(current().volunteer_id))
+        """Transfer time credits by volunteer number. Cannot be undone."""
+        journal = transfer_minutes(**body, by=current(), context=context)
+        return line(journal, volunteer_wallet(current().volunteer_id))

@@ -1,4 +1,4 @@
-"""What the routes of the time currency take and answer. Minutes are whole."""
+"""Request and response schemas for time credits. Amounts are whole minutes."""
 
 from marshmallow import Schema, fields
 
@@ -9,40 +9,42 @@ _MOST = 100_000 * 60
 
 
 class StatementArgs(CursorArgs):
-    """Pages of a statement."""
+    """Pagination of a wallet statement."""
 
 
 class Gift(Input):
-    """1 minute at least; nothing undoes it."""
+    """An irreversible gift of at least one minute."""
 
     minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST)
     reason = Prose(load_default=None, allow_none=True, max=200)
 
 
 class DonationBody(Gift):
-    """``team_id``: a team she belongs to; without it her organisation's pool."""
+    """A donation to one of the donor's teams or, without ``team_id``, their organisation's pool."""
 
     team_id = Id(load_default=None, allow_none=True)
 
 
 class TransferBody(Gift):
-    """``number``: the receiver's volunteer number."""
+    """A transfer. ``number`` is the recipient's volunteer number."""
 
     number = Text(required=True, max=30)
 
 
 class Sums(Schema):
-    """minutes = earned + received - spent."""
+    """Wallet totals: minutes = earned + received - spent."""
 
     minutes = fields.Integer()
-    earned = fields.Integer(metadata={"description": "By service whose public notice is over."})
+    earned = fields.Integer(metadata={"description": "From hours whose public notice has ended."})
     received = fields.Integer()
     spent = fields.Integer()
-    frozen = fields.String(allow_none=True, metadata={"description": "Why; null: it is not."})
+    frozen = fields.String(
+        allow_none=True, metadata={"description": ("The reason, or null if not frozen.")}
+    )
 
 
 class TeamPurse(Sums):
-    """What a team was given; it can only be donated."""
+    """A team's wallet. Its balance can only be donated."""
 
     team_id = fields.String()
     name = fields.String()
@@ -52,23 +54,25 @@ class TeamPurse(Sums):
 class Purse(Sums):
     volunteer_id = fields.String()
     cap_minutes = fields.Integer(allow_none=True)
-    redeem_from = fields.Integer(metadata={"description": "Service asked for before redeeming."})
+    redeem_from = fields.Integer(
+        metadata={"description": ("Minutes of service required to redeem.")}
+    )
     teams = fields.List(fields.Nested(TeamPurse()))
 
 
 class OrganisationPurses(Schema):
     organisation_id = fields.String()
-    pool = fields.Integer(metadata={"description": "Donated to it."})
-    shop = fields.Integer(metadata={"description": "Paid in its shop."})
-    expired = fields.Integer(metadata={"description": "Not used in time."})
+    pool = fields.Integer(metadata={"description": "Minutes donated to the organisation."})
+    shop = fields.Integer(metadata={"description": "Minutes spent on its rewards."})
+    expired = fields.Integer(metadata={"description": "Minutes that expired unused."})
 
 
 class CurrencyLine(Schema):
-    """One journal of a wallet."""
+    """A wallet transaction."""
 
     journal_id = fields.String()
     kind = fields.String()
-    minutes = fields.Integer(metadata={"description": "Negative where they went out."})
+    minutes = fields.Integer(metadata={"description": "Negative for outgoing amounts."})
     explanation = fields.String()
     reason = fields.String(allow_none=True)
     refers = fields.String(allow_none=True)

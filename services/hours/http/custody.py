@@ -1,4 +1,4 @@
-"""Routes by which records go elsewhere: one volunteer's, or all of an organisation that ended."""
+"""API routes that move records to another organisation: volunteer transfers and mergers."""
 
 from typing import Any
 
@@ -26,9 +26,9 @@ class Custody(Schema):
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """Those under /api/v1/transfers and /api/v1/successions."""
+    """Build the routes under /api/v1/transfers and /api/v1/successions."""
     successions = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
     add_filing(successions, SUCCESSIONS, context, Custody())
     add_step(successions, SUCCESSIONS, context, "revoke", Custody())
-    more: dict[str, Any] = {"answer": Custody(), "lines": _MOST, "key": "transfer_id"}
-    return [routes(TRANSFERS, context, "transfers", **more), successions]
+    options: dict[str, Any] = {"answer": Custody(), "lines": _MOST, "key": "transfer_id"}
+    return [routes(TRANSFERS, context, "transfers", **options), successions]

@@ -1,4 +1,4 @@
-"""Routes of the findings: what looks suspicious, and what becomes of it."""
+"""API routes to list, scan for and resolve anomalies (findings)."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/findings."""
+    """Build the routes under /api/v1/findings."""
     routes = Blueprint("findings", __name__, url_prefix="/api/v1/findings")
 
     @routes.get("")
@@ -26,16 +26,18 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(schemas.FindingArgs(), location="query")
     @routes.response(200, schemas.Findings())
     def get_findings(args: Plain) -> Plain:
-        """Findings within the coordinator's organisations, the latest first."""
-        wanted = Wanted((), args["kind"], args["status"])
-        where, cursor, limit = args["organisation_id"], args["cursor"], args["limit"]
-        return findings_in_scope(where, wanted, cursor, limit, by=current(), store=context.store)
+        """List anomalies in your organisations, newest first."""
+        query = Wanted((), args["kind"], args["status"])
+        organisation_id, cursor, limit = args["organisation_id"], args["cursor"], args["limit"]
+        return findings_in_scope(
+            organisation_id, query, cursor, limit, by=current(), store=context.store
+        )
 
     @routes.get("/<string:finding_id>")
     @allow("coordinator")
     @routes.response(200, schemas.FindingInFull())
     def get_finding(finding_id: str) -> Plain:
-        """A finding with the credits it rests on."""
+        """Get an anomaly and the entries it is based on."""
         return one_finding(finding_id, by=current(), context=context)
 
     _settling(routes, context)
@@ -44,14 +46,14 @@ def blueprint(context: Context) -> Blueprint:
 
 def _settling(routes: Blueprint, context: Context) -> None:
     def settle(name: str, key: str, body: Plain) -> Plain:
-        done = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
-        return shown(done, store=context.store)
+        finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
+        return shown(finding, store=context.store)
 
     @routes.post("/look")
     @allow("administrator")
     @routes.response(202, schemas.Asked())
     def post_look() -> Plain:
-        """Look now instead of tomorrow; the worker begins within a minute."""
+        """Request an anomaly scan. It starts within a minute."""
         return {"asked_at": ask_for_look(context=context)}
 
     @routes.post("/<string:finding_id>/dismiss")
@@ -59,7 +61,7 @@ def _settling(routes: Blueprint, context: Context) -> None:
     @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("dismiss")]))
     @routes.response(200, schemas.Finding())
     def post_dismissal(body: Plain, finding_id: str) -> Plain:
-        """There is nothing in it; it comes up again only with twice the evidence."""
+        """Dismiss an anomaly. It is raised again only if the evidence doubles."""
         return settle("dismiss", finding_id, body)
 
     @routes.post("/<string:finding_id>/freeze")
@@ -67,5 +69,8 @@ def _settling(routes: Blueprint, context: Context) -> None:
     @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("freeze")]))
     @routes.response(200, schemas.Finding())
     def post_freeze(body: Plain, finding_id: str) -> Plain:
-        """Freeze wallets until another person frees them; never one's own."""
+        """Freeze the wallets involved in an anomaly.
+
+        You cannot freeze your own wallet. Only another coordinator can unfreeze them.
+        """
         return settle("freeze", finding_id, body)

@@ -1,4 +1,4 @@
-"""What findings take and answer over HTTP."""
+"""Request and response schemas for anomalies (findings)."""
 
 from marshmallow import Schema, fields, validate
 
@@ -7,7 +7,9 @@ from shared.web.schemas import CursorArgs, Id, Instant
 
 
 class FindingArgs(CursorArgs):
-    """``organisation_id`` means its whole subtree; all of the reader's where none is named."""
+    """Anomaly filters. ``organisation_id`` includes sub-organisations and defaults to the caller's
+    whole scope.
+    """
 
     organisation_id = Id(load_default=None)
     kind = fields.String(load_default=None, validate=validate.OneOf(KINDS))
@@ -28,32 +30,40 @@ class Explanation(Schema):
 
 
 class Finding(Schema):
-    """Something to look at; it punishes nobody by itself."""
+    """An anomaly flagged for review. It has no automatic consequences."""
 
     finding_id = fields.String()
     kind = fields.String(validate=validate.OneOf(KINDS))
     explanation = fields.Nested(Explanation())
     organisation_id = fields.String(allow_none=True)
     people = fields.List(
-        fields.Nested(Concerned()), metadata={"description": "Whose hours they are."}
+        fields.Nested(Concerned()),
+        metadata={"description": ("The volunteers credited with the hours.")},
     )
     recorders = fields.List(
-        fields.Nested(Concerned()), metadata={"description": "Who recorded or approved them."}
+        fields.Nested(Concerned()),
+        metadata={"description": ("The people who recorded or approved the hours.")},
     )
     evidence = fields.List(
-        fields.String(), metadata={"description": "Ids of journals: the first 200 of ``size``."}
+        fields.String(), metadata={"description": "Journal ids: the first 200 of ``size``."}
     )
     size = fields.Integer()
     found_at = Instant()
     status = fields.String(metadata={"description": "open, dismissed or frozen"})
     again_after = fields.String(
-        allow_none=True, metadata={"description": "It was settled as this one, and has grown."}
+        allow_none=True,
+        metadata={
+            "description": ("The resolved anomaly that this one reopens with more evidence.")
+        },
     )
-    settled_by = fields.String(allow_none=True, metadata={"description": "A volunteer's number."})
+    settled_by = fields.String(
+        allow_none=True, metadata={"description": ("The reviewer's volunteer number.")}
+    )
     settled_at = Instant(allow_none=True)
     reason = fields.String(allow_none=True)
     frozen = fields.List(
-        fields.String(), metadata={"description": "Whose wallets were frozen because of it."}
+        fields.String(),
+        metadata={"description": ("The volunteers whose wallets were frozen as a result.")},
     )
 
 

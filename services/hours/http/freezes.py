@@ -1,4 +1,4 @@
-"""Routes that freeze and free the time currency of a volunteer."""
+"""API routes to freeze and unfreeze a volunteer's wallet."""
 
 from typing import Any
 
@@ -22,25 +22,28 @@ class Freeze(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """POST …/volunteers/{id}/freeze and …/unfreeze."""
+    """Build the routes POST …/volunteers/{id}/freeze and …/unfreeze."""
     routes = Blueprint("freezes", __name__, url_prefix="/api/v1/hours/volunteers")
-    why = schemas.taking(FREEZES, FREEZES.steps)
+    reason_schema = schemas.taking(FREEZES, FREEZES.steps)
 
     @routes.post("/<string:volunteer_id>/freeze")
     @allow("coordinator")
-    @routes.arguments(why)
+    @routes.arguments(reason_schema)
     @routes.response(200, Freeze())
     def post_freeze(body: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
-        """Nothing can be spent from her wallet until another person frees it; credits go on."""
-        typed = {**body, "volunteer_id": volunteer_id}
-        return file(FREEZES, typed, by=current(), context=context)
+        """Freeze a volunteer's wallet.
+
+        Spending is blocked until another coordinator unfreezes it. Earning continues.
+        """
+        values = {**body, "volunteer_id": volunteer_id}
+        return file(FREEZES, values, by=current(), context=context)
 
     @routes.post("/<string:volunteer_id>/unfreeze")
     @allow("coordinator")
-    @routes.arguments(why)
+    @routes.arguments(reason_schema)
     @routes.response(200, Freeze())
     def post_unfreeze(body: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
-        """Free a wallet that another person froze."""
+        """Unfreeze a wallet frozen by another coordinator."""
         return free(volunteer_id, body["reason"], by=current(), context=context)
 
     return routes

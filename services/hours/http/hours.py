@@ -1,4 +1,4 @@
-"""Routes to read hours: one's own, a volunteer's, an organisation's."""
+"""API routes for hour balances, statements and organisation totals."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ from shared.web.problems import language
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/hours."""
+    """Build the routes under /api/v1/hours."""
     routes = Blueprint("hours", __name__, url_prefix="/api/v1/hours", description="Hours")
     _balances(routes, context)
     _statements(routes, context)
@@ -34,16 +34,18 @@ def _balances(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, schemas.Balance())
     def get_my_hours() -> dict[str, Any]:
-        """My hours, attendances and star."""
+        """Get your hours, attendances and star rating."""
         return balance(current().volunteer_id)
 
     @routes.get("/volunteers/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(200, schemas.Balance())
     def get_hours(volunteer_id: str) -> dict[str, Any]:
-        """A volunteer's hours: for herself and the coordinators of her organisation."""
-        waiting = context.store.unidentified.minutes(volunteer_id)
-        return balance(volunteer_id) | ({"waiting_minutes": waiting} if waiting else {})
+        """Get a volunteer's hours (the volunteer or their coordinators)."""
+        pending_minutes = context.store.unidentified.minutes(volunteer_id)
+        return balance(volunteer_id) | (
+            {"waiting_minutes": pending_minutes} if pending_minutes else {}
+        )
 
 
 def _statements(routes: Blueprint, context: Context) -> None:
@@ -57,7 +59,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.Statement())
     def get_my_statement(args: dict[str, Any]) -> dict[str, Any]:
-        """My journals, the latest service first, each with why so many minutes count."""
+        """List your hour entries with their calculations, newest first."""
         return statement(current().volunteer_id, args)
 
     @routes.get("/volunteers/<string:volunteer_id>/statement")
@@ -65,7 +67,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.StatementArgs(), location="query")
     @routes.response(200, schemas.Statement())
     def get_statement(args: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
-        """A volunteer's journals: for herself and the coordinators of her organisation."""
+        """List a volunteer's hour entries (the volunteer or their coordinators)."""
         return statement(volunteer_id, args)
 
 
@@ -75,7 +77,10 @@ def _totals(routes: Blueprint, store: Store) -> None:
     @routes.arguments(schemas.TotalsArgs(), location="query")
     @routes.response(200, schemas.Totals())
     def get_totals(args: dict[str, Any]) -> dict[str, Any]:
-        """Hours and attendances of an organisation and all below it, by month or organisation."""
+        """Get hour and attendance totals by month or organisation.
+
+        Includes sub-organisations.
+        """
         period = Period(args["first"], args["last"])
         read = totals_by_month if args["by"] == "month" else totals_by_organisation
         return read(args["organisation_id"], period, current(), store=store)

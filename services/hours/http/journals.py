@@ -1,4 +1,4 @@
-"""Routes that take back what was credited wrongly."""
+"""API route to reverse hours credited in error."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from shared.web.problems import language
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/journals."""
+    """Build the routes under /api/v1/journals."""
     routes = Blueprint("journals", __name__, url_prefix="/api/v1/journals", description="Journals")
 
     @routes.post("/<string:journal_id>/reverse")
@@ -21,8 +21,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(schemas.ReverseBody())
     @routes.response(201, schemas.Line())
     def post_reversal(body: dict[str, Any], journal_id: str) -> dict[str, Any]:
-        """Reverse a credit with a reason; nobody reverses her own."""
-        written = reverse_journal(journal_id, body["reason"], by=current(), context=context)
-        return line_of(written, context.zone, language())
+        """Reverse another volunteer's credit, giving a reason."""
+        reversal = reverse_journal(journal_id, body["reason"], by=current(), context=context)
+        return line_of(reversal, context.zone, language())
 
     return routes

@@ -1,4 +1,4 @@
-"""What public notice takes and answers over HTTP."""
+"""Request and response schemas for public notices, objections and statutory deadlines."""
 
 from marshmallow import Schema, fields
 
@@ -6,13 +6,13 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant
 
 
 class NoticeArgs(CursorArgs):
-    """The organisation whose notice is asked for; her own by default."""
+    """Public notice filters. The organisation defaults to the caller's own."""
 
     organisation_id = Id(load_default=None)
 
 
 class NoticeLine(Schema):
-    """One credit in public notice."""
+    """An hour entry on public notice."""
 
     journal_id = fields.String()
     name = fields.String(allow_none=True)
@@ -23,7 +23,7 @@ class NoticeLine(Schema):
     day = fields.Date(metadata={"description": "The local day of the shift."})
     minutes = fields.Integer()
     back_entered = fields.Boolean()
-    until = Instant(metadata={"description": "Then it is final."})
+    until = Instant(metadata={"description": "When the entry becomes final."})
     held = fields.Boolean(metadata={"description": "An objection is open."})
 
 
@@ -46,24 +46,24 @@ class Objection(Schema):
 
 
 class DutyArgs(Input):
-    """An organisation and all below it; by default wherever she works."""
+    """Deadline filters: an organisation subtree, by default the caller's whole scope."""
 
     organisation_id = Id(load_default=None)
 
 
 class Duty(Schema):
-    """Something that waits for a person."""
+    """A pending task with a deadline."""
 
     kind = fields.String()
-    about = fields.String(metadata={"description": "The id of what waits."})
+    about = fields.String(metadata={"description": "The id of the pending record."})
     title = fields.String()
     organisation_id = fields.String()
     turn = fields.String(metadata={"description": "organiser or coordinator"})
     person_id = fields.String(allow_none=True)
     person = fields.String(allow_none=True)
     since = Instant()
-    due = fields.Date(metadata={"description": "The last day, local."})
-    working_days_left = fields.Integer(metadata={"description": "Below 0: late."})
+    due = fields.Date(metadata={"description": "The due date, in local time."})
+    working_days_left = fields.Integer(metadata={"description": "Negative if overdue."})
     late = fields.Boolean()
 
 

@@ -1,4 +1,4 @@
-"""Routes of public notice, of what members say against it, and of what is due by law."""
+"""API routes for public notices, objections and statutory deadlines."""
 
 from typing import Any
 
@@ -15,15 +15,20 @@ from shared.web.problems import language
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/notices."""
-    routes = Blueprint("notices", __name__, url_prefix="/api/v1/notices", description="Notice")
+    """Build the routes under /api/v1/notices."""
+    routes = Blueprint(
+        "notices", __name__, url_prefix="/api/v1/notices", description="Public notice"
+    )
 
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(schemas.NoticeArgs(), location="query")
     @routes.response(200, schemas.Notice())
     def get_notice(args: dict[str, Any]) -> dict[str, Any]:
-        """What stands in public notice in an organisation and below it; her own by default."""
+        """List hours on public notice in an organisation (yours by default).
+
+        Includes sub-organisations.
+        """
         return public_notice(
             args["organisation_id"], args["cursor"], args["limit"], by=current(), context=context
         )
@@ -32,15 +37,15 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def duties(context: Context) -> Blueprint:
-    """The route under /api/v1/duties."""
-    routes = Blueprint("duties", __name__, url_prefix="/api/v1/duties", description="Duties")
+    """Build the route under /api/v1/duties."""
+    routes = Blueprint("duties", __name__, url_prefix="/api/v1/duties", description="Deadlines")
 
     @routes.get("")
     @allow("organiser")
     @routes.arguments(schemas.DutyArgs(), location="query")
     @routes.response(200, schemas.Duties())
     def get_duties(args: dict[str, Any]) -> dict[str, Any]:
-        """What waits for people, whose turn it is and until when; late ones first."""
+        """List pending tasks with their owners and deadlines, overdue first."""
         return duties_of(
             args["organisation_id"],
             by=current(),
@@ -53,6 +58,6 @@ def duties(context: Context) -> Blueprint:
 
 
 def objections(context: Context) -> Blueprint:
-    """The routes under /api/v1/objections."""
-    answer = schemas.Objection()
-    return routes_of(OBJECTIONS, context, "objections", answer=answer, key="objection_id")
+    """Build the routes under /api/v1/objections."""
+    response_schema = schemas.Objection()
+    return routes_of(OBJECTIONS, context, "objections", answer=response_schema, key="objection_id")

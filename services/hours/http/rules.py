@@ -1,4 +1,4 @@
-"""Routes of the rules: which hold, since when, and how they are changed."""
+"""API routes to read, change and confirm hour rules."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ from shared.web.schemas import CursorArgs, Id, Input, Instant
 
 
 class RulesArgs(Input):
-    """``date`` is local; today where none is named."""
+    """A rules query. ``date`` is local and defaults to today."""
 
     organisation_id = Id(required=True)
     date = fields.Date(load_default=None)
@@ -27,7 +27,7 @@ class HistoryArgs(CursorArgs):
 
 
 class RulesBody(Input):
-    """``values``: only what is to change; null gives a rule back to the organisation above."""
+    """A rule change. ``values`` holds the rules to change; null inherits the parent's value."""
 
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
@@ -62,7 +62,7 @@ class Mark(Schema):
 
 
 class Row(Schema):
-    """One decision. ``to`` and ``reason`` only where it was made for a past period."""
+    """A stored rule change. Only retroactive changes have ``to`` and ``reason``."""
 
     row_id = fields.String(attribute="_id")
     organisation_id = fields.String()
@@ -73,7 +73,7 @@ class Row(Schema):
     at = Instant()
     reason = fields.String()
     confirmed = fields.Nested(
-        Mark(), allow_none=True, metadata={"description": "By whom; null: it does not hold yet."}
+        Mark(), allow_none=True, metadata={"description": "Null until the change is confirmed."}
     )
     taken_back = fields.Nested(Mark())
 
@@ -84,7 +84,7 @@ class History(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/rules."""
+    """Build the routes under /api/v1/rules."""
     routes = Blueprint("rules", __name__, url_prefix="/api/v1/rules", description="Rules")
     _reading(routes, context)
     _setting(routes, context)
@@ -97,7 +97,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(RulesArgs(), location="query")
     @routes.response(200, RulesInForce())
     def get_rules(args: dict[str, Any]) -> dict[str, Any]:
-        """Which rules hold for an organisation on a day: whoever serves there may know."""
+        """Get the rules in force for an organisation on a date."""
         day = args["date"] or context.today
         return rules_in_force(args["organisation_id"], day, store=context.store)
 
@@ -106,7 +106,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(HistoryArgs(), location="query")
     @routes.response(200, History())
     def get_history(args: dict[str, Any]) -> dict[str, Any]:
-        """All that an organisation ever set, with who set it and when."""
+        """List an organisation's rule changes with their authors and times."""
         return rules_history(**args, by=current(), store=context.store)
 
 
@@ -116,19 +116,19 @@ def _setting(routes: Blueprint, context: Context) -> None:
     @routes.arguments(RulesBody())
     @routes.response(201, Row())
     def post_rules(body: dict[str, Any]) -> Document:
-        """Set rules from tomorrow at the earliest; they hold when somebody else confirms them."""
+        """Propose a rule change from tomorrow or later, for a second approver."""
         return set_rules(**body, by=current(), context=context)
 
     @routes.post("/<string:row_id>/confirm")
     @allow("coordinator")
     @routes.response(200, Row())
     def post_confirmation(row_id: str) -> Document:
-        """Confirm, before their day, rules that somebody else has set."""
+        """Confirm someone else's rule change before its start date."""
         return confirm_rules(row_id, by=current(), context=context)
 
     @routes.delete("/<string:row_id>")
     @allow("coordinator")
     @routes.response(200, Row())
     def delete_rules(row_id: str) -> Document:
-        """Take back what does not hold yet; it stays in the history."""
+        """Withdraw a rule change not yet in force. It stays in the history."""
         return take_back_rules(row_id, by=current(), context=context)

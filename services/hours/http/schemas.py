@@ -1,20 +1,20 @@
-"""What the hour bank takes and answers over HTTP. Minutes are whole."""
+"""Request and response schemas for hour balances, statements and totals, in whole minutes."""
 
 from marshmallow import Schema, fields, validate
 
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
 
 _MONTH = validate.Regexp(
-    r"(19|20|21)[0-9]{2}-(0[1-9]|1[0-2])\Z", error="A month looks like 2026-05."
+    r"(19|20|21)[0-9]{2}-(0[1-9]|1[0-2])\Z", error="Enter a month like 2026-05."
 )
 
 
 class StatementArgs(CursorArgs):
-    """Pages of a statement."""
+    """Pagination of a statement."""
 
 
 class TotalsArgs(Input):
-    """Both months are within the period; it has at most 120."""
+    """A totals query. The period is inclusive and at most 120 months."""
 
     organisation_id = Id(load_default=None)
     first = fields.String(required=True, data_key="from", validate=_MONTH)
@@ -23,33 +23,33 @@ class TotalsArgs(Input):
 
 
 class ReverseBody(Input):
-    """Why a credit is taken back; the volunteer reads it."""
+    """The reason for reversing a credit, shown to the volunteer."""
 
     reason = Prose(required=True, min=2, max=500)
 
 
 class NextStar(Schema):
     star = fields.Integer()
-    minutes = fields.Integer(metadata={"description": "Still to serve until then."})
+    minutes = fields.Integer(metadata={"description": "Minutes still needed to reach it."})
 
 
 class Balance(Schema):
     volunteer_id = fields.String()
     minutes = fields.Integer()
-    back_minutes = fields.Integer(metadata={"description": "Of these: entered afterwards."})
-    attendances = fields.Integer(metadata={"description": "人次: shifts she came to."})
+    back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
+    attendances = fields.Integer(metadata={"description": "Shifts attended (人次)."})
     star = fields.Integer()
     next_star = fields.Nested(NextStar(), allow_none=True)
     may_apply_for = fields.Integer(
-        allow_none=True, metadata={"description": "A star, where stars are applied for."}
+        allow_none=True, metadata={"description": "The star the volunteer can apply for, if any."}
     )
     waiting_minutes = fields.Integer(
-        metadata={"description": "She was there, but is known by name only: they count later."}
+        metadata={"description": "Minutes held until the volunteer's identity is recorded."}
     )
 
 
 class Evidence(Schema):
-    """Who entered these hours afterwards, who approved them, and on what proof."""
+    """A back-entry's submitter, approver and evidence hash."""
 
     back_entry_id = fields.String()
     filed_by = fields.String()
@@ -58,7 +58,7 @@ class Evidence(Schema):
 
 
 class Line(Schema):
-    """One journal of a statement."""
+    """A statement entry."""
 
     journal_id = fields.String()
     kind = fields.String(metadata={"description": "credit or reversal"})
@@ -85,7 +85,7 @@ class Line(Schema):
     checked_out_by = fields.String()
     rules_version = fields.String()
     back_entry = fields.Nested(
-        Evidence(), allow_none=True, metadata={"description": "Null where she checked in."}
+        Evidence(), allow_none=True, metadata={"description": "Null unless this is a back-entry."}
     )
 
 
@@ -96,12 +96,12 @@ class Statement(Schema):
 
 class Sums(Schema):
     minutes = fields.Integer()
-    back_minutes = fields.Integer(metadata={"description": "Of these: entered afterwards."})
+    back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
     attendances = fields.Integer()
 
 
 class TotalLine(Sums):
-    """By month or by organisation."""
+    """The totals for one month or one organisation."""
 
     month = fields.String()
     organisation_id = fields.String()

@@ -1,4 +1,4 @@
-"""Routes of trials: rules tried dry on a past period, and applied by a second person."""
+"""API routes for rule simulations: dry runs on a past period that a second person can apply."""
 
 from typing import Any
 
@@ -23,8 +23,9 @@ _TYPES = {
 
 
 class TrialBody(Input):
-    """``from`` and ``to``: local days, both within; ``values`` as when rules are set, where null
-    tries the period without what was applied to it before."""
+    """A simulation request. ``from`` and ``to`` are inclusive local dates. ``values`` is as for a
+    rule change; null removes a value previously applied to the period.
+    """
 
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
@@ -33,7 +34,7 @@ class TrialBody(Input):
 
 
 class ApplyBody(Input):
-    """Why; it stands in each reversal, and the volunteers read it."""
+    """The reason for applying a simulation, shown to volunteers on each reversal."""
 
     reason = Prose(required=True, min=2, max=500)
 
@@ -57,7 +58,7 @@ class Applied(Schema):
 
 
 class Trial(Schema):
-    """``done`` of ``total`` people were looked at, in the counting or in the applying."""
+    """A simulation. ``done`` of ``total`` volunteers have been processed in the current phase."""
 
     trial_id = fields.String(attribute="_id")
     organisation_id = fields.String()
@@ -69,9 +70,9 @@ class Trial(Schema):
     state = fields.String(metadata={"description": "counting, counted, applying, applied"})
     done = fields.Integer()
     total = fields.Integer()
-    people = fields.Integer(metadata={"description": "Whose minutes would change."})
-    gained = fields.Integer(metadata={"description": "Minutes, all who would gain together."})
-    lost = fields.Integer(metadata={"description": "Minutes, all who would lose together."})
+    people = fields.Integer(metadata={"description": "Volunteers whose hours would change."})
+    gained = fields.Integer(metadata={"description": "Total minutes that would be added."})
+    lost = fields.Integer(metadata={"description": "Total minutes that would be removed."})
     applied = fields.Nested(Applied(), allow_none=True)
 
 
@@ -96,8 +97,10 @@ class TrialLines(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/rules/trials."""
-    routes = Blueprint("trials", __name__, url_prefix="/api/v1/rules/trials", description="Trials")
+    """Build the routes under /api/v1/rules/trials."""
+    routes = Blueprint(
+        "trials", __name__, url_prefix="/api/v1/rules/trials", description="Rule simulations"
+    )
     _reading(routes, context.store)
     _deciding(routes, context)
     return routes
@@ -109,14 +112,14 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.arguments(TrialsArgs(), location="query")
     @routes.response(200, Trials())
     def get_trials(args: dict[str, Any]) -> dict[str, Any]:
-        """An organisation's trials, the latest first."""
+        """List an organisation's simulations, newest first."""
         return trials_of(**args, by=current(), store=store)
 
     @routes.get("/<string:trial_id>")
     @allow("coordinator")
     @routes.response(200, Trial())
     def get_trial(trial_id: str) -> Document:
-        """How far a trial is, and what it comes to."""
+        """Get a simulation's progress and totals."""
         return trial_of(trial_id, by=current(), store=store)
 
     @routes.get("/<string:trial_id>/lines")
@@ -124,7 +127,7 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, TrialLines())
     def get_trial_lines(args: dict[str, Any], trial_id: str) -> dict[str, Any]:
-        """Who would gain or lose what; whoever would lose most stands first."""
+        """List the change for each volunteer, largest loss first."""
         return lines_of(trial_id, **args, by=current(), store=store)
 
     @routes.get("/<string:trial_id>/table")
@@ -132,12 +135,12 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.arguments(TableArgs(), location="query")
     @sends(routes, *_TYPES.values())
     def get_trial_table(args: dict[str, str], trial_id: str) -> Response:
-        """The same as a table for the desk."""
+        """Download a simulation's results as Excel or CSV."""
         kind = args["format"]
         data = table_of(trial_id, kind, language(), by=current(), store=store)
-        answer = Response(data, mimetype=_TYPES[kind])
-        answer.headers["Content-Disposition"] = f'attachment; filename="trial.{kind}"'
-        return answer
+        response = Response(data, mimetype=_TYPES[kind])
+        response.headers["Content-Disposition"] = f'attachment; filename="trial.{kind}"'
+        return response
 
 
 def _deciding(routes: Blueprint, context: Context) -> None:
@@ -146,7 +149,7 @@ def _deciding(routes: Blueprint, context: Context) -> None:
     @routes.arguments(TrialBody())
     @routes.response(202, Trial())
     def post_trial(body: dict[str, Any]) -> Document:
-        """Try rules dry on a past period; ask the trial until it is counted."""
+        """Start a simulation on a past period. Poll until it is `counted`."""
         return try_rules(**body, by=current(), context=context)
 
     @routes.post("/<string:trial_id>/apply")
@@ -154,5 +157,5 @@ def _deciding(routes: Blueprint, context: Context) -> None:
     @routes.arguments(ApplyBody())
     @routes.response(202, Trial())
     def post_application(body: dict[str, Any], trial_id: str) -> Document:
-        """Apply what somebody else tried: reversals and new credits, step by step."""
+        """Apply someone else's simulation, reversing and re-crediting hours."""
         return apply_rules(trial_id, body["reason"], by=current(), context=context)

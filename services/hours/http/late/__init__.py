@@ -1,1 +1,1 @@
-"""Routes of back-entries and requests for correction."""
+"""API routes for back-entries and correction requests."""

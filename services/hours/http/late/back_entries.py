@@ -1,4 +1,7 @@
-"""Routes of back-entries: filed by an organiser, proven, approved by somebody else."""
+"""API routes for back-entries (hours recorded after the event).
+
+An organiser submits a back-entry with evidence, and a different person approves it.
+"""
 
 from typing import Any
 
@@ -16,7 +19,7 @@ from shared.web import allow, current
 
 
 def blueprint(context: Context) -> Routes:
-    """The routes under /api/v1/back-entries."""
+    """Build the routes under /api/v1/back-entries."""
     routes = Routes(
         "back_entries", __name__, url_prefix="/api/v1/back-entries", description="Back-entries"
     )
@@ -37,17 +40,17 @@ def _reading(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.BackEntriesArgs(), location="query")
     @routes.response(200, schemas.BackEntries())
     def get_back_entries(args: dict[str, Any]) -> dict[str, Any]:
-        """Back-entries of the organisations I reach, the latest first."""
+        """List back-entries in your organisations, newest first."""
         status = "filed" if args["waiting"] else args["status"]
-        wanted = Wanted(args["organisation_id"], status, args["waiting"])
+        query = Wanted(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return filed_in_scope(wanted, *page, by=current(), among=store.back_entries, store=store)
+        return filed_in_scope(query, *page, by=current(), among=store.back_entries, store=store)
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     @routes.response(200, schemas.BackEntry())
     def get_back_entry(key: str) -> dict[str, Any]:
-        """One back-entry: for whose hours it is about, and for organisers in scope."""
+        """Get a back-entry (its volunteer or organisers in scope)."""
         return one_filed(key, by=current(), among=store.back_entries, context=context)
 
 
@@ -57,16 +60,16 @@ def _filing(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.BackEntryBody())
     @routes.response(201, schemas.BackEntry())
     def post_back_entry(body: dict[str, Any]) -> dict[str, Any]:
-        """File the presence of somebody who could not check in; nobody files her own."""
+        """Submit a back-entry for another volunteer who could not check in."""
         reason, presence = body.pop("reason"), Presence(**body)
-        filed = file_back_entry(presence, reason, by=current(), context=context)
-        return shown(filed, store=context.store)
+        back_entry = file_back_entry(presence, reason, by=current(), context=context)
+        return shown(back_entry, store=context.store)
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
     @routes.response(200, schemas.BackEntry())
     def post_withdrawal(key: str) -> dict[str, Any]:
-        """Withdraw what I filed."""
+        """Withdraw a back-entry you submitted."""
         by = current()
         return shown(
             withdraw_filed(key, by=by, among=context.store.back_entries, store=context.store),
@@ -80,7 +83,7 @@ def _deciding(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.ApproveBody())
     @routes.response(200, schemas.BackEntry())
     def post_approval(body: dict[str, Any], key: str) -> dict[str, Any]:
-        """Approve it, as another person than the filer: its minutes count."""
+        """Approve a back-entry submitted by someone else and credit its hours."""
         approved = approve_back_entry(
             key, body["proof_sha256"], by=current(), context=context)  # fmt: skip
         return shown(approved, store=context.store)
@@ -90,6 +93,6 @@ def _deciding(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.DeclineBody())
     @routes.response(200, schemas.BackEntry())
     def post_refusal(body: dict[str, Any], key: str) -> dict[str, Any]:
-        """Decline it with a reason."""
+        """Reject a back-entry, giving a reason."""
         declined = decline_back_entry(key, body["reason"], by=current(), context=context)
         return shown(declined, store=context.store)

@@ -1,4 +1,6 @@
-"""Routes of requests for correction: asked by a volunteer, checked, decided by somebody else."""
+"""API routes for correction requests: a volunteer submits, an organiser checks, and a different
+person decides.
+"""
 
 from typing import Any
 
@@ -24,15 +26,17 @@ from shared.web.schemas import CursorArgs
 
 
 def blueprint(context: Context) -> Routes:
-    """The routes under /api/v1/corrections."""
+    """Build the routes under /api/v1/corrections."""
     routes = Routes(
         "corrections", __name__, url_prefix="/api/v1/corrections", description="Corrections"
     )
     _reading(routes, context)
     _asking(routes, context)
     _answering(routes, context)
-    answer = schemas.CorrectionRequest()
-    add_proofs(routes, context.store.corrections, answer, role="volunteer", context=context)
+    response_schema = schemas.CorrectionRequest()
+    add_proofs(
+        routes, context.store.corrections, response_schema, role="volunteer", context=context
+    )
     return routes
 
 
@@ -44,18 +48,18 @@ def _reading(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.CorrectionsArgs(), location="query")
     @routes.response(200, schemas.CorrectionRequests())
     def get_corrections(args: dict[str, Any]) -> dict[str, Any]:
-        """Requests to the organisations I reach, the latest first."""
+        """List correction requests in your organisations, newest first."""
         status = "checked" if args["waiting"] else args["status"]
-        wanted = Wanted(args["organisation_id"], status, args["waiting"])
+        query = Wanted(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return filed_in_scope(wanted, *page, by=current(), among=store.corrections, store=store)
+        return filed_in_scope(query, *page, by=current(), among=store.corrections, store=store)
 
     @routes.get("/me")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, schemas.CorrectionRequests())
     def get_my_corrections(args: dict[str, Any]) -> dict[str, Any]:
-        """My requests, the latest first."""
+        """List your correction requests, newest first."""
         page = (args["cursor"], args["limit"])
         return filed_by_herself(*page, by=current(), among=store.corrections, store=store)
 
@@ -63,7 +67,7 @@ def _reading(routes: Routes, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, schemas.CorrectionRequest())
     def get_correction(key: str) -> dict[str, Any]:
-        """One request: for her who filed it, and for organisers in scope."""
+        """Get a correction request (its author or organisers in scope)."""
         return one_filed(key, by=current(), among=store.corrections, context=context)
 
 
@@ -73,17 +77,17 @@ def _asking(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.CorrectionBody())
     @routes.response(201, schemas.CorrectionRequest())
     def post_correction(body: dict[str, Any]) -> dict[str, Any]:
-        """Ask for a correction of my own hours."""
+        """Request a correction to your hours."""
         if (body["journal_id"] is None) == (body["shift_id"] is None):
             raise EitherLineOrShift(field="journal_id")
-        filed = file_correction(Asked(**body), by=current(), context=context)
-        return shown(filed, store=context.store)
+        correction = file_correction(Asked(**body), by=current(), context=context)
+        return shown(correction, store=context.store)
 
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
     @routes.response(200, schemas.CorrectionRequest())
     def post_withdrawal(key: str) -> dict[str, Any]:
-        """Withdraw my request."""
+        """Withdraw your correction request."""
         by = current()
         return shown(
             withdraw_filed(key, by=by, among=context.store.corrections, store=context.store),
@@ -97,7 +101,7 @@ def _answering(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.CheckBody())
     @routes.response(200, schemas.CorrectionRequest())
     def post_check(body: dict[str, Any], key: str) -> dict[str, Any]:
-        """Say what I found; somebody else decides."""
+        """Record the result of checking a request. Someone else decides it."""
         checked = check_correction(key, body["finding"], by=current(), context=context)
         return shown(checked, store=context.store)
 
@@ -106,7 +110,7 @@ def _answering(routes: Routes, context: Context) -> None:
     @routes.arguments(schemas.DecideBody())
     @routes.response(200, schemas.CorrectionRequest())
     def post_decision(body: dict[str, Any], key: str) -> dict[str, Any]:
-        """Accept it, as it is or with other times, or decline it, with a reason."""
+        """Approve a request, optionally with different times, or reject it."""
         verdict = Verdict(body.pop("decision") == "accept", **body)
         decided = decide_correction(key, verdict, by=current(), context=context)
         return shown(decided, store=context.store)

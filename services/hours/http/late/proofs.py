@@ -1,4 +1,4 @@
-"""How proofs come in and go out over HTTP: in by a form, out only as a download."""
+"""API routes to upload and download evidence for back-entries and correction requests."""
 
 from typing import Any
 
@@ -27,8 +27,10 @@ _UPLOAD = "post_proof"
 def add_proofs(
     routes: Routes, among: Filed, answer: Schema, *, role: str, context: Context
 ) -> None:
-    """``POST`` and ``GET`` of ``/{id}/proof``. ``answer``: the schema of a record; ``role``: of
-    those who file."""
+    """Add ``POST`` and ``GET`` routes for ``/{id}/proof``.
+
+    ``answer`` is the record's response schema; ``role`` is the role required to upload.
+    """
 
     _allow_large_body(routes)
 
@@ -37,7 +39,7 @@ def add_proofs(
     @routes.arguments(schemas.ProofForm(), location="files", unknown=None)
     @routes.response(200, answer)
     def post_proof(form: dict[str, FileStorage], key: str) -> Document:
-        """Attach the proof, or another one instead, until it is decided."""
+        """Upload or replace the evidence before a decision is made."""
         file = form["file"]
         upload = Upload(file.read(), file.filename or "", file.mimetype or "")
         by = current()
@@ -50,13 +52,15 @@ def add_proofs(
     @allow("volunteer")
     @sends(routes, *KINDS)
     def get_proof(key: str) -> Response:
-        """The proof as a download, for whoever filed it and organisers in scope."""
+        """Download the evidence (its submitter or organisers in scope)."""
         return as_download(proof_of(key, by=current(), among=among, store=context.store))
 
 
 def as_download(proof: Download) -> Response:
-    """The file people sent, for a browser to save: never shown, run or guessed at; that it
-    is not kept either is the rule for every answer."""
+    """Serve an uploaded file as an attachment that browsers will not render, run or sniff.
+
+    Caching is already disabled for all responses.
+    """
     response = Response(proof.parts, mimetype=proof.kind)
     response.headers["Content-Disposition"] = f'attachment; filename="{proof.name}"'
     response.headers["X-Content-Type-Options"] = "nosniff"
@@ -65,15 +69,15 @@ def as_download(proof: Download) -> Response:
 
 
 def _allow_large_body(routes: Routes) -> None:
-    """Where a proof comes in, and nowhere else, a body may be as large."""
+    """Raise the request size limit for the upload route only."""
 
     @routes.before_request
-    def widen() -> None:
+    def raise_size_limit() -> None:
         if request.endpoint == f"{routes.name}.{_UPLOAD}":
             request.max_content_length = _LARGEST_BODY
 
     @routes.errorhandler(RequestEntityTooLarge)
-    def too_large(fault: RequestEntityTooLarge) -> Any:
+    def too_large(error: RequestEntityTooLarge) -> Any:
         if request.endpoint == f"{routes.name}.{_UPLOAD}":
             return on_refusal(ProofTooLarge(field="file", megabytes=MEGABYTES))
-        return on_http(fault)
+        return on_http(error)

@@ -1,4 +1,4 @@
-"""What is taken and answered about hours that come late. Minutes are whole."""
+"""Request and response schemas for back-entries and correction requests."""
 
 from marshmallow import Schema, fields, validate
 
@@ -10,8 +10,9 @@ _CORRECTION_STATES = ("filed", "checked", "accepted", "declined", "withdrawn")
 
 
 class BackEntryBody(Input):
-    """Who was there and could not check in. ``role``: what she did, where the activity's title does
-    not say it."""
+    """A back-entry for a volunteer who could not check in. ``role`` describes their work if the
+    activity title does not.
+    """
 
     shift_id = Id(required=True)
     volunteer_id = Id(required=True)
@@ -22,7 +23,7 @@ class BackEntryBody(Input):
 
 
 class BackEntriesArgs(CursorArgs):
-    """``waiting``: only those that the reader may approve or decline now."""
+    """Back-entry filters. ``waiting`` selects those the caller can decide now."""
 
     organisation_id = Id(load_default=None)
     status = fields.String(load_default=None, validate=validate.OneOf(_BACK_ENTRY_STATES))
@@ -30,10 +31,12 @@ class BackEntriesArgs(CursorArgs):
 
 
 class ApproveBody(Input):
-    """``proof_sha256``: of the proof that was looked at; should another stand there now, 412."""
+    """An approval. ``proof_sha256`` is the hash of the evidence reviewed; the response is 412 if it
+    has since been replaced.
+    """
 
     proof_sha256 = fields.String(
-        required=True, validate=validate.Regexp(r"[0-9a-f]{64}\Z", error="64 hex digits.")
+        required=True, validate=validate.Regexp(r"[0-9a-f]{64}\Z", error="Enter 64 hex digits.")
     )
 
 
@@ -48,7 +51,9 @@ class ProofForm(Input):
 
 
 class Proof(Schema):
-    kind = fields.String(metadata={"description": "Its media type; text/plain: a statement."})
+    kind = fields.String(
+        metadata={"description": ("Media type; text/plain for a written statement.")}
+    )
     bytes = fields.Integer()
     sha256 = fields.String()
     at = Instant()
@@ -61,7 +66,9 @@ class Decision(Schema):
 
 
 class Presence(Schema):
-    """What somebody filed. ``names``: of those who took part, by id; None where we know none."""
+    """A claimed attendance. ``names`` maps the ids of the people involved to their names, or null
+    if unknown.
+    """
 
     volunteer_id = fields.String()
     activity_id = fields.String()
@@ -85,7 +92,7 @@ class BackEntry(Presence):
     back_entry_id = fields.String(attribute="_id")
     reason = fields.String()
     correction_id = fields.String(
-        metadata={"description": "The request for correction that led to it, if one did."}
+        metadata={"description": "The correction request it came from, if any."}
     )
 
 
@@ -95,8 +102,9 @@ class BackEntries(Schema):
 
 
 class CorrectionBody(Input):
-    """Which line is wrong (``journal_id``), or at which shift nothing stands (``shift_id``); the
-    times that are right, and what happened."""
+    """A correction request: the wrong entry (``journal_id``) or the shift with no entry
+    (``shift_id``), the correct times and an explanation.
+    """
 
     journal_id = fields.String(load_default=None, validate=validate.Length(max=40))
     shift_id = Id(load_default=None)
@@ -106,7 +114,7 @@ class CorrectionBody(Input):
 
 
 class CorrectionsArgs(CursorArgs):
-    """``waiting``: only those that wait for the reader to decide."""
+    """Correction filters. ``waiting`` selects those awaiting the caller's decision."""
 
     organisation_id = Id(load_default=None)
     status = fields.String(load_default=None, validate=validate.OneOf(_CORRECTION_STATES))
@@ -114,13 +122,13 @@ class CorrectionsArgs(CursorArgs):
 
 
 class CheckBody(Input):
-    """What the organiser found; whoever asked reads it."""
+    """The result of the organiser's check, shown to the volunteer."""
 
     finding = Prose(required=True, min=2, max=1000)
 
 
 class DecideBody(Input):
-    """Other times than were asked for may be accepted."""
+    """A decision on a correction request. The approved times may differ from those requested."""
 
     decision = fields.String(required=True, validate=validate.OneOf(("accept", "decline")))
     reason = Prose(required=True, min=2, max=500)
@@ -139,7 +147,7 @@ class CorrectionRequest(Presence):
     journal_id = fields.String(allow_none=True)
     text = fields.String()
     check = fields.Nested(Check(), allow_none=True)
-    back_entry_id = fields.String(metadata={"description": "What it became, if it became one."})
+    back_entry_id = fields.String(metadata={"description": "The resulting back-entry, if any."})
 
 
 class CorrectionRequests(Schema):

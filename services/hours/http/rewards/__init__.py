@@ -1,4 +1,4 @@
-"""Routes of the shop, of honours, trainings, evaluations and the export of records."""
+"""API routes for rewards, honours, training, evaluations and the records export."""
 
 from flask_smorest import Blueprint
 
@@ -7,7 +7,7 @@ from services.hours.http.rewards import export, records, shop
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """All of them."""
+    """Return this package's blueprints."""
     return [
         shop.offers(context),
         shop.reservations(context),

@@ -1,4 +1,4 @@
-"""Routes that take records out for the national system, and the year's figures."""
+"""API routes for the records export to the national system and for annual statistics."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ _TYPES = {"csv": ("zip", "application/zip", as_csv), "xlsx": ("xlsx", _XLSX, as_
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes under /api/v1/records."""
+    """Build the routes under /api/v1/records."""
     routes = Blueprint("records", __name__, url_prefix="/api/v1/records", description="Records")
 
     @routes.get("/export")
@@ -27,28 +27,34 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(schemas.ExportArgs(), location="query")
     @sends(routes, *(mime for _, mime, _ in _TYPES.values()))
     def get_export(args: dict[str, Any]) -> Response:
-        """Persons, services, trainings, awards and evaluations of an organisation and all below
-        it (order 67, article 4): five sheets, or a zip of five tables. It is noted who asked."""
+        """Export the records of an organisation and its sub-organisations.
+
+        Returns people, service, training, awards and evaluations (Order 67, article 4) as five
+        Excel sheets or a zip of five CSV files. Each export is logged.
+        """
         first, last, kind = args["first"], args["last"], args["format"]
         organisation = note_export(
             args["organisation_id"], first, last, kind, by=current(), context=context
         )
-        ending, mime, write = _TYPES[kind]
+        extension, mime, write = _TYPES[kind]
         data = write(
             Export(organisation["path"], Days(first, last), context.store, context.zone, language())
         )
-        answer = Response(data, mimetype=mime)
-        name = f"records-{first}-{last}.{ending}"
-        answer.headers["Content-Disposition"] = f'attachment; filename="{name}"'
-        answer.headers["Cache-Control"] = "no-store"
-        return answer
+        response = Response(data, mimetype=mime)
+        name = f"records-{first}-{last}.{extension}"
+        response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
+        response.headers["Cache-Control"] = "no-store"
+        return response
 
     @routes.get("/year")
     @allow("organiser")
     @routes.arguments(schemas.YearArgs(), location="query")
     @routes.response(200, schemas.YearOfRecords())
     def get_year(args: dict[str, Any]) -> dict[str, Any]:
-        """The figures of a year (order 67, article 18) of an organisation and all below it."""
+        """Get an organisation's annual statistics (Order 67, article 18).
+
+        Includes sub-organisations.
+        """
         return year_of(**args, by=current(), context=context)
 
     return routes

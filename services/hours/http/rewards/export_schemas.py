@@ -1,4 +1,4 @@
-"""What the routes of the export and of the year's figures take and answer. Minutes are whole."""
+"""Request and response schemas for the records export and annual statistics."""
 
 from marshmallow import Schema, fields, validate
 
@@ -7,7 +7,7 @@ from shared.web.schemas import Id, Input, QueryNumber
 
 
 class ExportArgs(Input):
-    """Both days are within; a year at most."""
+    """Export parameters. The period is inclusive and at most one year."""
 
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
@@ -23,7 +23,7 @@ class YearArgs(Input):
 class TrainedSums(Schema):
     count = fields.Integer()
     participants = fields.Integer()
-    minutes = fields.Integer(metadata={"description": "Of all participants."})
+    minutes = fields.Integer(metadata={"description": "The total for all participants."})
 
 
 class Scores(Schema):
@@ -43,15 +43,15 @@ class KindLine(Schema):
 
 
 class YearOfRecords(Sums):
-    """Order 67, article 18; ``back_minutes``: of the minutes those entered afterwards."""
+    """Annual statistics (Order 67, article 18). ``back_minutes`` is the part from back-entries."""
 
     organisation_id = fields.String()
     name = fields.String()
     year = fields.Integer()
-    registered = fields.Integer(metadata={"description": "Volunteers now."})
-    new = fields.Integer(metadata={"description": "Of them, who registered in that year."})
-    active = fields.Integer(metadata={"description": "People with minutes in that year."})
-    activities = fields.Integer(metadata={"description": "Activities with minutes in that year."})
+    registered = fields.Integer(metadata={"description": "Volunteers currently registered."})
+    new = fields.Integer(metadata={"description": "Current volunteers who registered that year."})
+    active = fields.Integer(metadata={"description": "Volunteers with hours that year."})
+    activities = fields.Integer(metadata={"description": "Activities with hours that year."})
     trainings = fields.Nested(TrainedSums())
     honours = fields.Integer()
     evaluations = fields.Nested(Scores())

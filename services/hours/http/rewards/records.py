@@ -1,4 +1,4 @@
-"""Routes of honours, trainings and evaluations."""
+"""API routes for honours, training records and evaluations."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ class OfArgs(CursorArgs):
 
 
 class TrainingBody(Input):
-    """``minutes``: how long it took; all participants at once, 500 at most."""
+    """A training session for up to 500 participants. ``minutes`` is its duration."""
 
     organisation_id = Id(required=True)
     title = Prose(required=True, max=100)
@@ -35,50 +35,52 @@ class TrainingBody(Input):
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """Those of each kind."""
+    """Return one blueprint per record kind."""
     return [_routes(kind, context) for kind in RECORDS.values()]
 
 
 def _routes(kind: Kind, context: Context) -> Blueprint:
-    name, one = kind.collection, schemas.answer(kind)
-    made = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
-    _read(made, kind, context, schemas.page(one))
+    name, record_schema = kind.collection, schemas.answer(kind)
+    routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
+    _read(routes, kind, context, schemas.page(record_schema))
     if kind is TRAININGS:
-        _train(made, context, one)
+        _train(routes, context, record_schema)
     else:
-        add_filing(made, kind, context, one)
-    for address in kind.addresses():
-        add_step(made, kind, context, address, one)
-    return made
+        add_filing(routes, kind, context, record_schema)
+    for step_path in kind.addresses():
+        add_step(routes, kind, context, step_path, record_schema)
+    return routes
 
 
-def _read(made: Blueprint, kind: Kind, context: Context, page: Schema) -> None:
-    @made.get("/me")
+def _read(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) -> None:
+    @routes.get("/me")
     @allow("volunteer")
-    @made.arguments(CursorArgs(), location="query")
-    @made.response(200, page)
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, page_schema)
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
-        """Mine, the latest first."""
+        """List your records, newest first."""
         by = current()
         return records_of(kind, by.volunteer_id, **args, by=by, context=context)
 
-    @made.get("")
+    @routes.get("")
     @allow("volunteer")
-    @made.arguments(OfArgs(), location="query")
-    @made.response(200, page)
+    @routes.arguments(OfArgs(), location="query")
+    @routes.response(200, page_schema)
     def get_hers(args: dict[str, Any]) -> dict[str, Any]:
-        """A volunteer's: for herself and the coordinators of her organisation."""
+        """List a volunteer's records (the volunteer or their coordinators)."""
         return records_of(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
 
 
-def _train(made: Blueprint, context: Context, one: Schema) -> None:
-    trained = Schema.from_dict({"items": fields.List(fields.Nested(one))}, name="Trained")
+def _train(routes: Blueprint, context: Context, record_schema: Schema) -> None:
+    response_schema = Schema.from_dict(
+        {"items": fields.List(fields.Nested(record_schema))}, name="Trained"
+    )
 
-    @made.post("")
+    @routes.post("")
     @allow("organiser")
-    @made.arguments(TrainingBody())
-    @made.response(201, trained())
+    @routes.arguments(TrainingBody())
+    @routes.response(201, response_schema())
     def post_training(body: dict[str, Any]) -> dict[str, Any]:
-        """Record a training for all who took part in it."""
-        people = body.pop("volunteer_ids")
-        return {"items": record_training(body, people, by=current(), context=context)}
+        """Record a training session for all its participants."""
+        volunteer_ids = body.pop("volunteer_ids")
+        return {"items": record_training(body, volunteer_ids, by=current(), context=context)}

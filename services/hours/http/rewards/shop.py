@@ -1,4 +1,4 @@
-"""Routes of the shop: offers, and reservations of them."""
+"""API routes for rewards (offers) and their reservations."""
 
 from typing import Any
 
@@ -23,8 +23,8 @@ from shared.web.schemas import CursorArgs
 
 
 def offers(context: Context) -> Blueprint:
-    """The routes under /api/v1/offers."""
-    routes = Blueprint("offers", __name__, url_prefix="/api/v1/offers", description="Shop")
+    """Build the routes under /api/v1/offers."""
+    routes = Blueprint("offers", __name__, url_prefix="/api/v1/offers", description="Rewards")
     _look(routes, context)
 
     @routes.post("")
@@ -32,7 +32,7 @@ def offers(context: Context) -> Blueprint:
     @routes.arguments(schemas.OfferBody())
     @routes.response(201, schemas.Offer())
     def post_offer(body: dict[str, Any]) -> dict[str, Any]:
-        """Offer something for time currency to the volunteers of an organisation and below."""
+        """Create a reward for an organisation and its sub-organisations."""
         return make_offer(body.pop("organisation_id"), body, by=current(), context=context)
 
     def load(offer_id: str) -> dict[str, Any]:
@@ -44,7 +44,7 @@ def offers(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.response(200, schemas.Offer())
     def get_offer(offer_id: str) -> Tagged:
-        """Get one offer, with the ETag for editing it."""
+        """Get a reward, with the ETag for editing it."""
         offer = load(offer_id)
         return offer, etag(offer)
 
@@ -54,7 +54,7 @@ def offers(context: Context) -> Blueprint:
     @routes.response(200, schemas.Offer())
     @if_match(load)
     def patch_offer(body: dict[str, Any], offer_id: str) -> Tagged:
-        """Change an offer; what was reserved keeps its price."""
+        """Edit a reward. Existing reservations keep their price."""
         offer = change_offer(offer_id, body, body.pop("more"), by=current(), store=context.store)
         return offer, etag(offer)
 
@@ -63,7 +63,7 @@ def offers(context: Context) -> Blueprint:
     @routes.arguments(schemas.ReserveBody())
     @routes.response(201, schemas.Reservation())
     def post_reservation(body: dict[str, Any], offer_id: str) -> dict[str, Any]:
-        """Reserve a piece: it is paid at once, and waits for me."""
+        """Reserve a reward for collection. Credits are deducted immediately."""
         by = current()
         return reserve_offer(offer_id, **body, by=by, context=context)
 
@@ -76,7 +76,7 @@ def _look(routes: Blueprint, context: Context) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, schemas.Offers())
     def get_offers(args: dict[str, Any]) -> dict[str, Any]:
-        """What I can have now."""
+        """List the rewards available to you."""
         return offers_for(current(), **args, context=context)
 
     @routes.get("/all")
@@ -84,14 +84,14 @@ def _look(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.OfferedArgs(), location="query")
     @routes.response(200, schemas.Offers())
     def get_all_offers(args: dict[str, Any]) -> dict[str, Any]:
-        """All that an organisation ever offered."""
+        """List all of an organisation's rewards, past and present."""
         return offers_of(args.pop("organisation_id"), current(), **args, store=context.store)
 
 
 def reservations(context: Context) -> Blueprint:
-    """The routes under /api/v1/reservations."""
+    """Build the routes under /api/v1/reservations."""
     routes = Blueprint(
-        "reservations", __name__, url_prefix="/api/v1/reservations", description="Shop"
+        "reservations", __name__, url_prefix="/api/v1/reservations", description="Reservations"
     )
 
     @routes.get("")
@@ -99,16 +99,16 @@ def reservations(context: Context) -> Blueprint:
     @routes.arguments(schemas.ReservationsArgs(), location="query")
     @routes.response(200, schemas.AllTaken())
     def get_reservations(args: dict[str, Any]) -> dict[str, Any]:
-        """Who reserved what of an organisation."""
-        wanted = (args.pop("organisation_id"), args.pop("status"))
-        return reservations_at(*wanted, current(), **args, store=context.store)
+        """List an organisation's reservations."""
+        filters = (args.pop("organisation_id"), args.pop("status"))
+        return reservations_at(*filters, current(), **args, store=context.store)
 
     @routes.get("/mine")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, schemas.Reservations())
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
-        """My reservations, with the codes to show."""
+        """List your reservations with their collection codes."""
         return reservations_by(current(), **args, store=context.store)
 
     @routes.post("/<string:reservation_id>/hand-over")
@@ -116,7 +116,7 @@ def reservations(context: Context) -> Blueprint:
     @routes.arguments(schemas.HandOverBody())
     @routes.response(200, schemas.Reserved())
     def post_hand_over(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
-        """Hand the goods over to the volunteer who shows their code."""
+        """Confirm collection using the volunteer's code."""
         return hand_over(reservation_id, body["code"], by=current(), context=context)
 
     @routes.post("/<string:reservation_id>/give-back")
@@ -124,7 +124,10 @@ def reservations(context: Context) -> Blueprint:
     @routes.arguments(schemas.GiveBackBody())
     @routes.response(200, schemas.Reserved())
     def post_give_back(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
-        """Give my reservation back; a coordinator, with a reason, also what was handed over."""
+        """Cancel your reservation and get a refund.
+
+        A coordinator who gives a reason can also refund a collected reward.
+        """
         return give_back(reservation_id, body["reason"], by=current(), context=context)
 
     return routes

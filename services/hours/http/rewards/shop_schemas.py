@@ -1,4 +1,4 @@
-"""What the routes of the shop take and answer. Minutes and pieces are whole."""
+"""Request and response schemas for rewards and reservations."""
 
 from marshmallow import Schema, fields, validate
 
@@ -12,19 +12,19 @@ _MOST_MINUTES, _MOST_PIECES = 1_500 * 60, 1_000_000
 class _Terms(Input):
     title = Prose(max=100)
     description = Prose(min=0, max=2000)
-    place = Prose(max=200, metadata={"description": "Where it is fetched."})
+    place = Prose(max=200, metadata={"description": "The collection point."})
     minutes = WholeNumber(
-        unit=MINUTES, min=1, max=_MOST_MINUTES, metadata={"description": "Its price."}
+        unit=MINUTES, min=1, max=_MOST_MINUTES, metadata={"description": "The price in minutes."}
     )
     keep_days = WholeNumber(
-        unit=DAYS, min=1, max=90, metadata={"description": "A reservation waits so many days."}
+        unit=DAYS, min=1, max=90, metadata={"description": "Days allowed for collection."}
     )
     opens_at = Instant()
     closes_at = Instant(allow_none=True)
 
 
 class OfferBody(_Terms):
-    """``opens_at``: now, if left out; without ``closes_at`` it stays open."""
+    """A new reward. ``opens_at`` defaults to now; without ``closes_at`` it has no end date."""
 
     organisation_id = Id(required=True)
     title = Prose(required=True, max=100)
@@ -38,7 +38,7 @@ class OfferBody(_Terms):
 
 
 class OfferChanges(_Terms):
-    """``more``: pieces that came; below zero: that went."""
+    """Changes to a reward. ``more`` adds to the stock, or subtracts if negative."""
 
     more = WholeNumber(load_default=0, min=-_MOST_PIECES, max=_MOST_PIECES)
 
@@ -48,7 +48,7 @@ class OfferedArgs(CursorArgs):
 
 
 class ReserveBody(Input):
-    """``minutes``: the price that was shown; where it is another by now, nothing is reserved."""
+    """A reservation request. It fails if ``minutes``, the price displayed, is out of date."""
 
     minutes = WholeNumber(unit=MINUTES, load_default=None, allow_none=True)
 
@@ -60,11 +60,11 @@ class ReservationsArgs(OfferedArgs):
 
 
 class HandOverBody(Input):
-    code = Text(required=True, max=10, metadata={"description": "What the volunteer shows."})
+    code = Text(required=True, max=10, metadata={"description": "The collection code."})
 
 
 class GiveBackBody(Input):
-    """A coordinator says why."""
+    """A cancellation. Coordinators must give a reason."""
 
     reason = Prose(load_default=None, allow_none=True, min=2, max=500)
 
@@ -76,7 +76,7 @@ class Offer(Schema):
     description = fields.String()
     place = fields.String()
     minutes = fields.Integer()
-    stock = fields.Integer(metadata={"description": "Pieces left."})
+    stock = fields.Integer(metadata={"description": "Items in stock."})
     keep_days = fields.Integer()
     opens_at = Instant()
     closes_at = Instant(allow_none=True)
@@ -93,7 +93,7 @@ class HandedOver(Schema):
 
 
 class GivenBack(Schema):
-    by = fields.String(allow_none=True, metadata={"description": "null: not fetched in time."})
+    by = fields.String(allow_none=True, metadata={"description": "Null if not collected in time."})
     at = Instant()
     reason = fields.String(allow_none=True)
 
@@ -105,8 +105,8 @@ class Reserved(Schema):
     volunteer_id = fields.String()
     title = fields.String()
     place = fields.String()
-    minutes = fields.Integer(metadata={"description": "What was paid."})
-    until = Instant(metadata={"description": "When it is given back by itself."})
+    minutes = fields.Integer(metadata={"description": "The price paid."})
+    until = Instant(metadata={"description": "When it is cancelled if not collected."})
     at = Instant()
     status = fields.String()
     handed = fields.Nested(HandedOver(), allow_none=True)
@@ -114,13 +114,13 @@ class Reserved(Schema):
 
 
 class Reservation(Reserved):
-    """As the volunteer sees it."""
+    """A reservation as shown to the volunteer."""
 
-    code = fields.String(metadata={"description": "Shown when it is fetched."})
+    code = fields.String(metadata={"description": "The code to show on collection."})
 
 
 class Taken(Reserved):
-    """As the organisation sees it."""
+    """A reservation as shown to staff."""
 
     name = fields.String(allow_none=True)
     number = fields.String(allow_none=True)
