@@ -1,4 +1,4 @@
-"""The pages of the hour bank: one file a subject, thin: form → schema → operation or view."""
+"""HTML pages of the hours service. Each module validates forms and calls operations or views."""
 
 from services.hours.context import Context
 from services.hours.pages import (
@@ -22,7 +22,7 @@ from shared.pages import Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
-    """All pages of this service."""
+    """Return all page blueprints of this service."""
     return [
         check_certificate.pages(context),
         pass_book.pages(context),

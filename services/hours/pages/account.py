@@ -1,6 +1,7 @@
-"""/hours/people/<volunteer>: a person's whole account, for the coordinators of her organisation.
+"""A volunteer's hours as seen by their organisation's coordinators.
 
-Her record as the coordinator's page holds it is a piece; all lines of it are a page."""
+Serves the full statement at /hours/people/<volunteer> and a summary fragment for the profile page.
+"""
 
 from typing import Any
 
@@ -25,31 +26,33 @@ _YEAR, _SHORT = 12, 5
 
 
 def pages(context: Context) -> Pages:
-    """Every line of hers, and the piece; ``url``: the address of the site."""
+    """Build the statement page and the summary fragment."""
     routes = Pages("account", __name__, url_prefix="/hours")
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")
     def lines(volunteer_id: str) -> Response:
-        """All her lines, page by page."""
+        """Show the volunteer's paginated statement."""
         authorise_read(volunteer_id, current(), context=context)
         name = (context.store.copies.person(volunteer_id) or {}).get("name", "")
         path = f"/hours/people/{volunteer_id}"
-        found = statement_of(volunteer_id, cursor(), LINES, context=context, language=language())
+        statement = statement_of(
+            volunteer_id, cursor(), LINES, context=context, language=language()
+        )
         return show(
             "hours/account.html",
-            title=t(f"时间账本：{name}", f"Pass book: {name}"),
-            back=(f"/office/people/{volunteer_id}", t("完整记录", "The whole record")),
+            title=t(f"时长明细：{name}", f"Statement: {name}"),
+            back=(f"/office/people/{volunteer_id}", t("志愿者资料", "Volunteer profile")),
             of_another=volunteer_id != current().volunteer_id,
-            lines=found["items"],
-            next_href=onward(path, found["next_cursor"]),
+            lines=statement["items"],
+            next_href=onward(path, statement["next_cursor"]),
             first_href=path if cursor() else "",
         )
 
     @routes.get("/parts/people/<string:volunteer_id>")
     @allow("coordinator")
     def part(volunteer_id: str) -> Response:
-        """What she has, what she was given, and her latest lines."""
+        """Render the volunteer's balances, honours and latest entries."""
         authorise_read(volunteer_id, current(), context=context)
         return fragment("hours/parts/person.html", **_account(volunteer_id, context))
 
@@ -60,16 +63,16 @@ def _account(volunteer_id: str, context: Context) -> dict[str, Any]:
     now, by = context.clock().astimezone(context.zone), current()
     months = months_of(volunteer_id, Month.of(now), _YEAR, context=context)
     statement = statement_of(volunteer_id, None, _SHORT, context=context, language=language())
-    filed = context.store.corrections.list({"volunteer_id": volunteer_id}, None, _SHORT)
+    corrections = context.store.corrections.list({"volunteer_id": volunteer_id}, None, _SHORT)
     return {
         "volunteer_id": volunteer_id,
         "of_another": volunteer_id != by.volunteer_id,
         "balance": balance_of(volunteer_id, now.date(), store=context.store),
         "waiting_minutes": context.store.unidentified.minutes(volunteer_id),
         "wallet": wallet_of(volunteer_id, now.date(), store=context.store),
-        "bars": since_begun([_bar(one) for one in months]),
+        "bars": since_begun([_bar(month) for month in months]),
         "lines": statement["items"],
-        "corrections": filed,
+        "corrections": corrections,
         "certificates": certificates_of(volunteer_id, None, _SHORT, context=context)["items"],
         **{
             name: records_of(RECORDS[name], volunteer_id, None, _SHORT, by=by, context=context)[
@@ -81,5 +84,5 @@ def _account(volunteer_id: str, context: Context) -> dict[str, Any]:
 
 
 def _bar(month: dict[str, Any]) -> Bar:
-    served = month["minutes"]
-    return on_month(str(month["month"])), served, minutes(served)
+    total_minutes = month["minutes"]
+    return on_month(str(month["month"])), total_minutes, minutes(total_minutes)

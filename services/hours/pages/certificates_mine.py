@@ -1,4 +1,4 @@
-"""/my/certificates: made by the volunteer herself, free, for a period and of what she chooses."""
+"""Pages under /my/certificates, where volunteers create and download their own certificates."""
 
 from datetime import date
 from typing import Any
@@ -17,6 +17,7 @@ from services.hours.pages.reading import LINES, cursor, onward
 from services.hours.views.certificates.choices import activities_to_certify
 from services.hours.views.certificates.drawing import drawn
 from services.hours.views.certificates.mine import certificates_of
+from shared.english import agree
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import minutes
 from shared.web import allow, current
@@ -27,7 +28,7 @@ _MOST_TO_CHOOSE = 200
 
 
 def pages(context: Context) -> Pages:
-    """My certificates, a new one, and each as a PDF; ``url``: the address of the site."""
+    """Build the certificate list, the creation form and the PDF download."""
     routes = Pages("certificates_mine", __name__, url_prefix=HREF)
     _list(routes, context)
     _make(routes, context)
@@ -38,94 +39,101 @@ def _list(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        """All I ever made, the newest first, and whether each stands."""
-        me = current().volunteer_id
-        found = certificates_of(me, cursor(), LINES, context=context)
+        """List the caller's certificates and their status, newest first."""
+        volunteer_id = current().volunteer_id
+        page = certificates_of(volunteer_id, cursor(), LINES, context=context)
         return show(
             "hours/certificates.html",
             title=t("我的证明", "My certificates"),
-            back=("/hours", t("我的时间", "My hours")),
-            items=found["items"],
-            next_href=onward(HREF, found["next_cursor"]),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=onward(HREF, page["next_cursor"]),
             printed_day=lambda iso: day(iso, language()),
         )
 
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
     def paper(number: str) -> Response:
-        """One of them on paper, as long as it stands."""
+        """Download a valid certificate as a PDF."""
         certificate, signer = prepare_paper(number, by=current(), context=context)
-        answer = Response(
+        response = Response(
             drawn(certificate, signer, context=context),
             mimetype="application/pdf",
         )
-        answer.headers["Content-Disposition"] = f'attachment; filename="certificate-{number}.pdf"'
-        answer.headers["Cache-Control"] = "no-store"
-        return answer
+        response.headers["Content-Disposition"] = f'attachment; filename="certificate-{number}.pdf"'
+        response.headers["Cache-Control"] = "no-store"
+        return response
 
 
 def _make(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
     def make() -> Response:
-        """First the period, then what of it stands on the paper."""
+        """Create certificates for a chosen period and selection of activities."""
         today = context.today
         first, last = _period(today)
         form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
-        found = _choices(form, context)
+        activities = _choices(form, context)
 
         def act() -> Any:
-            wanted = _request(form, len(found))
-            return issue_certificates(wanted, by=current(), context=context)
+            certificate_request = _request(form, len(activities))
+            return issue_certificates(certificate_request, by=current(), context=context)
 
         if form.sent and not form.errors and form.attempt(act):
-            made = len(form.result)
-            return done(HREF, f"已开具 {made} 份证明，请下载。", f"Made: {made}. Download it here.")
-        form.first["activity_ids"] = [one["activity_id"] for one in found]
+            count = len(form.result)
+            return done(
+                HREF,
+                f"已开具 {count} 份证明，请下载。",
+                agree(f"{count} certificate[s] [is|are] ready to download.", count),
+            )
+        form.first["activity_ids"] = [activity["activity_id"] for activity in activities]
         return show(
             "hours/make_certificate.html",
-            title=t("开具证明", "Make a certificate"),
+            title=t("开具证明", "Create a certificate"),
             status=form.status,
             back=(HREF, t("我的证明", "My certificates")),
             form=form,
-            found=found,
-            to_choose=[(one["activity_id"], _label(one)) for one in found[:_MOST_TO_CHOOSE]],
-            all_of_them=len(found) > _MOST_TO_CHOOSE,
+            found=activities,
+            to_choose=[
+                (activity["activity_id"], _label(activity))
+                for activity in activities[:_MOST_TO_CHOOSE]
+            ],
+            all_of_them=len(activities) > _MOST_TO_CHOOSE,
         )
 
 
 def _period(today: date) -> tuple[str, str]:
-    """The days asked for as they were typed; this year where none were."""
+    """Return the unparsed start and end dates, defaulting to the year to date."""
     first = request.values.get("from") or date(today.year, 1, 1).isoformat()
     return first, request.values.get("to") or today.isoformat()
 
 
 def _choices(form: Form, context: Context) -> list[dict[str, Any]]:
-    """What can be certified of the period; none, and said why, where that is no period."""
+    """Return the activities that can be certified, or add a form error if the period is invalid."""
     days: list[date] = []
     for name, text in zip(("from", "to"), _period(context.today), strict=True):
         try:
             days.append(date.fromisoformat(text))
         except ValueError:
-            form.wrong(name, t("请选择日期。", "Please choose a day."))
+            form.wrong(name, t("请选择日期。", "Choose a date."))
     if len(days) < 2:
         return []
-    me, today = current().volunteer_id, context.today
+    volunteer_id, today = current().volunteer_id, context.today
     try:
-        return activities_to_certify(me, Days(*days), today, context=context)
-    except CertificatePeriodInvalid as no:
-        form.wrong("to", no.text(language()))
+        return activities_to_certify(volunteer_id, Days(*days), today, context=context)
+    except CertificatePeriodInvalid as error:
+        form.wrong("to", error.text(language()))
         return []
 
 
-def _request(form: Form, whole: int) -> CertificateRequest:
-    """All of the period where every activity is ticked. Raises ValidationError."""
+def _request(form: Form, activity_count: int) -> CertificateRequest:
+    """Build the request, with no activity filter if all are ticked. Raises ValidationError."""
     body = form.load(CertificateBody())
     chosen = body["activity_ids"]
-    some = chosen is not None and len(set(chosen)) < whole
-    return CertificateRequest(**{**body, "activity_ids": frozenset(chosen) if some else None})
+    is_subset = chosen is not None and len(set(chosen)) < activity_count
+    return CertificateRequest(**{**body, "activity_ids": frozenset(chosen) if is_subset else None})
 
 
 def _label(line: dict[str, Any]) -> str:
     text = f"{line['title']} · {line['day']} · {minutes(line['minutes'])}"
-    return text + (t("（补录）", " (entered afterwards)") if line["back_entry"] else "")
+    return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")

@@ -1,4 +1,4 @@
-"""The public page that checks a certificate: no sign-in, no script, nothing from elsewhere."""
+"""The public certificate verification page. It uses no sign-in, scripts or external resources."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -19,7 +19,7 @@ from shared.web.problems import language
 
 _STATUS = {"unknown": 404, "too_many": 429}
 _HEADERS = {
-    # The code in the address opens the page: it goes to nobody else and into no search engine.
+    # The URL contains the verification code, so hide it from referrers and search engines.
     "Referrer-Policy": "no-referrer",
     "X-Robots-Tag": "noindex, nofollow",
     "X-Frame-Options": "DENY",
@@ -32,57 +32,57 @@ _HEADERS = {
 
 
 def pages(context: Context) -> Pages:
-    """/certificates/: a form; /certificates/<number>?c=<code>: what the QR code opens."""
+    """Build the form at /certificates/ and the QR code target /certificates/<number>?c=<code>."""
     routes = Pages("check_certificate", __name__, url_prefix="/certificates")
 
     @routes.get("/")
     @allow("public")
     def ask() -> Response:
-        """The form, or what it was filled in with."""
+        """Show the verification form, or its result if a number was submitted."""
         number = request.args.get("number", "")
-        return found(number) if number else _render({"state": None}, context.zone)
+        return verify(number) if number else _render({"state": None}, context.zone)
 
     @routes.get("/<string:number>")
     @allow("public")
     def show_one(number: str) -> Response:
-        """Whether this certificate stands, and what is printed on it."""
-        return found(number)
+        """Show a certificate's status and printed details."""
+        return verify(number)
 
-    def found(number: str) -> Response:
+    def verify(number: str) -> Response:
         address = household()
         try:
-            known = check_certificate(
+            result = check_certificate(
                 number, request.args.get("c", ""), address=address, context=context
             )
-        except TooManyChecks as no:
-            return _render({"state": "too_many", "seconds": no.seconds}, context.zone)
-        return _render(known, context.zone)
+        except TooManyChecks as error:
+            return _render({"state": "too_many", "seconds": error.seconds}, context.zone)
+        return _render(result, context.zone)
 
     return routes
 
 
-def _render(found: Mapping[str, Any], zone: ZoneInfo) -> Response:
-    spoken = language()
-    words, state = PAGE_WORDS[spoken], found["state"]
-    since = found.get("since")
-    facts = {
+def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
+    lang = language()
+    labels, state = PAGE_WORDS[lang], result["state"]
+    since = result.get("since")
+    params = {
         "since": f"{since.astimezone(zone):%Y-%m-%d %H:%M}" if since else "",
-        "seconds": found.get("seconds", 0),
+        "seconds": result.get("seconds", 0),
     }
     body = render_template(
         "hours/certificate.html",
-        words={**WORDS[spoken], **words},
+        words={**WORDS[lang], **labels},
         state=state,
-        more=words[f"{state}_more"].format_map(facts) if state else "",
-        certificate=found.get("certificate"),
-        printed_day=lambda iso: day(iso, spoken),
-        length=lambda minutes: length(minutes, spoken),
-        sex=lambda value: sex(value, spoken),
-        clocks=lambda spans: clock_times(spans, zone, spoken),
+        more=labels[f"{state}_more"].format_map(params) if state else "",
+        certificate=result.get("certificate"),
+        printed_day=lambda iso: day(iso, lang),
+        length=lambda minutes: length(minutes, lang),
+        sex=lambda value: sex(value, lang),
+        clocks=lambda spans: clock_times(spans, zone, lang),
     )
-    answer = make_response(body, _STATUS.get(state or "", 200))
-    answer.headers.update(_HEADERS)
-    answer.headers["Content-Language"] = "zh-CN" if spoken == "zh" else "en"
-    if facts["seconds"]:
-        answer.headers["Retry-After"] = str(facts["seconds"])
-    return answer
+    response = make_response(body, _STATUS.get(state or "", 200))
+    response.headers.update(_HEADERS)
+    response.headers["Content-Language"] = "zh-CN" if lang == "zh" else "en"
+    if params["seconds"]:
+        response.headers["Retry-After"] = str(params["seconds"])
+    return response

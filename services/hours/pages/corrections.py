@@ -1,4 +1,4 @@
-"""/my/corrections: ask for a correction of one's own hours, and see each step of it."""
+"""Pages under /my/corrections, where volunteers request and track corrections to their hours."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ _WIDE = ("/new", "/proof")
 
 
 def pages(context: Context) -> Pages:
-    """What I asked for, and a form to ask."""
+    """Build the request list, form and detail pages."""
     routes = Pages("corrections", __name__, url_prefix=HREF)
     take_files(routes, _WIDE)
     _list(routes, context.store)
@@ -37,11 +37,13 @@ def pages(context: Context) -> Pages:
 
 
 def take_files(routes: Pages, ends: tuple[str, ...]) -> None:
-    """Where a proof comes in, and nowhere else, a form may hold a whole photo and what is around
-    it; said before anything reads the form."""
+    """Raise the request size limit for paths ending in one of ``ends``.
+
+    Uses a URL preprocessor so that the limit is set before anything reads the form.
+    """
 
     @routes.url_value_preprocessor
-    def widen(endpoint: str | None, values: dict[str, Any] | None) -> None:
+    def raise_size_limit(endpoint: str | None, values: dict[str, Any] | None) -> None:
         if request.path.endswith(ends):
             request.max_content_length = LARGEST + 64 * 1024
 
@@ -50,102 +52,102 @@ def _list(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        """My requests, the latest first."""
-        found = filed_by_herself(
-            cursor(), LINES, by=current(), among=store.corrections, store=store
-        )
+        """List the caller's requests, newest first."""
+        page = filed_by_herself(cursor(), LINES, by=current(), among=store.corrections, store=store)
         return show(
             "hours/corrections.html",
-            title=t("我的更正申请", "My requests for correction"),
-            back=("/hours", t("我的时间", "My hours")),
-            items=found["items"],
-            next_href=onward(HREF, found["next_cursor"]),
+            title=t("我的更正申请", "My correction requests"),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=onward(HREF, page["next_cursor"]),
         )
 
 
 def _ask(routes: Pages, context: Context) -> None:
-    def file_it(form: Form, about: Document) -> Document:
-        """Nothing is filed where the proof could not be kept."""
-        asked = Asked(**form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **about)
+    def submit(form: Form, subject: Document) -> Document:
+        """Submit the request, validating the evidence first so that a bad file stores nothing."""
+        details = Asked(**form.load(CorrectionBody(exclude=("journal_id", "shift_id"))), **subject)
         upload = upload_of()
         if upload:
             upload = prepare_proof(upload)
-        filed = file_correction(asked, by=current(), context=context)
+        correction = file_correction(details, by=current(), context=context)
         if upload:
-            among = context.store.corrections
-            attach_proof(filed["_id"], upload, by=current(), among=among, context=context)
-        return filed
+            corrections = context.store.corrections
+            attach_proof(
+                correction["_id"], upload, by=current(), among=corrections, context=context
+            )
+        return correction
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
     def ask() -> Response:
-        """What is wrong or missing, with the right times."""
-        asked = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
-        stood = subject_of(*asked, by=current(), store=context.store)
-        form = Form({name: stood[name] for name in ("check_in_at", "check_out_at")})
-        about = {name: stood[name] for name in ("journal_id", "shift_id")}
-        if form.sent and form.attempt(lambda: file_it(form, about)):
+        """Request a correction to a wrong or missing entry."""
+        ids = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
+        original = subject_of(*ids, by=current(), store=context.store)
+        form = Form({name: original[name] for name in ("check_in_at", "check_out_at")})
+        subject = {name: original[name] for name in ("journal_id", "shift_id")}
+        if form.sent and form.attempt(lambda: submit(form, subject)):
             return done(
                 f"{HREF}/{form.result['_id']}",
-                "申请已提交，每一步都会通知您。",
-                "Your request was filed. You are told at each step.",
+                "申请已提交，办理进度会通知您。",
+                "Request submitted. We will notify you of its progress.",
             )
         return show(
             "hours/ask_correction.html",
-            title=t("申请更正", "Ask for a correction"),
+            title=t("申请更正", "Request a correction"),
             status=form.status,
-            back=("/hours", t("我的时间", "My hours")),
+            back=("/hours", t("我的时长", "My hours")),
             form=form,
-            stood=stood,
+            stood=original,
         )
 
 
 def _steps(routes: Pages, context: Context) -> None:
-    among = context.store.corrections
+    corrections = context.store.corrections
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     def one(key: str) -> Response:
-        """One request and each step of it."""
+        """Show a request and its progress."""
         return _shown(key, Form(), context)
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
     def proof(key: str) -> Response:
-        """The proof as a download."""
-        return as_download(proof_of(key, by=current(), among=among, store=context.store))
+        """Download the evidence."""
+        return as_download(proof_of(key, by=current(), among=corrections, store=context.store))
 
     _changes(routes, context)
 
 
 def _changes(routes: Pages, context: Context) -> None:
-    among = context.store.corrections
+    corrections = context.store.corrections
 
     @routes.post("/<string:key>/proof")
     @allow("volunteer")
     def attach(key: str) -> Response:
-        """Attach the proof, or another one instead."""
+        """Upload or replace the evidence."""
         form = Form()
         if form.attempt(
-            lambda: attach_proof(key, _needed(), by=current(), among=among, context=context)
+            lambda: attach_proof(key, _needed(), by=current(), among=corrections, context=context)
         ):
-            return done(f"{HREF}/{key}", "证明已上传。", "The proof was uploaded.")
+            return done(f"{HREF}/{key}", "证明已上传。", "Evidence uploaded.")
         return _shown(key, form, context)
 
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
     def withdraw(key: str) -> Response:
-        """Withdraw my request."""
+        """Withdraw the caller's request."""
         form = Form()
         if form.attempt(
-            lambda: withdraw_filed(key, by=current(), among=among, store=context.store)
+            lambda: withdraw_filed(key, by=current(), among=corrections, store=context.store)
         ):
             return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
         return _shown(key, form, context)
 
 
 def upload_of() -> Upload | None:
-    """The file of a form, or None where none was chosen."""
+    """Return the uploaded file, or None if no file was chosen."""
     file = request.files.get("file")
     if not file or not file.filename:
         return None
@@ -160,13 +162,13 @@ def _needed() -> Upload:
 
 def _shown(key: str, form: Form, context: Context) -> Response:
     store = context.store
-    found = one_filed(key, by=current(), among=store.corrections, context=context)
+    correction = one_filed(key, by=current(), among=store.corrections, context=context)
     return show(
         "hours/correction.html",
-        title=found["activity_title"],
+        title=correction["activity_title"],
         status=form.status,
-        back=(HREF, t("我的更正申请", "My requests for correction")),
+        back=(HREF, t("我的更正申请", "My correction requests")),
         form=form,
-        one=found,
-        mine=found["filed_by"] == current().volunteer_id,
+        one=correction,
+        mine=correction["filed_by"] == current().volunteer_id,
     )

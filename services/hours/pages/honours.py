@@ -1,4 +1,4 @@
-"""/stars and /honours: what somebody reached and was given, beside her hours."""
+"""A volunteer's own star rating (/stars) and honours, training and evaluations (/honours)."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ from shared.web import allow, current
 
 
 def stars(context: Context) -> Pages:
-    """My star, how far the next one is, and applying where that is asked for."""
+    """Build the star rating page and its application route."""
     routes = Pages("stars", __name__, url_prefix="/stars")
 
     @routes.get("")
@@ -28,13 +28,13 @@ def stars(context: Context) -> Pages:
     @routes.post("/apply")
     @allow("volunteer")
     def apply() -> Response:
-        """Apply for the star my service reaches."""
+        """Apply for the star rating the caller qualifies for."""
         form, by = Form(), current()
         if form.attempt(lambda: file(STARS, {}, by=by, context=context)):
             return done(
                 "/stars",
                 "申请已提交，审核结果会通知您。",
-                "You have applied. You will be told what was decided.",
+                "Application submitted. We will notify you of the decision.",
             )
         return _stars(form, context)
 
@@ -42,27 +42,28 @@ def stars(context: Context) -> Pages:
 
 
 def honours(context: Context) -> Pages:
-    """My honours, trainings and evaluations: all that order 67 has recorded of a person."""
+    """Build the page listing the caller's honours, training and evaluations."""
     routes = Pages("honours", __name__, url_prefix="/honours")
 
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        """The latest of each kind; ``?kind=`` pages through one of them."""
+        """Show the latest records of each kind, or paginate one kind with ``?kind=``."""
         by, kind = current(), request.args.get("kind", "")
         kinds = {kind: RECORDS[kind]} if kind in RECORDS else RECORDS
         after = cursor() if kind in RECORDS else None
-        found = {
-            name: hers(one, after, LINES, by=by, context=context) for name, one in kinds.items()
+        records = {
+            name: hers(record_kind, after, LINES, by=by, context=context)
+            for name, record_kind in kinds.items()
         }
         return show(
             "hours/honours.html",
-            title=t("荣誉、培训与评价", "Honours, trainings, evaluations"),
-            back=("/hours", t("我的时间", "My hours")),
-            found=found,
+            title=t("荣誉、培训与评价", "Honours, training and evaluations"),
+            back=("/hours", t("我的时长", "My hours")),
+            found=records,
             onward={
-                name: onward(f"/honours?kind={name}", one["next_cursor"])
-                for name, one in found.items()
+                name: onward(f"/honours?kind={name}", page["next_cursor"])
+                for name, page in records.items()
             },
         )
 
@@ -75,9 +76,9 @@ def _stars(form: Form, context: Context) -> Response:
     star = star_by_rules(by.volunteer_id, account, today, store=context.store)
     return show(
         "hours/stars.html",
-        title=t("我的星级", "My star"),
+        title=t("我的星级", "My star rating"),
         status=form.status,
-        back=("/hours", t("我的时间", "My hours")),
+        back=("/hours", t("我的时长", "My hours")),
         form=form,
         balance=balance_of(by.volunteer_id, today, store=context.store),
         star=star,

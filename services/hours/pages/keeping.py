@@ -1,4 +1,4 @@
-"""Keep for a while what takes long to count: many readers then cost no more than one."""
+"""An in-process, time-limited cache for statistics that are expensive to compute."""
 
 from collections.abc import Callable, Hashable
 from datetime import datetime, timedelta
@@ -11,49 +11,49 @@ _MOST = 200
 
 
 class Counted(NamedTuple):
-    """What was counted, and when."""
+    """A cached value and the time it was computed."""
 
     found: Any
     at: datetime
 
 
 class Kept:
-    """What this process counted within ``lasting``, by what it is about; at most 200.
+    """A cache of up to 200 values, each fresh for ``lasting``.
 
-    One thread counts; those beside it get what was counted before, no older than twice the time,
-    or wait for it.
+    Only one thread recomputes a key. Other threads get the stale value if it is less than twice
+    ``lasting`` old, and otherwise wait.
     """
 
     def __init__(self, clock: Clock, lasting: timedelta) -> None:
-        self._clock, self._lasting = clock, lasting
-        self._known: dict[Hashable, Counted] = {}
-        self._turns: dict[Hashable, Lock] = {}
+        self._clock, self._ttl = clock, lasting
+        self._entries: dict[Hashable, Counted] = {}
+        self._locks: dict[Hashable, Lock] = {}
 
     def of(self, key: Hashable, count: Callable[[], Any]) -> Counted:
-        """What ``count`` says, now or a little while ago."""
-        now, known = self._clock(), self._known.get(key)
-        if known and self._stands(known, now):
-            return known
-        turn = self._turns.setdefault(key, Lock())
-        if known and self._stands(known, now, times=2):
-            if not turn.acquire(blocking=False):
-                return known
+        """Return the cached entry for ``key``, calling ``count`` if it is missing or expired."""
+        now, entry = self._clock(), self._entries.get(key)
+        if entry and self._stands(entry, now):
+            return entry
+        lock = self._locks.setdefault(key, Lock())
+        if entry and self._stands(entry, now, times=2):
+            if not lock.acquire(blocking=False):
+                return entry
         else:
-            turn.acquire()
+            lock.acquire()
         try:
             return self._counted(key, count, now)
         finally:
-            turn.release()
+            lock.release()
 
     def _counted(self, key: Hashable, count: Callable[[], Any], now: datetime) -> Counted:
-        meanwhile = self._known.get(key)
-        if meanwhile and self._stands(meanwhile, now):
-            return meanwhile
-        if len(self._known) >= _MOST:
-            self._known.clear()
-            self._turns.clear()
-        counted = self._known[key] = Counted(count(), now)
-        return counted
+        cached = self._entries.get(key)
+        if cached and self._stands(cached, now):
+            return cached
+        if len(self._entries) >= _MOST:
+            self._entries.clear()
+            self._locks.clear()
+        entry = self._entries[key] = Counted(count(), now)
+        return entry
 
-    def _stands(self, known: Counted, now: datetime, times: int = 1) -> bool:
-        return timedelta() <= now - known.at < self._lasting * times
+    def _stands(self, entry: Counted, now: datetime, times: int = 1) -> bool:
+        return timedelta() <= now - entry.at < self._ttl * times

@@ -1,4 +1,4 @@
-"""/hours/long-days: days over the limit, what waits for approval of them, and what was decided."""
+"""The page /hours/long-days: a volunteer's hours over the daily limit and their approval status."""
 
 from flask import Response
 
@@ -12,20 +12,20 @@ HREF = "/hours/long-days"
 
 
 def pages(store: Store) -> Pages:
-    """My own long days, the latest first."""
+    """Build the page listing the caller's extra hours, newest first."""
     routes = Pages("long_days", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        """Each day with its services and decisions."""
-        found = long_days_of(current().volunteer_id, cursor(), LINES, store=store)
+        """Show each day with its attendances and decisions."""
+        page = long_days_of(current().volunteer_id, cursor(), LINES, store=store)
         return show(
             "hours/long_days.html",
-            title=t("超过每日上限的日子", "Days over the daily limit"),
-            back=("/hours", t("我的时间", "My hours")),
-            items=found["items"],
-            next_href=onward(HREF, found["next_cursor"]),
+            title=t("超限时长", "Extra hours"),
+            back=("/hours", t("我的时长", "My hours")),
+            items=page["items"],
+            next_href=onward(HREF, page["next_cursor"]),
         )
 
     return routes

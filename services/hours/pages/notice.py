@@ -1,4 +1,4 @@
-"""/notice: what stands in public notice, and objections to it."""
+"""Pages under /notice: hours on public notice, and objections to them."""
 
 from flask import Response, request
 
@@ -18,37 +18,37 @@ HREF = "/notice"
 
 
 def pages(context: Context) -> Pages:
-    """The list of an organisation, one line of it with the form to object, and my objections."""
+    """Build the public notice list, the objection form and the caller's objections."""
     routes = Pages("notice", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("volunteer")
     def board() -> Response:
-        """My organisation's by default; ``?organisation_id=`` another one of the same line."""
-        asked = request.args.get("organisation_id") or None
-        found = public_notice(asked, cursor(), LINES, by=current(), context=context)
-        path = f"{HREF}?organisation_id={asked}" if asked else HREF
+        """Show the public notice of the caller's organisation, or of ``?organisation_id=``."""
+        organisation_id = request.args.get("organisation_id") or None
+        page = public_notice(organisation_id, cursor(), LINES, by=current(), context=context)
+        path = f"{HREF}?organisation_id={organisation_id}" if organisation_id else HREF
         return show(
             "hours/notice.html",
             title=t("公示名单", "Public notice"),
-            items=found["items"],
-            chosen=asked,
+            items=page["items"],
+            chosen=organisation_id,
             units=_units(context.store),
-            next_href=onward(path, found["next_cursor"]),
+            next_href=onward(path, page["next_cursor"]),
             first_href=path if cursor() else "",
         )
 
     @routes.get("/objections")
     @allow("volunteer")
     def objections() -> Response:
-        """What I objected to, and what became of it."""
-        found = hers(OBJECTIONS, cursor(), LINES, by=current(), context=context)
+        """List the caller's objections and their outcomes."""
+        page = hers(OBJECTIONS, cursor(), LINES, by=current(), context=context)
         return show(
             "hours/objections.html",
             title=t("我提出的异议", "My objections"),
             back=(HREF, t("公示名单", "Public notice")),
-            items=found["items"],
-            next_href=onward(f"{HREF}/objections", found["next_cursor"]),
+            items=page["items"],
+            next_href=onward(f"{HREF}/objections", page["next_cursor"]),
         )
 
     _object(routes, context)
@@ -56,33 +56,33 @@ def pages(context: Context) -> Pages:
 
 
 def _units(store: Store) -> list[Document]:
-    """Her organisation and those above it, the nearest first."""
+    """Return the caller's organisation and its ancestors, nearest first."""
     person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
     ids = person["organisation_path"].strip("/").split("/")
-    found = store.copies.organisations(ids)
-    return [found[key] for key in reversed(ids) if key in found]
+    organisations = store.copies.organisations(ids)
+    return [organisations[key] for key in reversed(ids) if key in organisations]
 
 
 def _object(routes: Pages, context: Context) -> None:
     @routes.route("/<string:journal_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def object_to(journal_id: str) -> Response:
-        """Say why a line is wrong; it is held until a coordinator has decided."""
+        """Object to an entry, which holds it until a coordinator decides."""
         by, form = current(), Form()
 
         def act() -> None:
-            why = form.load(type(filing(OBJECTIONS))(only=("reason",)))
-            file(OBJECTIONS, {"journal_id": journal_id, **why}, by=by, context=context)
+            body = form.load(type(filing(OBJECTIONS))(only=("reason",)))
+            file(OBJECTIONS, {"journal_id": journal_id, **body}, by=by, context=context)
 
         if form.sent and form.attempt(act):
             return done(
                 f"{HREF}/objections",
                 "异议已提交，处理结果会通知您。",
-                "Your objection was filed. You will be told what was decided.",
+                "Objection submitted. We will notify you of the decision.",
             )
         return show(
             "hours/objection.html",
-            title=t("提出异议", "Object"),
+            title=t("提出异议", "Raise an objection"),
             status=form.status,
             back=(HREF, t("公示名单", "Public notice")),
             form=form,

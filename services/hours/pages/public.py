@@ -1,4 +1,4 @@
-"""/public: the figures everybody may see, and the piece of them the front page shows."""
+"""The public statistics page, /public, and its fragment for the home page."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -10,6 +10,7 @@ from services.hours.context import Context
 from services.hours.pages.keeping import Kept
 from services.hours.pages.reading import on_month, since_begun
 from services.hours.views.public_figures import public_figures
+from shared.english import agree
 from shared.pages import Pages, fragment, show, t
 from shared.pages.words import minutes
 from shared.web import allow
@@ -18,40 +19,46 @@ _LASTING = timedelta(minutes=1)
 
 
 def pages(context: Context) -> Pages:
-    """The page and the piece; both from one count a minute, however many look."""
-    routes, kept = Pages("public", __name__), Kept(context.clock, _LASTING)
+    """Build the page and the fragment, which share statistics cached for one minute."""
+    routes, cache = Pages("public", __name__), Kept(context.clock, _LASTING)
 
-    def lately() -> dict[str, Any]:
+    def load_statistics() -> dict[str, Any]:
         now = context.clock().astimezone(context.zone)
-        found: dict[str, Any] = kept.of(
+        statistics: dict[str, Any] = cache.of(
             (now.year, now.month), lambda: public_figures(now, store=context.store)
         ).found
-        return found
+        return statistics
 
     @routes.get("/public")
     @allow("public")
     def page() -> Response:
-        """This month, the last twelve, people, teams, honours."""
-        found = lately()
+        """Show hours for the last twelve months, and volunteers, teams and honours."""
+        statistics = load_statistics()
         return show(
             "hours/public.html",
-            title=t("公开数字", "Public figures"),
+            title=t("数据公开", "Public statistics"),
             bars=since_begun(
-                [(on_month(one["month"]), one["minutes"], _text(one)) for one in found["months"]]
+                [
+                    (on_month(month["month"]), month["minutes"], _text(month))
+                    for month in statistics["months"]
+                ]
             ),
-            **found,
+            **statistics,
         )
 
     @routes.get("/hours/parts/public")
     @allow("public")
     def part() -> Response:
-        """The same, small."""
-        found = lately()
-        return fragment("hours/parts/public.html", **found)
+        """Render the statistics fragment."""
+        statistics = load_statistics()
+        return fragment("hours/parts/public.html", **statistics)
 
     return routes
 
 
 def _text(month: Mapping[str, Any]) -> str:
-    times = t(f"{month['attendances']:,} 人次", f"{month['attendances']:,} ×")
-    return f"{minutes(month['minutes'])} · {times}"
+    attendances = t(
+        f"{month['attendances']:,} 人次",
+        agree(f"{month['attendances']:,} attendance[s]", month["attendances"]),
+    )
+    return f"{minutes(month['minutes'])} · {attendances}"

@@ -1,4 +1,4 @@
-"""What the pages of the hour bank read of an address, and words they share."""
+"""Helpers shared by the hours pages: pagination, chart labels and check-in method names."""
 
 from datetime import date
 from itertools import dropwhile
@@ -12,44 +12,44 @@ LINES = 20
 
 WAYS = {
     "qr": Both("扫码", "QR code"),
-    "code": Both("六位数", "six digits"),
+    "code": Both("签到码", "check-in code"),
     "location": Both("定位", "location"),
     "roll_call": Both("点名", "roll call"),
-    "walk_in": Both("现场登记", "on the spot"),
-    "offline": Both("离线记录，后上传", "offline, sent later"),
-    "correction": Both("更正", "by correction"),
-    "back_entry": Both("事后补录", "entered afterwards"),
-    "system": Both("系统代为签退", "by the system"),
+    "walk_in": Both("现场报名", "walk-in"),
+    "offline": Both("离线记录，后上传", "offline, uploaded later"),
+    "correction": Both("更正", "correction"),
+    "back_entry": Both("事后补录", "back-entry"),
+    "system": Both("系统自动签退", "automatic"),
 }
 
 
 Bar = tuple[str, int, str]
-"""Of a picture: its label, the number, and the number as people read it."""
+"""A chart bar: (label, value, formatted value)."""
 
 
 def since_begun(bars: list[Bar]) -> list[Bar]:
-    """Without the months before the first service."""
+    """Drop the leading months that have no hours."""
     return list(dropwhile(lambda bar: not bar[1], bars))
 
 
-def on_month(written: str) -> str:
-    """ "2026-10" as 10月 · Oct; with the year where it is another one."""
-    first = date.fromisoformat(f"{written}-01")
-    other = first.year != now().astimezone(zone()).year
-    year = t(f"{first.year}年", f" {first.year}") if other else ""
+def on_month(year_month: str) -> str:
+    """Format "2026-10" as 10月 or Oct, adding the year unless it is the current one."""
+    first = date.fromisoformat(f"{year_month}-01")
+    is_other_year = first.year != now().astimezone(zone()).year
+    year = t(f"{first.year}年", f" {first.year}") if is_other_year else ""
     return t(f"{year}{first.month}月", f"{first:%b}{year}")
 
 
 def cursor() -> str | None:
-    """Where a list goes on; None at its beginning."""
+    """Return the request's pagination cursor, or None on the first page."""
     return request.args.get("cursor") or None
 
 
-def onward(path: str, further: str | None) -> str:
-    """The address of the next page of a list, "" where there is none."""
-    return f"{path}{'&' if '?' in path else '?'}cursor={further}" if further else ""
+def onward(path: str, next_cursor: str | None) -> str:
+    """Return the URL of a list's next page, or an empty string on the last page."""
+    return f"{path}{'&' if '?' in path else '?'}cursor={next_cursor}" if next_cursor else ""
 
 
 def way(key: str) -> str:
-    """How somebody was checked in or out, in words; a way nobody has named is called as it is."""
+    """Return the label of a check-in or check-out method, falling back to its key."""
     return str(WAYS.get(key, key))

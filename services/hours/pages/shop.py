@@ -1,4 +1,4 @@
-"""/shop: goods for time currency. Reserving is asked once, and given back whole."""
+"""Pages under /shop, where volunteers redeem time credits for rewards and cancel reservations."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ _MINE = f"{HREF}/reservations"
 
 
 def pages(context: Context) -> Pages:
-    """What I can have, what I reserved, and reserving and giving back."""
+    """Build the reward and reservation lists, and the reserve and cancel actions."""
     routes = Pages("shop", __name__, url_prefix=HREF)
     _look(routes, context)
     _take(routes, context)
@@ -33,13 +33,13 @@ def _look(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def offers() -> Response:
-        """What is on offer now, and what waits to be fetched."""
+        """List the available rewards and the reservations awaiting collection."""
         return _shown(Form(), context)
 
     @routes.get("/reservations")
     @allow("volunteer")
     def mine() -> Response:
-        """All I ever reserved, the latest first."""
+        """List the caller's reservations, newest first."""
         return _reserved(Form(), context.store)
 
 
@@ -47,7 +47,7 @@ def _take(routes: Pages, context: Context) -> None:
     @routes.post("/<string:offer_id>/reserve")
     @allow("volunteer")
     def reserve(offer_id: str) -> Response:
-        """Reserve a piece at the price that was shown."""
+        """Reserve a reward at the displayed price."""
         by, form = current(), Form()
 
         def act() -> Any:
@@ -58,54 +58,54 @@ def _take(routes: Pages, context: Context) -> None:
             return done(
                 f"{_MINE}#r-{form.result['_id']}",
                 "兑换成功。领取时请出示兑换码。",
-                "It is reserved for you. Show the code when you fetch it.",
+                "Reward reserved. Show the code when you collect it.",
             )
         return _shown(form, context)
 
     @routes.post("/reservations/<string:reservation_id>/give-back")
     @allow("volunteer")
     def back(reservation_id: str) -> Response:
-        """Give my reservation back until it is handed over."""
+        """Cancel the caller's uncollected reservation for a full refund."""
         by, form = current(), Form()
         if form.attempt(lambda: give_back(reservation_id, by=by, context=context)):
             return done(
                 _MINE,
                 "已退回，时间币已回到您的账户。",
-                "It was given back: the time is in your wallet again.",
+                "Reservation cancelled. Your time credits have been refunded.",
             )
         return _reserved(form, context.store)
 
 
 def _shown(form: Form, context: Context) -> Response:
     by, today = current(), context.today
-    found = offers_for(by, cursor(), LINES, context=context)
+    page = offers_for(by, cursor(), LINES, context=context)
     wallet = wallet_of(by.volunteer_id, today, store=context.store)
-    served = balance_of(by.volunteer_id, today, store=context.store)["minutes"]
-    waits = {"volunteer_id": by.volunteer_id, "status": RESERVED}
-    waiting = context.store.reservations.latest(waits, None, LINES)
+    total_minutes = balance_of(by.volunteer_id, today, store=context.store)["minutes"]
+    query = {"volunteer_id": by.volunteer_id, "status": RESERVED}
+    uncollected = context.store.reservations.latest(query, None, LINES)
     return show(
         "hours/shop.html",
-        title=t("兑换", "Shop"),
+        title=t("兑换", "Rewards"),
         status=form.status,
-        back=("/hours", t("我的时间", "My hours")),
+        back=("/hours", t("我的时长", "My hours")),
         form=form,
-        offers=found["items"],
-        next_href=onward(HREF, found["next_cursor"]),
+        offers=page["items"],
+        next_href=onward(HREF, page["next_cursor"]),
         first_href=HREF if request.args.get("cursor") else "",
         wallet=wallet,
-        missing=max(0, wallet["redeem_from"] - served),
-        waiting=waiting,
+        missing=max(0, wallet["redeem_from"] - total_minutes),
+        waiting=uncollected,
     )
 
 
 def _reserved(form: Form, store: Store) -> Response:
-    found = reservations_by(current(), cursor(), LINES, store=store)
+    page = reservations_by(current(), cursor(), LINES, store=store)
     return show(
         "hours/reservations.html",
-        title=t("我的兑换", "What I reserved"),
+        title=t("我的兑换", "My reservations"),
         status=form.status,
-        back=(HREF, t("兑换", "Shop")),
+        back=(HREF, t("兑换", "Rewards")),
         form=form,
-        items=found["items"],
-        next_href=onward(_MINE, found["next_cursor"]),
+        items=page["items"],
+        next_href=onward(_MINE, page["next_cursor"]),
     )

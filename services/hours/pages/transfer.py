@@ -1,4 +1,4 @@
-"""/hours/transfer: another organisation keeps and certifies my record, with my consent."""
+"""The /hours/transfer page, where a volunteer moves their records to another organisation."""
 
 from typing import Any
 
@@ -18,13 +18,13 @@ _MOST_FOUND, _MOST = 20, 200
 
 
 def pages(context: Context) -> Pages:
-    """What I asked for, asking for more, and taking it back."""
+    """Build the routes to list, submit and withdraw transfer requests."""
     routes = Pages("transfer", __name__, url_prefix=HREF)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("volunteer")
     def ask() -> Response:
-        """Asking is the consent; it waits for the receiving organisation."""
+        """Request a transfer. Submitting gives consent; the receiving organisation then decides."""
         by, form = current(), Form({"q": request.args.get("q", "")})
 
         def act() -> None:
@@ -34,19 +34,19 @@ def pages(context: Context) -> Pages:
             return done(
                 HREF,
                 "已提交，对方组织答复后会通知您。",
-                "It was asked for. You are told when the organisation answers.",
+                "Request sent. We will notify you when the organisation replies.",
             )
         return _shown(form, context)
 
     @routes.post("/<string:transfer_id>/withdraw")
     @allow("volunteer")
     def withdraw(transfer_id: str) -> Response:
-        """Take back what I asked for."""
+        """Withdraw the caller's request."""
         by, form, step = current(), Form(), TRANSFERS.step("withdraw")
         if form.attempt(
             lambda: take(step, transfer_id, {}, kind=TRANSFERS, by=by, context=context)
         ):
-            return done(HREF, "已撤回。", "It was withdrawn.")
+            return done(HREF, "已撤回。", "Request withdrawn.")
         return _shown(form, context)
 
     return routes
@@ -54,10 +54,10 @@ def pages(context: Context) -> Pages:
 
 def _shown(form: Form, context: Context) -> Response:
     store, by = context.store, current()
-    me, wanted = by.volunteer_id, request.values.get("q", "").strip()[:100]
+    volunteer_id, search_term = by.volunteer_id, request.values.get("q", "").strip()[:100]
     rows = hers(TRANSFERS, None, _MOST, by=by, context=context)["items"]
-    recorded = {row["_id"]: row["minutes"] for row in store.served_by.organisations(me)}
-    keepers = {key: store.cases.keeper(me, key) for key in recorded}
+    recorded = {row["_id"]: row["minutes"] for row in store.served_by.organisations(volunteer_id)}
+    custodians = {key: store.cases.keeper(volunteer_id, key) for key in recorded}
     # Records of a merged organisation cannot return to it, and a pending request comes first.
     blocked = {
         *store.cases.successors(),
@@ -65,25 +65,28 @@ def _shown(form: Form, context: Context) -> Response:
     }
     ids = {
         *recorded,
-        *keepers.values(),
+        *custodians.values(),
         *(row[end] for row in rows for end in ("from_id", "to_id")),
     }
-    names = {one["_id"]: one["name"] for one in store.copies.organisations(ids).values()}
-    found = store.copies.organisations_named(wanted, _MOST_FOUND) if wanted else []
+    names = {
+        organisation["_id"]: organisation["name"]
+        for organisation in store.copies.organisations(ids).values()
+    }
+    matches = store.copies.organisations_named(search_term, _MOST_FOUND) if search_term else []
     return show(
         "hours/transfer_record.html",
-        title=t("转移我的服务记录", "Take my record to another organisation"),
+        title=t("转移我的服务记录", "Transfer my service records"),
         status=form.status,
-        back=("/honours", t("荣誉、培训与评价", "Honours, trainings, evaluations")),
+        back=("/honours", t("荣誉、培训与评价", "Honours, training and evaluations")),
         form=form,
-        wanted=wanted,
+        wanted=search_term,
         sources=[(key, f"{names.get(key, key)} · {minutes(recorded[key])}") for key in recorded],
         elsewhere=[
-            (key, names.get(key, key), names.get(keeper, keeper))
-            for key, keeper in keepers.items()
-            if keeper != key and key not in blocked
+            (key, names.get(key, key), names.get(custodian, custodian))
+            for key, custodian in custodians.items()
+            if custodian != key and key not in blocked
         ],
-        receivers=[(one["_id"], one["name"]) for one in found],
+        receivers=[(organisation["_id"], organisation["name"]) for organisation in matches],
         items=[_line(row, names) for row in rows],
     )
 

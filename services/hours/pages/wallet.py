@@ -1,6 +1,7 @@
-"""/hours/currency: the time currency. What is in the wallet, giving it away, and its statement.
+"""Time credit pages under /hours/currency: wallet, statement, donations and transfers.
 
-Nothing undoes a gift, so each is asked once, with who would receive it."""
+Gifts cannot be undone, so each has a confirmation page that names the recipient.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -32,7 +33,7 @@ Whom = Callable[[dict[str, Any]], Receiver]
 
 
 def pages(context: Context) -> Pages:
-    """My wallet, my teams', donations and transfers."""
+    """Build the wallet, team wallet, donation and transfer pages."""
     routes = Pages("purse", __name__, url_prefix=HREF)
     _wallet(routes, context)
     _teams(routes, context)
@@ -44,17 +45,17 @@ def _wallet(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        """What my wallet holds, and what moved it."""
-        me = current().volunteer_id
-        found = _statement(volunteer_wallet(me), context)
+        """Show the caller's balance and transactions."""
+        volunteer_id = current().volunteer_id
+        statement = _statement(volunteer_wallet(volunteer_id), context)
         today = context.today
         return show(
             "hours/wallet.html",
-            title=t("时间币", "Time currency"),
-            back=("/hours", t("我的时间", "My hours")),
-            wallet=wallet_of(me, today, store=context.store),
-            items=found["items"],
-            next_href=onward(HREF, found["next_cursor"]),
+            title=t("时间币", "Time credits"),
+            back=("/hours", t("我的时长", "My hours")),
+            wallet=wallet_of(volunteer_id, today, store=context.store),
+            items=statement["items"],
+            next_href=onward(HREF, statement["next_cursor"]),
             first_href=HREF if cursor() else "",
         )
 
@@ -63,28 +64,30 @@ def _teams(routes: Pages, context: Context) -> None:
     @routes.route("/teams/<string:team_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def team(team_id: str) -> Response:
-        """What a team of mine was given; its leader donates it to its organisation."""
+        """Show a team's wallet, which its leader can donate to the organisation."""
         by, form = current(), Form()
-        found = must_reach_team(team_id, by, store=context.store)
-        into = (context.store.copies.organisation(found["organisation_id"]) or {}).get("name", "")
+        team_record = must_reach_team(team_id, by, store=context.store)
+        organisation_name = (
+            context.store.copies.organisation(team_record["organisation_id"]) or {}
+        ).get("name", "")
 
         def give(body: dict[str, Any]) -> None:
             donate_for_team(team_id, **body, by=by, context=context)
 
-        def asked(_: dict[str, Any]) -> Receiver:
-            return Receiver(into)
+        def find_recipient(_: dict[str, Any]) -> Receiver:
+            return Receiver(organisation_name)
 
-        if answer := _step(form, Gift(), give, asked, f"{HREF}/teams/{team_id}"):
-            return answer
+        if response := _step(form, Gift(), give, find_recipient, f"{HREF}/teams/{team_id}"):
+            return response
         lines = _statement(team_wallet(team_id), context)
         return show(
             "hours/team_wallet.html",
-            title=found["name"],
+            title=team_record["name"],
             status=form.status,
-            back=(HREF, t("时间币", "Time currency")),
+            back=(HREF, t("时间币", "Time credits")),
             form=form,
             wallet=team_wallet_of(team_id, by, store=context.store),
-            into=into,
+            into=organisation_name,
             items=lines["items"],
             next_href=onward(f"{HREF}/teams/{team_id}", lines["next_cursor"]),
         )
@@ -94,79 +97,81 @@ def _gifts(routes: Pages, context: Context) -> None:
     @routes.route("/donate", methods=["GET", "POST"])
     @allow("volunteer")
     def donate() -> Response:
-        """Donate to my organisation's pool, or to a team of mine."""
+        """Donate to the caller's organisation or one of their teams."""
         by, form = current(), Form()
 
         def give(body: dict[str, Any]) -> None:
             donate_minutes(**body, by=by, context=context)
 
-        def asked(body: dict[str, Any]) -> Receiver:
+        def find_recipient(body: dict[str, Any]) -> Receiver:
             return receiver_of_donation(body["team_id"], by, store=context.store)
 
-        answer = _step(form, DonationBody(), give, asked, HREF)
-        return answer or _form("donate", t("捐赠时间币", "Donate time currency"), form, context)
+        response = _step(form, DonationBody(), give, find_recipient, HREF)
+        return response or _form("donate", t("捐赠时间币", "Donate time credits"), form, context)
 
     @routes.route("/transfer", methods=["GET", "POST"])
     @allow("volunteer")
     def transfer() -> Response:
-        """Transfer to another volunteer by her number."""
+        """Transfer time credits to another volunteer by volunteer number."""
         by, form = current(), Form()
 
         def give(body: dict[str, Any]) -> None:
             transfer_minutes(**body, by=by, context=context)
 
-        def asked(body: dict[str, Any]) -> Receiver:
+        def find_recipient(body: dict[str, Any]) -> Receiver:
             count_attempt(RECEIVERS, by.volunteer_id, store=context.store, at=context.clock())
             return receiver_by_number(body["number"], by, store=context.store)
 
-        answer = _step(form, TransferBody(), give, asked, HREF)
+        response = _step(form, TransferBody(), give, find_recipient, HREF)
         title = t("转给另一位志愿者", "Transfer to another volunteer")
-        return answer or _form("transfer", title, form, context)
+        return response or _form("transfer", title, form, context)
 
 
-def _step(form: Form, schema: Gift, give: Act, asked: Whom, back: str) -> Response | None:
-    """What comes after the form was sent: the question with who receives, or the gift when that
-    was answered; None where the form is to be shown."""
+def _step(form: Form, schema: Gift, give: Act, find_recipient: Whom, back: str) -> Response | None:
+    """Show the confirmation page for a submitted gift, or send the gift once confirmed.
+
+    Returns None if the form should be displayed instead.
+    """
     if not form.sent:
         return None
-    sure = "sure" in request.form
+    confirmed = "sure" in request.form
 
-    def look() -> tuple[Receiver, int]:
+    def process() -> tuple[Receiver, int]:
         body = form.load(schema)
-        receiver = asked(body)
-        if sure:
+        receiver = find_recipient(body)
+        if confirmed:
             give(body)
         return receiver, body["minutes"]
 
-    if not form.attempt(look):
+    if not form.attempt(process):
         return None
-    if sure:
-        return done(back, "已送出，谢谢您。", "It was given. Thank you.")
-    kept = {name: request.form.get(name, "") for name in schema.fields}
+    if confirmed:
+        return done(back, "已送出，谢谢您。", "Time credits sent. Thank you.")
+    hidden_fields = {name: request.form.get(name, "") for name in schema.fields}
     return show(
         "hours/sure.html",
         title=t("请确认", "Please confirm"),
         receiver=form.result[0],
         gift=form.result[1],
-        kept=kept,
-        back=(back, t("不送了", "Do not give it")),
+        kept=hidden_fields,
+        back=(back, t("取消", "Cancel")),
     )
 
 
 def _form(kind: str, title: str, form: Form, context: Context) -> Response:
-    me = current().volunteer_id
-    wallet = wallet_of(me, context.clock().date(), store=context.store)
-    person = context.store.copies.person(me) or {}
-    home = context.store.copies.organisation(person.get("organisation_id", "")) or {}
+    volunteer_id = current().volunteer_id
+    wallet = wallet_of(volunteer_id, context.clock().date(), store=context.store)
+    person = context.store.copies.person(volunteer_id) or {}
+    organisation = context.store.copies.organisation(person.get("organisation_id", "")) or {}
     return show(
         f"hours/{kind}.html",
         title=title,
         status=form.status,
-        back=(HREF, t("时间币", "Time currency")),
+        back=(HREF, t("时间币", "Time credits")),
         form=form,
         wallet=wallet,
-        teams=[(one["team_id"], one["name"]) for one in wallet["teams"]],
-        home=home.get("name", ""),
+        teams=[(team["team_id"], team["name"]) for team in wallet["teams"]],
+        home=organisation.get("name", ""),
     )
 
 

@@ -1,32 +1,32 @@
-/* While a large export is made: how many rows stand in it. The file itself comes as the answer. */
+/* Poll and display the row count of a running export. The file arrives as the form's response. */
 (function () {
   "use strict";
-  var room = document.getElementById("export-progress");
+  var progress = document.getElementById("export-progress");
   var form = document.getElementById("export-form");
-  if (!room || !form) { return; }
-  var asking = null;
-  function say(text) { room.hidden = false; room.textContent = text; }
-  function ask() {
-    var road = new XMLHttpRequest();
-    road.open("GET", "/office/reports/export/now");
-    road.setRequestHeader("Accept", "application/json");
-    road.onload = function () {
-      var told;
-      try { told = JSON.parse(road.responseText); } catch (broken) { return; }
-      if (!told.made) {
-        say(room.getAttribute("data-rows").replace("{rows}", told.rows));
-      } else if (room.getAttribute("data-begun")) {
-        window.clearInterval(asking);
-        say(room.getAttribute("data-made"));
+  if (!progress || !form) { return; }
+  var timer = null;
+  function showStatus(text) { progress.hidden = false; progress.textContent = text; }
+  function poll() {
+    var xhr = new XMLHttpRequest();
+    xhr.open("GET", "/office/reports/export/now");
+    xhr.setRequestHeader("Accept", "application/json");
+    xhr.onload = function () {
+      var state;
+      try { state = JSON.parse(xhr.responseText); } catch (error) { return; }
+      if (!state.made) {
+        showStatus(progress.getAttribute("data-rows").replace("{rows}", state.rows));
+      } else if (progress.getAttribute("data-begun")) {
+        window.clearInterval(timer);
+        showStatus(progress.getAttribute("data-made"));
       }
-      if (!told.made) { room.setAttribute("data-begun", "1"); }
+      if (!state.made) { progress.setAttribute("data-begun", "1"); }
     };
-    road.send();
+    xhr.send();
   }
   form.addEventListener("submit", function () {
-    window.clearInterval(asking);
-    room.removeAttribute("data-begun");
-    say(room.getAttribute("data-wait"));
-    asking = window.setInterval(ask, 1000);
+    window.clearInterval(timer);
+    progress.removeAttribute("data-begun");
+    showStatus(progress.getAttribute("data-wait"));
+    timer = window.setInterval(poll, 1000);
   });
 })();

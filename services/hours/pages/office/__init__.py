@@ -1,4 +1,4 @@
-"""The office's pages: what coordinators decide, set, record and report."""
+"""Staff pages under /office: approvals, settings, records and reports."""
 
 from services.hours import cases
 from services.hours.pages.office import (
@@ -49,6 +49,6 @@ _SUBJECTS = (
 
 
 def routes(desk: Desk) -> list[Pages]:
-    """All of them."""
+    """Return all office page blueprints."""
     kinds = [pages(kind, desk, path) for path, kind in cases.PAGES.items()]
-    return [*kinds, *records.pages(desk), *(subject.pages(desk) for subject in _SUBJECTS)]
+    return [*kinds, *records.pages(desk), *(module.pages(desk) for module in _SUBJECTS)]

@@ -1,4 +1,4 @@
-"""Long days: what is over the daily limit waits for the organisation above."""
+"""Office pages where a parent organisation approves hours over the daily limit."""
 
 from datetime import date
 from typing import Any
@@ -24,37 +24,37 @@ HREF = "/office/approvals"
 
 
 def pages(desk: Desk) -> Pages:
-    """The list, and a page for each day."""
+    """Build the pending list and the review page."""
     routes = Pages("approvals", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("coordinator")
     def waiting() -> Response:
-        found = waiting_for(current(), **asked(CursorArgs()), store=desk.store)
-        title = t("超出上限的时长", "Long days")
-        return show("hours/office/approvals.html", title=title, **found)
+        page = waiting_for(current(), **asked(CursorArgs()), store=desk.store)
+        title = t("超限时长", "Extra hours")
+        return show("hours/office/approvals.html", title=title, **page)
 
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(volunteer_id: str, day: str) -> Response:
-        by, when = current(), _day(day)
-        row = one_long_day(volunteer_id, when, by=by, context=desk)
+        by, service_day = current(), _day(day)
+        row = one_long_day(volunteer_id, service_day, by=by, context=desk)
         form = Form({"decision": "approve"})
-        if form.sent and form.attempt(lambda: _decide(form, volunteer_id, when, desk)):
-            rest = waiting_for(by, None, 2, store=desk.store)["items"]
-            return on_to(rest, href, HREF, Both("已处理。", "Decided."))
+        if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, desk)):
+            remaining = waiting_for(by, None, 2, store=desk.store)["items"]
+            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
-            "hours/office/approval.html", title=t("批准超时时长", "Approve a long day"),
+            "hours/office/approval.html", title=t("审核超限时长", "Review extra hours"),
             status=form.status, row=row, form=form, why_not=_why_not(row, desk),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
-            back=(HREF, t("超出上限的时长", "Long days")),
+            back=(HREF, t("超限时长", "Extra hours")),
         )  # fmt: skip
 
     return routes
 
 
 def href(row: Any) -> str:
-    """The page of a day."""
+    """Return the URL of a day's review page."""
     return f"{HREF}/{row['volunteer_id']}/{row['date']}"
 
 
@@ -66,7 +66,7 @@ def _decide(form: Form, volunteer_id: str, day: date, desk: Desk) -> Any:
 
 
 def _why_not(row: Any, desk: Desk) -> str | None:
-    """Why the reader may not decide; None where she may."""
+    """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
         must_be_hers_to_decide(row, current(), desk.store)
@@ -76,7 +76,7 @@ def _why_not(row: Any, desk: Desk) -> str | None:
 
 
 def _day(text: str) -> date:
-    """Raises NoSuchLongDay where it is none."""
+    """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
     try:
         return date.fromisoformat(text)
     except ValueError:

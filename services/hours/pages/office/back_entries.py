@@ -1,4 +1,4 @@
-"""Back-entries: hours of who could not check in; proven, and approved by a second person."""
+"""Office pages to list and review back-entries (hours of volunteers who could not check in)."""
 
 from typing import Any
 
@@ -24,14 +24,14 @@ _STATES = ("filed", "approved", "declined", "withdrawn")
 
 
 class Shown(CursorArgs):
-    """``state``: waiting (for the reader's decision), all, or one of the states."""
+    """List filters. ``state`` is a status, "all", or "waiting" (for the caller's decision)."""
 
     organisation_id = Id(load_default=None)
     state = fields.String(load_default=WAITING, validate=validate.OneOf((WAITING, ALL, *_STATES)))
 
 
 def pages(desk: Desk) -> Pages:
-    """The list, and a page for each."""
+    """Build the list and detail pages."""
     routes = Pages("office_back_entries", __name__, url_prefix=HREF)
 
     @routes.get("")
@@ -40,15 +40,15 @@ def pages(desk: Desk) -> Pages:
         by, args = current(), asked(Shown())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
-        wanted, page = _wanted(args), (args["cursor"], args["limit"])
-        found = filed_in_scope(
-            wanted, *page, by=by, among=desk.store.back_entries, store=desk.store
+        query, page = _wanted(args), (args["cursor"], args["limit"])
+        results = filed_in_scope(
+            query, *page, by=by, among=desk.store.back_entries, store=desk.store
         )
-        states = [(one, str(STATES[one])) for one in _STATES]
+        states = [(state, str(STATES[state])) for state in _STATES]
         return show(
             "hours/office/back_entries.html", title=t("补录", "Back-entries"),
             form=Form(args), units=desk.units(by, "organiser"), state=args["state"],
-            states=states, words=STATES, **found,
+            states=states, words=STATES, **results,
         )  # fmt: skip
 
     _one(routes, desk)
@@ -67,17 +67,22 @@ def _one(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
-        by, among = current(), desk.store.back_entries
-        entry = one_filed(key, by=by, among=among, context=desk)
+        by, back_entries = current(), desk.store.back_entries
+        entry = one_filed(key, by=by, among=back_entries, context=desk)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _decided(forms, key, desk):
-            rest = filed_in_scope(
-                Wanted(None, "filed", waiting=True), None, 2, by=by, among=among, store=desk.store
+            remaining = filed_in_scope(
+                Wanted(None, "filed", waiting=True),
+                None,
+                2,
+                by=by,
+                among=back_entries,
+                store=desk.store,
             )["items"]
-            return on_to(rest, href, HREF, Both("已处理。", "Decided."))
+            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
-            "hours/office/back_entry.html", title=t("一条补录", "A back-entry"), entry=entry,
-            status=max(one.status for one in forms.values()), forms=forms, words=STATES,
+            "hours/office/back_entry.html", title=t("补录详情", "Back-entry details"), entry=entry,
+            status=max(form.status for form in forms.values()), forms=forms, words=STATES,
             why_not=_why_not(entry, desk), hers=entry["filed_by"] == by.volunteer_id,
             back=(HREF, t("补录", "Back-entries")), upload=Form(name="proof"),
         )  # fmt: skip
@@ -86,28 +91,28 @@ def _one(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def withdraw(key: str) -> Response:
         withdraw_filed(key, by=current(), among=desk.store.back_entries, store=desk.store)
-        return done(f"{HREF}/{key}", "已撤回。", "Withdrawn.")
+        return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
 
 
 def href(row: Any) -> str:
-    """The page of a back-entry."""
+    """Return the URL of a back-entry's page."""
     return f"{HREF}/{row['_id']}"
 
 
 def _decided(forms: dict[str, Form], key: str, desk: Desk) -> bool:
     approve, decline = forms["approve"], forms["decline"]
-    means: dict[str, Any] = {"by": current(), "context": desk}
+    kwargs: dict[str, Any] = {"by": current(), "context": desk}
     if approve.sent:
         return approve.attempt(
-            lambda: approve_back_entry(key, approve.load(ApproveBody())["proof_sha256"], **means)
+            lambda: approve_back_entry(key, approve.load(ApproveBody())["proof_sha256"], **kwargs)
         )
     return decline.sent and decline.attempt(
-        lambda: decline_back_entry(key, decline.load(DeclineBody())["reason"], **means)
+        lambda: decline_back_entry(key, decline.load(DeclineBody())["reason"], **kwargs)
     )
 
 
 def _why_not(entry: Any, desk: Desk) -> str | None:
-    """Why the reader may not decide; None where she may."""
+    """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
         current().must_reach("coordinator", desk.store.copies.path_of(entry))

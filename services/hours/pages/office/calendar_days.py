@@ -1,4 +1,4 @@
-"""Working days: what is announced, and what an administrator says of a day."""
+"""Office page for the working-day calendar: official holidays and local exceptions."""
 
 from datetime import date
 from typing import Any
@@ -22,26 +22,26 @@ class YearArgs(Input):
 
 
 class Said(DayBody):
-    """As a choice of two, which leaves no third way."""
+    """A calendar exception from a form, where ``working`` is a yes/no choice."""
 
     working = fields.Boolean(required=True)
 
 
 def pages(desk: Desk) -> Pages:
-    """A year; an administrator of the whole tree says more."""
+    """Build the calendar page. Only an administrator of the root organisation can edit it."""
     routes = Pages("calendar_days", __name__, url_prefix=HREF)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def year() -> Response:
-        shown = asked(YearArgs())["year"] or desk.today.year
+        selected_year = asked(YearArgs())["year"] or desk.today.year
         form = Form({"day": desk.today, "working": "no"})
         if form.sent and form.attempt(lambda: _say(form, desk)):
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
-        found = year_of(shown, store=desk.store, language=language())
+        calendar = year_of(selected_year, store=desk.store, language=language())
         return show(
             "hours/office/calendar.html", title=t("工作日历", "Working days"), form=form,
-            status=form.status, may=current().has("administrator"), **found,
+            status=form.status, may=current().has("administrator"), **calendar,
         )  # fmt: skip
 
     @routes.post("/forget")
@@ -49,7 +49,7 @@ def pages(desk: Desk) -> Pages:
     def forget() -> Response:
         form = Form()
         if form.attempt(lambda: _forget(form, desk)):
-            return done(f"{HREF}?year={form.result.year}", "已恢复。", "As announced again.")
+            return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")
         return done(HREF, "没有改动。", "Nothing was changed.")
 
     return routes

@@ -1,4 +1,4 @@
-"""Requests for correction: an organiser checks, a coordinator who is another person decides."""
+"""Office pages for correction requests: an organiser checks, then a coordinator decides."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ class Shown(CursorArgs):
 
 
 def pages(desk: Desk) -> Pages:
-    """The list, and a page for each."""
+    """Build the list and detail pages."""
     routes = Pages("office_corrections", __name__, url_prefix=HREF)
 
     @routes.get("")
@@ -39,15 +39,21 @@ def pages(desk: Desk) -> Pages:
     def listed() -> Response:
         by, args = current(), asked(Shown())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
-        wanted = Wanted(args["organisation_id"], None if state == ALL else state)
+        query = Wanted(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])
-        found = filed_in_scope(wanted, *page, by=by, among=desk.store.corrections, store=desk.store)
+        results = filed_in_scope(
+            query, *page, by=by, among=desk.store.corrections, store=desk.store
+        )
         return show(
-            "hours/office/corrections.html", title=t("更正申请", "Corrections"),
-            form=Form({**args, "state": state}), state=state, words=STATES,
-            units=desk.units(by, "organiser"), states=[(one, str(STATES[one])) for one in _STATES],
-            **found,
-        )  # fmt: skip
+            "hours/office/corrections.html",
+            title=t("更正申请", "Corrections"),
+            form=Form({**args, "state": state}),
+            state=state,
+            words=STATES,
+            units=desk.units(by, "organiser"),
+            states=[(status, str(STATES[status])) for status in _STATES],
+            **results,
+        )
 
     _one(routes, desk)
     proof_page(routes, desk.store.corrections, desk)
@@ -58,53 +64,63 @@ def _one(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
-        by, among = current(), desk.store.corrections
-        asked_for = one_filed(key, by=by, among=among, context=desk)
-        times = {name: asked_for[name] for name in ("check_in_at", "check_out_at")}
+        by, corrections = current(), desk.store.corrections
+        correction = one_filed(key, by=by, among=corrections, context=desk)
+        times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
         if state := _settled(forms, key, desk):
-            wanted = Wanted(None, state, waiting=by.has("coordinator"))
-            rest = filed_in_scope(wanted, None, 2, by=by, among=among, store=desk.store)["items"]
+            query = Wanted(None, state, waiting=by.has("coordinator"))
+            remaining = filed_in_scope(query, None, 2, by=by, among=corrections, store=desk.store)[
+                "items"
+            ]
             back = f"{HREF}?state={state}"
-            return on_to(rest, href, back, Both("已处理。", "Done."))
-        line = line_under(asked_for, context=desk, language=language())
+            return on_to(remaining, href, back, Both("已处理。", "Saved."))
+        line = line_under(correction, context=desk, language=language())
         return show(
-            "hours/office/correction.html", title=t("一条更正申请", "A request for correction"),
-            status=max(one.status for one in forms.values()), request=asked_for, forms=forms,
-            line=line, words=STATES, may_not_check=_may_not(asked_for, "organiser", desk),
-            may_not_decide=_may_not(asked_for, "coordinator", desk),
+            "hours/office/correction.html",
+            title=t("更正申请详情", "Correction request"),
+            status=max(form.status for form in forms.values()),
+            request=correction,
+            forms=forms,
+            line=line,
+            words=STATES,
+            may_not_check=_may_not(correction, "organiser", desk),
+            may_not_decide=_may_not(correction, "coordinator", desk),
             back=(HREF, t("更正申请", "Corrections")),
-        )  # fmt: skip
+        )
 
 
 def href(row: Any) -> str:
-    """The page of a request."""
+    """Return the URL of a request's page."""
     return f"{HREF}/{row['_id']}"
 
 
 def _settled(forms: dict[str, Form], key: str, desk: Desk) -> str:
-    """Which state the step was taken in, so that the next one of these can be offered; or ""."""
+    """Apply the submitted check or decision and return the request's previous status.
+
+    The status selects the next request to review. It is empty if nothing was applied.
+    """
     check, decide = forms["check"], forms["decide"]
-    means: dict[str, Any] = {"by": current(), "context": desk}
+    kwargs: dict[str, Any] = {"by": current(), "context": desk}
     if check.sent and check.attempt(
-        lambda: check_correction(key, check.load(CheckBody())["finding"], **means)
+        lambda: check_correction(key, check.load(CheckBody())["finding"], **kwargs)
     ):
         return "filed"
 
     def act() -> Any:
         body = decide.load(DecideBody())
         verdict = Verdict(body.pop("decision") == "accept", **body)
-        return decide_correction(key, verdict, **means)
+        return decide_correction(key, verdict, **kwargs)
 
     return "checked" if decide.sent and decide.attempt(act) else ""
 
 
 def _may_not(request: Any, role: str, desk: Desk) -> str | None:
-    """Why the reader may not take the step of a role; None where she may."""
-    before = (request["check"] or {}).get("by") if role == "coordinator" else None
+    """Return the reason the caller cannot act in ``role``, or None if they can."""
+    checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
 
     def check() -> None:
         current().must_reach(role, desk.store.copies.path_of(request))
-        must_be_another(current().volunteer_id, request, before)
+        must_be_another(current().volunteer_id, request, checked_by)
 
     return refusal_of(check)

@@ -1,4 +1,4 @@
-"""What all pages of the office have in common: their means, their queries, the way on."""
+"""The context and helpers shared by the office pages."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -10,59 +10,59 @@ from flask import Response
 from services.hours.context import Context
 from shared.auth import Identity
 from shared.pages import Both, done
-from shared.pages.filling import asked as asked  # for all pages of the office
+from shared.pages.filling import asked as asked  # re-exported for the office pages
 from shared.people.directory import Directory
 from shared.refusal import Refusal
 from shared.web.problems import language
 
-_NEXT = Both("下面是下一条。", "Here is the next one.")
-_NONE_LEFT = Both("没有其他待处理的了。", "Nothing else waits.")
+_NEXT = Both("请处理下一条。", "The next item is shown below.")
+_NONE_LEFT = Both("暂无其他待办。", "There is nothing else to review.")
 
 
 @dataclass(frozen=True, slots=True)
 class Desk(Context):
-    """What pages of the office work with: the means of the service, and how they offer choices."""
+    """The service context, extended with organisation and volunteer pickers."""
 
     def units(self, by: Identity, role: str) -> list[tuple[str, str]]:
-        """Those somebody works for, as shared.copies offers them."""
+        """Return (id, label) choices for the organisations where the user holds ``role``."""
         return self.store.copies.choices(by.paths(role))
 
     def choice(
-        self, by: Identity, role: str, wanted: str | None
+        self, by: Identity, role: str, requested_id: str | None
     ) -> tuple[list[tuple[str, str]], str]:
-        """``units``, and the one a page is about: the one wanted, else the first ("": none)."""
+        """Return the organisation choices and the selected id, by default the first (or empty)."""
         units = self.units(by, role)
-        return units, wanted or (units[0][0] if units else "")
+        return units, requested_id or (units[0][0] if units else "")
 
     def directory(self, by: Identity) -> Directory:
-        """Return the people whom an organiser can name."""
+        """Return a directory of the volunteers in the organiser's scope."""
         people = self.store.copies.kept["people"].rows
         return Directory(people, by.paths("organiser"), self.today, include_former=True)
 
 
 def refusal_of(check: Callable[[], object]) -> str | None:
-    """Why the reader may not, in her language; None where she may."""
+    """Run a permission check and return its localised error message, or None if it passes."""
     try:
         check()
-    except Refusal as no:
-        return no.text(language())
+    except Refusal as error:
+        return error.text(language())
     return None
 
 
 @contextmanager
 def calling(**names: str) -> Iterator[None]:
-    """Within it, refusals name fields as the form does: ``volunteer_id="number"``."""
+    """Map the field of any domain error to its form field, e.g. ``volunteer_id="number"``."""
     try:
         yield
-    except Refusal as no:
-        no.field = names.get(no.field or "", no.field)
+    except Refusal as error:
+        error.field = names.get(error.field or "", error.field)
         raise
 
 
 def on_to(
-    rest: Sequence[Mapping[str, Any]], href: Callable[[Any], str], back: str, said: Both
+    remaining: Sequence[Mapping[str, Any]], href: Callable[[Any], str], back: str, message: Both
 ) -> Response:
-    """After a decision: on to the next that waits, or back to the list where none does."""
-    if rest:
-        return done(href(rest[0]), said.zh + _NEXT.zh, f"{said.en} {_NEXT.en}")
-    return done(back, said.zh + _NONE_LEFT.zh, f"{said.en} {_NONE_LEFT.en}")
+    """Redirect to the next pending item, or to the list if none remains."""
+    if remaining:
+        return done(href(remaining[0]), message.zh + _NEXT.zh, f"{message.en} {_NEXT.en}")
+    return done(back, message.zh + _NONE_LEFT.zh, f"{message.en} {_NONE_LEFT.en}")

@@ -1,4 +1,4 @@
-"""Files that pages hand out."""
+"""File download responses for the office pages."""
 
 from flask import Response
 
@@ -10,8 +10,8 @@ _TYPES = {
 
 
 def download(data: bytes, name: str) -> Response:
-    """A table or an archive, kept by nobody on the way."""
-    answer = Response(data, mimetype=_TYPES[name.rpartition(".")[2]])
-    answer.headers["Content-Disposition"] = f'attachment; filename="{name}"'
-    answer.headers["Cache-Control"] = "no-store"
-    return answer
+    """Return a CSV, Excel or zip file as an uncacheable attachment."""
+    response = Response(data, mimetype=_TYPES[name.rpartition(".")[2]])
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
+    response.headers["Cache-Control"] = "no-store"
+    return response

@@ -1,4 +1,4 @@
-"""/office/reports/export/now: how far the export has come that she waits for."""
+"""The progress endpoint of the records export, /office/reports/export/now."""
 
 from flask import Response
 
@@ -8,14 +8,14 @@ from shared.web import allow, current
 
 
 def pages(desk: Desk) -> Pages:
-    """What the script of the page asks once a second."""
+    """Build the endpoint that the export page polls once a second."""
     routes = Pages("export_progress", __name__, url_prefix="/office/reports/export")
 
     @routes.get("/now")
     @allow("coordinator")
     def now() -> Response:
-        """{rows, made} of her last export; ``made``: nothing more is written."""
-        found = desk.store.people.last_export(current().volunteer_id) or {}
-        return answer({"rows": found.get("rows", 0), "made": found.get("made", True)})
+        """Return {rows, made} for the caller's latest export; ``made`` means it has finished."""
+        export = desk.store.people.last_export(current().volunteer_id) or {}
+        return answer({"rows": export.get("rows", 0), "made": export.get("made", True)})
 
     return routes

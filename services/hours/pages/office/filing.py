@@ -1,4 +1,4 @@
-"""File a back-entry: who was at a shift and could not check in."""
+"""Office form to add a back-entry for a volunteer who attended a shift but could not check in."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -19,7 +19,7 @@ _MOST = 200
 
 
 class Filing(Input):
-    """As BackEntryBody, with the volunteer's number instead of her id."""
+    """The back-entry form: BackEntryBody with the volunteer's number in place of their id."""
 
     shift_id = Id(required=True)
     number = Text(required=True, max=40)
@@ -30,7 +30,7 @@ class Filing(Input):
 
 
 def pages(desk: Desk) -> Pages:
-    """/office/back-entries/new, for a shift (``?shift_id=``) and a person (``?number=``)."""
+    """Build /office/back-entries/new, prefilled from ``?shift_id=`` and ``?number=``."""
     routes = Pages("filing", __name__, url_prefix=f"{HREF}/new")
 
     @routes.route("", methods=["GET", "POST"])
@@ -39,17 +39,20 @@ def pages(desk: Desk) -> Pages:
         shifts = _shifts(desk)
         form = Form(_first(shifts))
         if form.sent and form.attempt(lambda: _file(form, desk)):
-            said = (
-                "已登记。请上传证明，然后由另一人批准。",
-                "It is filed. Please attach the proof; somebody else approves it.",
+            message = (
+                "已提交。请上传证明，并由其他管理员审核。",
+                "Back-entry saved. Upload evidence so that someone else can approve it.",
             )
-            return done(f"{HREF}/{form.result['_id']}", *said)
-        options = [(one["shift_id"], one["label"]) for one in shifts]
+            return done(f"{HREF}/{form.result['_id']}", *message)
+        options = [(shift["shift_id"], shift["label"]) for shift in shifts]
         return show(
-            "hours/office/filing.html", title=t("补录时长", "Enter hours afterwards"),
-            status=form.status, form=form, shifts=options,
+            "hours/office/filing.html",
+            title=t("补录时长", "Add a back-entry"),
+            status=form.status,
+            form=form,
+            shifts=options,
             back=(HREF, t("补录", "Back-entries")),
-        )  # fmt: skip
+        )
 
     return routes
 
@@ -57,25 +60,26 @@ def pages(desk: Desk) -> Pages:
 def _file(form: Form, desk: Desk) -> Any:
     body = form.load(Filing())
     reason = body.pop("reason")
-    who = desk.directory(current()).require(body.pop("number"), "number")["_id"]
+    volunteer_id = desk.directory(current()).require(body.pop("number"), "number")["_id"]
     with calling(volunteer_id="number"):
         return file_back_entry(
-            Presence(volunteer_id=who, **body), reason, by=current(), context=desk)  # fmt: skip
+            Presence(volunteer_id=volunteer_id, **body), reason, by=current(), context=desk
+        )
 
 
 def _shifts(desk: Desk) -> list[dict[str, Any]]:
-    """Shifts of the last two months, and the one asked for."""
+    """Return the shifts of the last two months, plus any named in the query string."""
     now = desk.clock()
     paths = current().paths("organiser")
-    found = desk.store.copies.ended(paths, now - _LOOK_BACK, now, _MOST)
-    wanted = request.args.get("shift_id", "")
-    named = desk.store.copies.activity_of(wanted) if wanted else None
-    if named and named["_id"] not in {one["_id"] for one in found}:
-        found.insert(0, named)
+    activities = desk.store.copies.ended(paths, now - _LOOK_BACK, now, _MOST)
+    shift_id = request.args.get("shift_id", "")
+    requested = desk.store.copies.activity_of(shift_id) if shift_id else None
+    if requested and requested["_id"] not in {activity["_id"] for activity in activities}:
+        activities.insert(0, requested)
     return [
-        {**shift, "label": _label(one["title"], shift["start"], shift["end"])}
-        for one in found
-        for shift in one["shifts"]
+        {**shift, "label": _label(activity["title"], shift["start"], shift["end"])}
+        for activity in activities
+        for shift in activity["shifts"]
     ]
 
 
@@ -84,12 +88,14 @@ def _label(title: str, start: datetime, end: datetime) -> str:
 
 
 def _first(shifts: list[dict[str, Any]]) -> dict[str, Any]:
-    """What the form shows at first: the times of the shift that was asked for."""
+    """Return the form's initial values, including the times of the requested shift."""
     values: dict[str, Any] = {"number": request.args.get("number", "")[:40]}
-    wanted = request.args.get("shift_id", "")
-    for one in shifts:
-        if one["shift_id"] == wanted:
+    shift_id = request.args.get("shift_id", "")
+    for shift in shifts:
+        if shift["shift_id"] == shift_id:
             values |= {
-                "shift_id": wanted, "check_in_at": one["start"], "check_out_at": one["end"]
-            }  # fmt: skip
+                "shift_id": shift_id,
+                "check_in_at": shift["start"],
+                "check_out_at": shift["end"],
+            }
     return values

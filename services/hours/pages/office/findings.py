@@ -1,4 +1,4 @@
-"""Findings: what looks like cheating, with its evidence; nothing here punishes by itself."""
+"""Office pages to review anomalies (possible fraud) and their evidence."""
 
 from functools import partial
 from typing import Any
@@ -26,29 +26,29 @@ _STATES = ("open", "dismissed", "frozen")
 
 
 def pages(desk: Desk) -> Pages:
-    """The list, and a page for each."""
+    """Build the list and detail pages."""
     routes = Pages("office_findings", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("coordinator")
     def listed() -> Response:
         by, args = current(), asked(FindingArgs())
-        wanted = Wanted((), args["kind"], args["status"] or "open")
-        where = (args["organisation_id"], wanted, args["cursor"], args["limit"])
-        found = findings_in_scope(*where, by=by, store=desk.store)
+        query = Wanted((), args["kind"], args["status"] or "open")
+        list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
+        page = findings_in_scope(*list_args, by=by, store=desk.store)
         return show(
-            "hours/office/findings.html", title=t("异常线索", "Findings"),
-            form=Form({**args, "status": wanted.status}), units=desk.units(by, "coordinator"),
+            "hours/office/findings.html", title=t("异常线索", "Anomalies"),
+            form=Form({**args, "status": query.status}), units=desk.units(by, "coordinator"),
             kinds=list(KINDS.items()), words=STATES,
-            states=[(one, STATES[one]) for one in _STATES], **found,
+            states=[(state, STATES[state]) for state in _STATES], **page,
         )  # fmt: skip
 
     @routes.post("/look")
     @allow("administrator")
     def look() -> Response:
         ask_for_look(context=desk)
-        said = ("已请求检查，一分钟内开始。", "It will be looked into within a minute.")
-        return done(HREF, *said)
+        message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
+        return done(HREF, *message)
 
     _one(routes, desk)
     return routes
@@ -60,22 +60,22 @@ def _one(routes: Pages, desk: Desk) -> None:
     def one(key: str) -> Response:
         by = current()
         finding = one_finding(key, by=by, context=desk)
-        people = [(one["volunteer_id"], _name(one)) for one in finding["people"]]
-        first = {"volunteer_ids": [who for who, _ in people]}
-        forms = {"dismiss": Form(name="dismiss"), "freeze": Form(first, name="freeze")}
+        people = [(person["volunteer_id"], _name(person)) for person in finding["people"]]
+        initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
+        forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
         if _settled(forms, key, desk):
-            waiting = Wanted((), None, "open")
-            rest = findings_in_scope(None, waiting, None, 2, by=by, store=desk.store)["items"]
-            return on_to(rest, href, HREF, Both("已处理。", "Settled."))
+            query = Wanted((), None, "open")
+            remaining = findings_in_scope(None, query, None, 2, by=by, store=desk.store)["items"]
+            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/finding.html", title=str(KINDS[finding["kind"]]), finding=finding,
-            status=max(one.status for one in forms.values()), forms=forms, people=people,
-            words=STATES, why_not=_why_not(finding, by), back=(HREF, t("异常线索", "Findings")),
+            status=max(form.status for form in forms.values()), forms=forms, people=people,
+            words=STATES, why_not=_why_not(finding, by), back=(HREF, t("异常线索", "Anomalies")),
         )  # fmt: skip
 
 
 def href(row: Any) -> str:
-    """The page of a finding."""
+    """Return the URL of an anomaly's page."""
     return f"{HREF}/{row['finding_id']}"
 
 
@@ -87,19 +87,21 @@ def _settled(forms: dict[str, Form], key: str, desk: Desk) -> bool:
 
 def _take(form: Form, key: str, desk: Desk) -> Any:
     step = FINDINGS.step(form.name)
-    typed = form.load(taking(FINDINGS, [step]))
-    if form.name == "freeze" and not typed["volunteer_ids"]:
-        # In the API nobody named means everybody; on a page it means that none was ticked.
+    values = form.load(taking(FINDINGS, [step]))
+    if form.name == "freeze" and not values["volunteer_ids"]:
+        # An empty list means "everyone" in the API, but here it means nothing was ticked.
         form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
         return None
-    return take(step, key, typed, kind=FINDINGS, by=current(), context=desk)
+    return take(step, key, values, kind=FINDINGS, by=current(), context=desk)
 
 
 def _why_not(finding: Any, by: Identity) -> str | None:
-    """Why the reader may not settle it; None where she may."""
-    sides = {one["volunteer_id"] for one in (*finding["people"], *finding["recorders"])}
-    return ConcernedHerself().text(language()) if by.volunteer_id in sides else None
+    """Return the reason the caller cannot resolve the anomaly, or None if they can."""
+    involved_ids = {
+        person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
+    }
+    return ConcernedHerself().text(language()) if by.volunteer_id in involved_ids else None
 
 
 def _name(person: Any) -> str:
-    return " ".join(one for one in (person["name"], person["number"]) if one) or "?"
+    return " ".join(part for part in (person["name"], person["number"]) if part) or "?"

@@ -1,7 +1,7 @@
-"""One credit, as a coordinator reads it: its explanation, and putting it right.
+"""Office page where a coordinator views and corrects one hour entry.
 
-The right time goes to activities, which corrects the attendance; the hours follow. A back-entry is
-taken back here.
+Corrected times are posted to the activities service, whose attendance event updates the hours. A
+back-entry is reversed here directly.
 """
 
 from typing import Any
@@ -20,7 +20,7 @@ HREF = "/office/hours/lines"
 
 
 def pages(desk: Desk) -> Pages:
-    """A page for each line of somebody's pass book."""
+    """Build the detail page of a statement entry."""
     routes = Pages("office_lines", __name__, url_prefix=HREF)
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
@@ -31,10 +31,13 @@ def pages(desk: Desk) -> Pages:
         times = {name: journal[name] for name in ("check_in_at", "check_out_at")}
         form = Form()
         if form.sent and form.attempt(lambda: _reverse(form, key, desk)):
-            said = ("已收回，本人会收到说明。", "It is taken back; she is told why.")
-            return done(f"{HREF}/{key}", *said)
+            message = (
+                "已冲销，系统会将原因通知本人。",
+                "Entry reversed. The volunteer will be notified of the reason.",
+            )
+            return done(f"{HREF}/{key}", *message)
         return show(
-            "hours/office/line.html", title=t("更正时长", "Correct the hours"), line=line,
+            "hours/office/line.html", title=t("更正时长", "Correct hours"), line=line,
             form=form, status=form.status, back=_whose(line),
             times=EditForm(times, sent=False),  # submitted to the activities service
             why_not=refusal_of(lambda: must_be_hers_to_reverse(journal, by, desk.store)),
@@ -44,9 +47,9 @@ def pages(desk: Desk) -> Pages:
 
 
 def _whose(line: dict[str, Any]) -> tuple[str, str]:
-    """The way back: to her record."""
+    """Return the back link to the volunteer's profile."""
     name = (line["people"].get(line["volunteer_id"]) or {}).get("name")
-    return f"/office/people/{line['volunteer_id']}", name or t("本人档案", "Her whole record")
+    return f"/office/people/{line['volunteer_id']}", name or t("志愿者资料", "Volunteer profile")
 
 
 def _reverse(form: Form, key: str, desk: Desk) -> Any:

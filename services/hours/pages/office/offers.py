@@ -1,4 +1,4 @@
-"""What an organisation offers for time currency: make an offer, change it, count its stock."""
+"""Office pages to create and edit rewards and adjust their stock."""
 
 from typing import Any
 
@@ -21,33 +21,40 @@ _TERMS = ("title", "description", "place", "minutes", "keep_days", "opens_at", "
 
 
 def pages(desk: Desk) -> Pages:
-    """An organisation's offers, a new one, and a page for each."""
+    """Build the reward list, creation form and edit page."""
     routes = Pages("office_offers", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
         by, args = current(), asked(Where())
-        units, where = desk.choice(by, "organiser", args["organisation_id"])
-        found = offers_of(where, by, args["cursor"], args["limit"], store=desk.store)
+        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
+        page = offers_of(organisation_id, by, args["cursor"], args["limit"], store=desk.store)
         return show(
-            "hours/office/offers.html", title=t("兑换物品", "Offers"), units=units, where=where,
-            form=Form({"organisation_id": where}),
-            back=(SHOP, t("凭码领取", "Hand over by code")), **found,
-        )  # fmt: skip
+            "hours/office/offers.html",
+            title=t("兑换物品", "Rewards"),
+            units=units,
+            where=organisation_id,
+            form=Form({"organisation_id": organisation_id}),
+            back=(SHOP, t("凭码领取", "Reward collection")),
+            **page,
+        )
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
-        where = request.args.get("organisation_id", "")
-        form = Form({"organisation_id": where, "keep_days": 7, "stock": 10})
+        organisation_id = request.args.get("organisation_id", "")
+        form = Form({"organisation_id": organisation_id, "keep_days": 7, "stock": 10})
         if form.sent and form.attempt(lambda: _make(form, desk)):
-            return done(f"{HREF}/{form.result['_id']}", "已上架。", "It is on offer.")
+            return done(f"{HREF}/{form.result['_id']}", "已上架。", "Reward added.")
         return show(
-            "hours/office/offer_new.html", title=t("新兑换物品", "A new offer"), form=form,
-            status=form.status, units=desk.units(current(), "coordinator"),
-            back=(HREF, t("兑换物品", "Offers")),
-        )  # fmt: skip
+            "hours/office/offer_new.html",
+            title=t("新增兑换物品", "Add a reward"),
+            form=form,
+            status=form.status,
+            units=desk.units(current(), "coordinator"),
+            back=(HREF, t("兑换物品", "Rewards")),
+        )
 
     _one(routes, desk)
     return routes
@@ -58,21 +65,25 @@ def _one(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def one(key: str) -> Response:
         lock_for_edit(key)
-        row = one_offer(key, by=current(), store=desk.store)
-        form = EditForm({name: row[name] for name in _TERMS}, record=row)
+        offer = one_offer(key, by=current(), store=desk.store)
+        form = EditForm({name: offer[name] for name in _TERMS}, record=offer)
         if form.sent and form.attempt(lambda: _change(form, key, desk)):
             return done(f"{HREF}/{key}", "已保存。", "Saved.")
         return show(
-            "hours/office/offer.html", title=row["title"], row=row, form=form, status=form.status,
-            may=current().reaches("coordinator", desk.store.copies.path_of(row)),
-            back=(f"{HREF}?organisation_id={row['organisation_id']}", t("兑换物品", "Offers")),
-        )  # fmt: skip
+            "hours/office/offer.html",
+            title=offer["title"],
+            row=offer,
+            form=form,
+            status=form.status,
+            may=current().reaches("coordinator", desk.store.copies.path_of(offer)),
+            back=(f"{HREF}?organisation_id={offer['organisation_id']}", t("兑换物品", "Rewards")),
+        )
 
 
 def _make(form: Form, desk: Desk) -> Any:
     body = form.load(OfferBody())
-    where = body.pop("organisation_id")
-    return make_offer(where, body, by=current(), context=desk)
+    organisation_id = body.pop("organisation_id")
+    return make_offer(organisation_id, body, by=current(), context=desk)
 
 
 def _change(form: Form, key: str, desk: Desk) -> Any:

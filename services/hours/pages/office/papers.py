@@ -1,4 +1,4 @@
-"""Certificates from the office's side: who signs for an organisation, and taking one back."""
+"""Office page to set an organisation's certificate signatories and to revoke certificates."""
 
 from typing import Any
 
@@ -26,59 +26,61 @@ class Revoking(RevokeBody):
 
 
 def pages(desk: Desk) -> Pages:
-    """Two forms on one page."""
+    """Build the page with the signatory and revocation forms."""
     routes = Pages("office_papers", __name__, url_prefix=HREF)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def papers() -> Response:
-        wanted = request.args.get("organisation_id")
-        units, where = desk.choice(current(), "coordinator", wanted)
-        lock_for_edit(where)
-        issuer, path = _issuer(where, desk)
+        requested_id = request.args.get("organisation_id")
+        units, organisation_id = desk.choice(current(), "coordinator", requested_id)
+        lock_for_edit(organisation_id)
+        issuer, inherited_from = _issuer(organisation_id, desk)
         forms = {
-            "issuer": EditForm({**issuer, "organisation_id": where}, name="issuer"),
+            "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
             "revoke": Form({"number": request.args.get("number", "")[:40]}, name="revoke"),
         }
         if _done(forms, desk):
-            return done(f"{HREF}?organisation_id={where}", "已保存。", "Saved.")
+            return done(f"{HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
         return show(
             "hours/office/papers.html", title=t("服务证明", "Certificates"), forms=forms,
-            units=units, inherited=path, where=where,
-            status=max(one.status for one in forms.values()),
+            units=units, inherited=inherited_from, where=organisation_id,
+            status=max(form.status for form in forms.values()),
         )  # fmt: skip
 
     return routes
 
 
-def _issuer(where: str, desk: Desk) -> tuple[dict[str, Any], str | None]:
-    """Who signs for an organisation, and the name of the one above that says so; None: itself,
-    or nobody. Raises OutOfScope."""
-    organisation = desk.store.copies.organisation(where)
+def _issuer(organisation_id: str, desk: Desk) -> tuple[dict[str, Any], str | None]:
+    """Return the signatories and the name of the ancestor they are inherited from, if any.
+
+    Raises OutOfScope.
+    """
+    organisation = desk.store.copies.organisation(organisation_id)
     if organisation is None:
         return dict.fromkeys(_FIELDS, ""), None
     current().must_reach("coordinator", organisation["path"])
-    ids = [one for one in reversed(organisation["path"].split("/")) if one]
+    ids = [part for part in reversed(organisation["path"].split("/")) if part]
     row = desk.store.certificates.issuers.nearest(ids) or {}
-    shown = {name: row.get(name) or "" for name in _FIELDS}
-    if not row or row["_id"] == where:
-        return shown, None
-    above = desk.store.copies.organisation(row["_id"]) or {}
-    return shown, str(above.get("name", ""))
+    values = {name: row.get(name) or "" for name in _FIELDS}
+    if not row or row["_id"] == organisation_id:
+        return values, None
+    ancestor = desk.store.copies.organisation(row["_id"]) or {}
+    return values, str(ancestor.get("name", ""))
 
 
 def _done(forms: dict[str, Form], desk: Desk) -> bool:
     issuer, revoke = forms["issuer"], forms["revoke"]
-    means: dict[str, Any] = {"by": current(), "context": desk}
+    kwargs: dict[str, Any] = {"by": current(), "context": desk}
 
-    def name() -> Any:
+    def save_signatories() -> Any:
         body = issuer.load(Signing())
-        return name_issuer(body.pop("organisation_id"), body, **means)
+        return name_issuer(body.pop("organisation_id"), body, **kwargs)
 
-    def take_back() -> Any:
+    def apply_revocation() -> Any:
         body = revoke.load(Revoking())
-        return revoke_certificate(body["number"], body["reason"], **means)
+        return revoke_certificate(body["number"], body["reason"], **kwargs)
 
     if issuer.sent:
-        return issuer.attempt(name)
-    return revoke.sent and revoke.attempt(take_back)
+        return issuer.attempt(save_signatories)
+    return revoke.sent and revoke.attempt(apply_revocation)

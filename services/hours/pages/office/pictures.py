@@ -1,4 +1,4 @@
-"""From figures to the rows of pictures: label, number, and the number as people read it."""
+"""Convert statistics to bar chart rows of (label, value, formatted value)."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -12,22 +12,21 @@ _NAMES = (("month", "by_month"), ("kind", "by_kind"), ("name", "by_organisation"
 
 
 def pictures_of(figures: Mapping[str, Any]) -> dict[str, Any]:
-    """The figures of a year with a picture of hours and one of attendances for each view;
-    organisations with most hours first, 40 at most."""
-    found: dict[str, Any] = {"total": figures["total"]}
+    """Build a year's hour and attendance charts by month, kind and top 40 organisations."""
+    charts: dict[str, Any] = {"total": figures["total"]}
     for label, group in _NAMES:
         rows = figures[group]
         if label == "month":
-            rows = [{**one, label: on_month(one[label])} for one in rows]
+            rows = [{**row, label: on_month(row[label])} for row in rows]
         if group == "by_organisation":
-            rows = sorted(rows, key=lambda one: -one["minutes"])[:_MOST]
-        found[f"hours_{group}"] = hours(rows, label)
-        found[f"attendances_{group}"] = [
-            (one[label] or "?", one["attendances"], f"{one['attendances']:,}") for one in rows
+            rows = sorted(rows, key=lambda row: -row["minutes"])[:_MOST]
+        charts[f"hours_{group}"] = hours(rows, label)
+        charts[f"attendances_{group}"] = [
+            (row[label] or "?", row["attendances"], f"{row['attendances']:,}") for row in rows
         ]
-    return found
+    return charts
 
 
 def hours(rows: Iterable[Mapping[str, Any]], label: str) -> list[Bar]:
-    """A bar of hours for each row."""
-    return [(one[label] or "?", one["minutes"], minutes(one["minutes"])) for one in rows]
+    """Return a bar of hours for each row."""
+    return [(row[label] or "?", row["minutes"], minutes(row["minutes"])) for row in rows]

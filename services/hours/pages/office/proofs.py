@@ -1,4 +1,4 @@
-"""Proofs: shown and downloaded by those in scope, sent by whoever filed what they prove."""
+"""Office routes to upload and download evidence for back-entries and correction requests."""
 
 from flask import Response, request
 
@@ -16,8 +16,8 @@ _LARGEST_BODY = LARGEST + 64 * 1024
 
 
 def proof_page(routes: Pages, among: Filed, desk: Desk) -> None:
-    """``/<key>/proof``: GET gives the file, POST takes one."""
-    # Before the kernel reads the form, which it does to know that it is ours.
+    """Add ``/<key>/proof``: GET downloads the evidence and POST uploads it."""
+    # Raise the size limit before the CSRF check reads the form.
     routes.before_request_funcs.setdefault(None, []).insert(0, _widen)
 
     @routes.get("/<string:key>/proof")
@@ -28,12 +28,12 @@ def proof_page(routes: Pages, among: Filed, desk: Desk) -> None:
     @routes.post("/<string:key>/proof")
     @allow("organiser")
     def attach(key: str) -> Response:
-        form, here = Form(name="proof"), request.path.removesuffix("/proof")
+        form, record_url = Form(name="proof"), request.path.removesuffix("/proof")
         if form.attempt(lambda: _attach(key, among, desk)):
-            return done(here, "证明已上传。", "The proof is attached.")
+            return done(record_url, "证明已上传。", "Evidence uploaded.")
         return show(
-            "hours/office/proof.html", title=t("上传证明", "Attach the proof"), form=form,
-            status=form.status, action=request.path, back=(here, t("返回", "Back")),
+            "hours/office/proof.html", title=t("上传证明", "Upload evidence"), form=form,
+            status=form.status, action=request.path, back=(record_url, t("返回", "Back")),
         )  # fmt: skip
 
 

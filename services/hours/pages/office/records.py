@@ -1,4 +1,4 @@
-"""Honours, trainings and evaluations: their lists, and a training of many entered at once."""
+"""Office pages for honours, training and evaluations, including bulk entry of a training."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -25,7 +25,7 @@ _MOST_PEOPLE = 500
 
 
 class Lesson(TrainingBody):
-    """A training without its participants, who are pasted as a list."""
+    """The training form, without the participants, who are pasted as a separate list."""
 
     class Meta(TrainingBody.Meta):
         exclude = ("volunteer_ids",)
@@ -33,7 +33,7 @@ class Lesson(TrainingBody):
 
 @dataclass(slots=True)
 class Preview:
-    """Each line with its participant. The form sends ``digest`` back to confirm them."""
+    """The pasted lines and matched participants. The form returns ``digest`` to confirm them."""
 
     rows: list[tuple[str, Document]] = field(default_factory=list)
     ignored: list[str] = field(default_factory=list)
@@ -41,14 +41,14 @@ class Preview:
 
 
 def pages(desk: Desk) -> list[Pages]:
-    """Those of each kind, and the addresses they have in common."""
-    beside = {f"records/{name}": kind.title for name, kind in RECORDS.items()}
+    """Build the pages of each record kind and their shared routes."""
+    tabs = {f"records/{name}": kind.title for name, kind in RECORDS.items()}
     new = {"trainings": f"{HREF}/new/trainings"}
-    made = [
-        pages_of(kind, desk, f"records/{name}", beside=beside, new=new.get(name, ""))
+    kind_pages = [
+        pages_of(kind, desk, f"records/{name}", beside=tabs, new=new.get(name, ""))
         for name, kind in RECORDS.items()
     ]
-    return [_common(desk), *made]
+    return [_common(desk), *kind_pages]
 
 
 def _common(desk: Desk) -> Pages:
@@ -57,18 +57,18 @@ def _common(desk: Desk) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Any:
-        """``?kind=``: which list."""
+        """Redirect to the list named by ``?kind=``."""
         kind = request.args.get("kind", "")
         return redirect(f"{HREF}/{kind if kind in RECORDS else 'honours'}")
 
     @routes.get("/new/<string:kind>")
     @allow("organiser")
     def new(kind: str) -> Any:
-        """``?number=``: whom it is about."""
+        """Redirect to the kind's form, prefilled with the volunteer in ``?number=``."""
         if kind not in RECORDS:
             abort(404)
-        whom = {"volunteer_id": request.args.get("number", "")[:40]}
-        return redirect(f"{HREF}/{kind}/new?{urlencode(request.args | whom)}")
+        prefill = {"volunteer_id": request.args.get("number", "")[:40]}
+        return redirect(f"{HREF}/{kind}/new?{urlencode(request.args | prefill)}")
 
     @routes.route("/new/trainings", methods=["GET", "POST"])
     @allow("organiser")
@@ -76,11 +76,11 @@ def _common(desk: Desk) -> Pages:
         form = Form({"date": desk.today})
         preview = Preview()
         if form.sent and form.attempt(lambda: _train(form, preview, desk)) and form.result:
-            return done(f"{HREF}/trainings", "已登记。", "It is recorded.")
+            return done(f"{HREF}/trainings", "已登记。", "Training recorded.")
         return show(
-            "hours/office/new_trainings.html", title=t("登记培训", "Record a training"), form=form,
+            "hours/office/new_trainings.html", title=t("登记培训", "Record training"), form=form,
             status=form.status, units=desk.units(current(), "organiser"), preview=preview,
-            back=(f"{HREF}/trainings", t("培训", "Trainings")),
+            back=(f"{HREF}/trainings", t("培训", "Training")),
         )  # fmt: skip
 
     return routes

@@ -1,4 +1,4 @@
-"""Figures of a year, and the records of a period for the national system."""
+"""Office pages for annual statistics and the records export to the national system."""
 
 from typing import Any
 
@@ -34,23 +34,29 @@ class YearArgs(Input):
 
 
 def pages(desk: Desk) -> Pages:
-    """The year's figures, and the export."""
+    """Build the annual statistics and export pages."""
     routes = Pages("office_reports", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def year() -> Response:
         by, args = current(), asked(YearArgs())
-        units, where = desk.choice(by, "organiser", args["organisation_id"])
+        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         year = args["year"] or desk.today.year
-        found = year_of(where, year, by, context=desk) if where else None
+        statistics = year_of(organisation_id, year, by, context=desk) if organisation_id else None
         period = Period(f"{year}-01", f"{year}-12")
-        below = totals_by_organisation(where, period, by, store=desk.store) if where else None
-        wallets = organisation_wallets(where, by, store=desk.store) if where else None
+        subtotals = (
+            totals_by_organisation(organisation_id, period, by, store=desk.store)
+            if organisation_id
+            else None
+        )
+        wallets = (
+            organisation_wallets(organisation_id, by, store=desk.store) if organisation_id else None
+        )
         return show(
-            "hours/office/reports.html", title=t("年度数据", "The year's figures"), found=found,
-            below=below, wallets=wallets, units=units,
-            form=Form({"organisation_id": where, "year": year}),
+            "hours/office/reports.html", title=t("年度数据", "Annual statistics"), found=statistics,
+            below=subtotals, wallets=wallets, units=units,
+            form=Form({"organisation_id": organisation_id, "year": year}),
             years=last_years(desk.today.year),
         )  # fmt: skip
 
@@ -63,44 +69,50 @@ def _exporting(routes: Pages, desk: Desk) -> None:
     @allow("coordinator")
     def export() -> Response:
         by, today = current(), desk.today
-        units, where = desk.choice(by, "coordinator", request.args.get("organisation_id"))
-        first = {"organisation_id": where, "from": today.replace(month=1, day=1), "to": today}
-        form = Form({**first, "format": "xlsx"})
+        units, organisation_id = desk.choice(by, "coordinator", request.args.get("organisation_id"))
+        initial = {
+            "organisation_id": organisation_id,
+            "from": today.replace(month=1, day=1),
+            "to": today,
+        }
+        form = Form({**initial, "format": "xlsx"})
         if form.sent and form.attempt(lambda: _table(form, desk)):
             return download(*form.result)
         return show(
-            "hours/office/export.html", title=t("导出五类记录", "Export the records"), form=form,
+            "hours/office/export.html", title=t("导出五类记录", "Export records"), form=form,
             status=form.status, units=units, noted=_noted(by, desk),
         )  # fmt: skip
 
 
-def last_years(this: int) -> list[tuple[int, str]]:
-    """The years a filter offers."""
-    return [(year, str(year)) for year in range(this, this - 8, -1)]
+def last_years(current_year: int) -> list[tuple[int, str]]:
+    """Return the latest eight years as filter choices."""
+    return [(year, str(year)) for year in range(current_year, current_year - 8, -1)]
 
 
 def _table(form: Form, desk: Desk) -> tuple[bytes, str]:
-    """The file and its name; it is noted who took it."""
+    """Log the export, then return the file's content and name."""
     body = form.load(ExportArgs())
     first, last, kind = body["first"], body["last"], body["format"]
     key, store = new_id(), desk.store
     organisation = note_export(
         body["organisation_id"], first, last, kind, by=current(), context=desk, key=key
     )
-    ending, write = _FORMATS[kind]
-    wanted = Export(
+    extension, write = _FORMATS[kind]
+    export = Export(
         organisation["path"], Days(first, last), store, desk.zone, language(),
         lambda rows: tell_export(key, rows, store=store),
     )  # fmt: skip
     try:
-        return write(wanted), f"records-{first}-{last}.{ending}"
+        return write(export), f"records-{first}-{last}.{extension}"
     finally:
         tell_export(key, None, store=store)
 
 
 def _noted(by: Identity, desk: Desk) -> list[dict[str, Any]]:
-    """Who took records of her organisations out, the latest first."""
-    ids = [one["_id"] for one in desk.store.copies.within(by.paths("coordinator"))]
+    """Return the export log of the caller's organisations, newest first."""
+    ids = [
+        organisation["_id"] for organisation in desk.store.copies.within(by.paths("coordinator"))
+    ]
     rows = desk.store.people.exports(ids, _EXPORTS_SHOWN)
     return with_units(
         with_people(rows, "by", store=desk.store), "organisation_id", store=desk.store

@@ -1,4 +1,4 @@
-"""From what somebody types about rules to their values, and back."""
+"""Convert between rule form input and stored rule values."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -29,28 +29,31 @@ _UNITS = {
 }
 
 
-def typed_values(typed: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
-    """The rules somebody set: ``values.<key>`` filled in, or ``inherit.<key>`` ticked, which is
-    None: what is above holds again. What makes no sense stays as it was typed, to be refused."""
-    found: dict[str, Any] = {}
+def typed_values(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
+    """Parse the rules submitted in a form.
+
+    ``values.<key>`` sets a rule; a ticked ``inherit.<key>`` gives None, which inherits the parent's
+    value. Unparseable text is returned unchanged for validation to reject.
+    """
+    values: dict[str, Any] = {}
     for key in keys:
-        text = typed.get(f"values.{key}", "").strip()
-        if f"inherit.{key}" in typed:
-            found[key] = None
+        text = form_data.get(f"values.{key}", "").strip()
+        if f"inherit.{key}" in form_data:
+            values[key] = None
         elif text:
-            found[key] = _value(RULES[key].unit, text)
-    return found
+            values[key] = _value(RULES[key].unit, text)
+    return values
 
 
 def as_typed(key: str, value: Any) -> str:
-    """A value as somebody would type it."""
+    """Format a rule value as form input."""
     unit = RULES[key].unit
     if unit == YES:
         return "yes" if value else "no"
     if unit == HOURS:
         return _as_hours(value)
     if unit == STARS:
-        return ", ".join(_as_hours(one) for one in value)
+        return ", ".join(_as_hours(minutes) for minutes in value)
     if unit == WEIGHTS:
         return "\n".join(f"{kind} = {share}" for kind, share in sorted(value.items()))
     return str(value)
@@ -62,8 +65,8 @@ def _value(unit: str, text: str) -> Any:
     if unit == ROUNDING:
         return text
     if unit == STARS:
-        parts = [one for one in re.split(r"[\s,，、;；]+", text) if one]
-        return [_whole(one, HOURS) for one in parts]
+        parts = [part for part in re.split(r"[\s,，、;；]+", text) if part]
+        return [_whole(part, HOURS) for part in parts]
     if unit == WEIGHTS:
         return _weights(text)
     return _whole(text, unit)
@@ -75,7 +78,7 @@ def _as_hours(minutes: int) -> str:
 
 
 def _whole(text: str, unit: str) -> int | str:
-    """Return the value as stored (hours as minutes), or the text if it is no whole number."""
+    """Return the value as stored (hours as minutes), or the text if it is not a whole number."""
     if unit == HOURS:
         hours = numbers.number_in(text, numbers.HOURS)
         amount = None if hours is None else round(hours * 60, 6)

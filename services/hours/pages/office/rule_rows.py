@@ -1,4 +1,4 @@
-"""One decision about rules: confirmed by a second person, or taken back before its day."""
+"""Office page to confirm a rule change as second approver, or withdraw it before it starts."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ from shared.web.problems import language
 
 
 def pages(desk: Desk) -> Pages:
-    """A page for each row, and its two buttons."""
+    """Build the rule change page with its confirm and withdraw actions."""
     routes = Pages("rule_rows", __name__, url_prefix=f"{HREF}/rows")
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
@@ -28,23 +28,25 @@ def pages(desk: Desk) -> Pages:
         by = current()
         row = one_row_of_rules(key, by=by, store=desk.store)
         forms = {name: Form(name=name) for name in ("confirm", "take_back")}
-        means: dict[str, Any] = {
+        kwargs: dict[str, Any] = {
             "by": by, "context": desk
         }  # fmt: skip
-        confirm, take_back = forms["confirm"], forms["take_back"]
-        if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **means)):
-            rest = rules_to_confirm(by, desk.today, 2, store=desk.store)
-            return on_to(rest, href, f"{HREF}/waiting", Both("已确认。", "Confirmed."))
-        if take_back.sent and take_back.attempt(lambda: take_back_rules(key, **means)):
-            return done(f"{HREF}/rows/{key}", "已撤回。", "Taken back.")
-        now = rules_in_force(row["organisation_id"], desk.today, store=desk.store)["items"]
+        confirm, withdraw = forms["confirm"], forms["take_back"]
+        if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
+            remaining = rules_to_confirm(by, desk.today, 2, store=desk.store)
+            return on_to(
+                remaining, href, f"{HREF}/waiting", Both("已确认。", "Rule change confirmed.")
+            )
+        if withdraw.sent and withdraw.attempt(lambda: take_back_rules(key, **kwargs)):
+            return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
+        in_force = rules_in_force(row["organisation_id"], desk.today, store=desk.store)["items"]
         return show(
-            "hours/office/rules_row.html", title=t("一次规则设定", "Rules that were set"),
-            row=row, forms=forms, status=max(one.status for one in forms.values()),
-            words=RULES, shown=shown, now={one["key"]: one["value"] for one in now},
+            "hours/office/rules_row.html", title=t("规则变更详情", "Rule change"),
+            row=row, forms=forms, status=max(form.status for form in forms.values()),
+            words=RULES, shown=shown, now={rule["key"]: rule["value"] for rule in in_force},
             why_not=_why_not(row, desk), open=_is_open(row, desk),
             back=(
-                f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "How hours count")
+                f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")
             ),
         )  # fmt: skip
 
@@ -52,17 +54,17 @@ def pages(desk: Desk) -> Pages:
 
 
 def href(row: Any) -> str:
-    """The page of a row."""
+    """Return the URL of a rule change's page."""
     return f"{HREF}/rows/{row['_id']}"
 
 
 def _is_open(row: Any, desk: Desk) -> bool:
-    """Whether it can still be confirmed or taken back."""
+    """Return whether the change can still be confirmed or withdrawn."""
     return bool(row["from"] > desk.today.isoformat() and not row.get("taken_back"))
 
 
 def _why_not(row: Any, desk: Desk) -> str | None:
-    """Why the reader cannot confirm it; None where she can."""
+    """Return the reason the caller cannot confirm the change, or None if they can."""
     if row["by"] == current().volunteer_id:
         return SamePersonTwice().text(language())
     return None if _is_open(row, desk) else RuleInForce().text(language())

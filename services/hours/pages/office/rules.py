@@ -1,4 +1,4 @@
-"""The rules of an organisation: which hold and since when; set by one, confirmed by another."""
+"""Office pages to view an organisation's hour rules and propose changes for a second approver."""
 
 from datetime import date
 from typing import Any
@@ -27,14 +27,14 @@ class Where(CursorArgs):
 
 
 class When(Input):
-    """From which local day on, and where."""
+    """The organisation and local start date of a rule change."""
 
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
 
 
 def pages(desk: Desk) -> Pages:
-    """What holds, what was set, what waits for a second person, and setting it anew."""
+    """Build the pages for current rules, their history, pending changes and the change form."""
     routes = Pages("office_rules", __name__, url_prefix=HREF)
     _reading(routes, desk)
     _setting(routes, desk)
@@ -46,14 +46,18 @@ def _reading(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def rules() -> Response:
         by, args = current(), asked(Where())
-        units, where = desk.choice(by, "organiser", args["organisation_id"])
+        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         day = args["date"] or desk.today
-        found = rules_in_force(where, day, store=desk.store) if where else {"items": []}
+        in_force = (
+            rules_in_force(organisation_id, day, store=desk.store)
+            if organisation_id
+            else {"items": []}
+        )
         return show(
-            "hours/office/rules.html", title=t("计时规则", "How hours count"),
-            form=Form({"organisation_id": where, "date": day.isoformat()}), units=units,
-            words=RULES, shown=shown, where=where, rules=found["items"],
-            history=_history(where, args, by, desk), today=desk.today.isoformat(),
+            "hours/office/rules.html", title=t("计时规则", "Hour rules"),
+            form=Form({"organisation_id": organisation_id, "date": day.isoformat()}), units=units,
+            words=RULES, shown=shown, where=organisation_id, rules=in_force["items"],
+            history=_history(organisation_id, args, by, desk), today=desk.today.isoformat(),
         )  # fmt: skip
 
     @routes.get("/waiting")
@@ -63,7 +67,7 @@ def _reading(routes: Pages, desk: Desk) -> None:
         title = t("待确认的新规则", "Rules to confirm")
         return show(
             "hours/office/rules_waiting.html", title=title, items=items, words=RULES, shown=shown,
-            back=(HREF, t("计时规则", "How hours count")),
+            back=(HREF, t("计时规则", "Hour rules")),
         )  # fmt: skip
 
 
@@ -71,36 +75,38 @@ def _setting(routes: Pages, desk: Desk) -> None:
     @routes.route("/change", methods=["GET", "POST"])
     @allow("coordinator")
     def change() -> Response:
-        where = request.args.get("organisation_id", "")
-        form = Form({"organisation_id": where})
+        organisation_id = request.args.get("organisation_id", "")
+        form = Form({"organisation_id": organisation_id})
         if form.sent and form.attempt(lambda: _set(form, desk)):
-            said = (
-                "已登记。须由另一位管理人员在生效日前确认。",
-                "It is noted. Another coordinator confirms it before its day.",
+            message = (
+                "已提交。须由另一位管理员在生效日前确认。",
+                "Change submitted. Another coordinator must confirm it before its start date.",
             )
-            return done(f"{HREF}/rows/{form.result['_id']}", *said)
-        units, known, now = to_change(form, desk)
+            return done(f"{HREF}/rows/{form.result['_id']}", *message)
+        units, selected_id, current_values = to_change(form, desk)
         return show(
-            "hours/office/rules_change.html", title=t("设定新规则", "Set rules"), form=form,
+            "hours/office/rules_change.html", title=t("修改规则", "Change rules"), form=form,
             status=form.status, units=units, words=RULES, shown=shown,
-            now=now, tomorrow=_tomorrow(desk.today),
+            now=current_values, tomorrow=_tomorrow(desk.today),
             keys=chosen_keys(tuple(RULES)),
-            back=(f"{HREF}?organisation_id={known}", t("计时规则", "How hours count")),
+            back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )  # fmt: skip
 
 
 def to_change(form: Form, desk: Desk) -> tuple[list[tuple[str, str]], str, dict[str, Any]]:
-    """The organisations to choose from, the one the form begins with, and what holds there now."""
-    where = form.value("organisation_id")
-    units, first = desk.choice(current(), "coordinator", None)
-    known = where if where in dict(units) else first
-    found = rules_in_force(known, desk.today, store=desk.store)["items"] if known else []
-    return units, known, {one["key"]: one["value"] for one in found}
+    """Return the organisation choices, the selected organisation's id and its current rules."""
+    organisation_id = form.value("organisation_id")
+    units, default_id = desk.choice(current(), "coordinator", None)
+    selected_id = organisation_id if organisation_id in dict(units) else default_id
+    in_force = (
+        rules_in_force(selected_id, desk.today, store=desk.store)["items"] if selected_id else []
+    )
+    return units, selected_id, {rule["key"]: rule["value"] for rule in in_force}
 
 
-def chosen_keys(known: tuple[str, ...]) -> list[str]:
-    """The rules a form shows: those the address names (``?key=``), else all that are known."""
-    return [one for one in known if one in request.args.getlist("key")] or list(known)
+def chosen_keys(all_keys: tuple[str, ...]) -> list[str]:
+    """Return the rule keys to show: those named by ``?key=``, or all of them."""
+    return [key for key in all_keys if key in request.args.getlist("key")] or list(all_keys)
 
 
 def _set(form: Form, desk: Desk) -> Any:
@@ -110,13 +116,15 @@ def _set(form: Form, desk: Desk) -> Any:
         body["organisation_id"], body["first"], values, by=current(), context=desk)  # fmt: skip
 
 
-def _history(where: str, args: dict[str, Any], by: Identity, desk: Desk) -> dict[str, Any] | None:
-    """What was ever set, for coordinators in scope."""
-    organisation = desk.store.copies.organisation(where) if where else None
+def _history(
+    organisation_id: str, args: dict[str, Any], by: Identity, desk: Desk
+) -> dict[str, Any] | None:
+    """Return a page of past rule changes, or None unless the caller is a coordinator in scope."""
+    organisation = desk.store.copies.organisation(organisation_id) if organisation_id else None
     if organisation is None or not by.reaches("coordinator", organisation["path"]):
         return None
-    found = rules_history(where, args["cursor"], 20, by=by, store=desk.store)
-    return {**found, "items": with_people(found["items"], "by", store=desk.store)}
+    page = rules_history(organisation_id, args["cursor"], 20, by=by, store=desk.store)
+    return {**page, "items": with_people(page["items"], "by", store=desk.store)}
 
 
 def _tomorrow(today: date) -> str:

@@ -1,4 +1,7 @@
-"""/office/search: one box for people, units, activities and certificates, told by each service."""
+"""The /office/search page for people, organisations, activities and certificates.
+
+Each service supplies its own results.
+"""
 
 from urllib.parse import quote
 
@@ -15,24 +18,24 @@ def pages(desk: Desk) -> Pages:
     @routes.get("/office/search")
     @allow("organiser")
     def search() -> Response:
-        typed = request.args.get("word", "").strip()[:50]
+        term = request.args.get("word", "").strip()[:50]
         return show(
             "hours/office/search.html",
-            title=t("查找", "Find"),
-            typed=typed,
-            query=quote(typed, safe="").replace("~", "%7E"),
-            certificate=_certificate(typed, desk),
+            title=t("搜索", "Search"),
+            typed=term,
+            query=quote(term, safe="").replace("~", "%7E"),
+            certificate=_certificate(term, desk),
         )
 
     return routes
 
 
 def _certificate(number: str, desk: Desk) -> dict[str, str] | None:
-    """The certificate of this number, where somebody in her charge holds it."""
-    found = desk.store.certificates.issued.find(number.upper()) if number else None
-    person = desk.store.copies.person(found["volunteer_id"]) if found else None
-    if not found or not person:
+    """Return the certificate with this number if its holder is in the coordinator's scope."""
+    certificate = desk.store.certificates.issued.find(number.upper()) if number else None
+    person = desk.store.copies.person(certificate["volunteer_id"]) if certificate else None
+    if not certificate or not person:
         return None
     if not current().reaches("coordinator", person["organisation_path"]):
         return None
-    return {"number": found["_id"], "name": found["person"]["name"]}
+    return {"number": certificate["_id"], "name": certificate["person"]["name"]}

@@ -1,4 +1,4 @@
-"""The counter of the shop: hand over by code, and take back what was reserved."""
+"""Office pages to hand out rewards by collection code and to refund reservations."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ class Shown(CursorArgs):
 
 
 def pages(desk: Desk) -> Pages:
-    """The counter, and what was reserved."""
+    """Build the collection and reservation pages."""
     routes = Pages("shop_desk", __name__, url_prefix=HREF)
     _counter(routes, desk)
     _reserved(routes, desk)
@@ -38,10 +38,10 @@ def _counter(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def counter() -> Response:
         code = request.args.get("code", "").strip().upper()[:10]
-        found = waiting_under(code, by=current(), store=desk.store) if code else []
+        reservations = waiting_under(code, by=current(), store=desk.store) if code else []
         return show(
-            "hours/office/counter.html", title=t("凭码领取", "Hand over by code"), code=code,
-            found=found,
+            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code=code,
+            found=reservations,
         )  # fmt: skip
 
     @routes.post("/reservations/<string:key>/hand-over")
@@ -55,9 +55,9 @@ def _counter(routes: Pages, desk: Desk) -> None:
 
         if form.attempt(act):
             title = form.result["title"]
-            return done(HREF, f"已领取：{title}。", f"Handed over: {title}.")
+            return done(HREF, f"已领取：{title}。", f"Collected: {title}.")
         return show(
-            "hours/office/counter.html", title=t("凭码领取", "Hand over by code"), code="",
+            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code="",
             found=[], status=form.status, form=form,
         )  # fmt: skip
 
@@ -67,14 +67,14 @@ def _reserved(routes: Pages, desk: Desk) -> None:
     @allow("organiser")
     def reserved() -> Response:
         by, args = current(), asked(Shown())
-        units, where = desk.choice(by, "organiser", args["organisation_id"])
+        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         page = (args["cursor"], args["limit"])
-        found = reservations_at(where, args["state"], by, *page, store=desk.store)
+        reservations = reservations_at(organisation_id, args["state"], by, *page, store=desk.store)
         return show(
             "hours/office/reservations.html", title=t("兑换记录", "Reservations"), units=units,
-            form=Form({**args, "organisation_id": where}), words=STATES,
-            states=[(one, str(STATES[one])) for one in _STATES],
-            back=(HREF, t("凭码领取", "Hand over by code")), **found,
+            form=Form({**args, "organisation_id": organisation_id}), words=STATES,
+            states=[(state, str(STATES[state])) for state in _STATES],
+            back=(HREF, t("凭码领取", "Reward collection")), **reservations,
         )  # fmt: skip
 
     @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
@@ -82,10 +82,10 @@ def _reserved(routes: Pages, desk: Desk) -> None:
     def one(key: str) -> Response:
         row, form = one_reservation(key, by=current(), store=desk.store), Form()
         if form.sent and form.attempt(lambda: _give_back(form, key, desk)):
-            said = ("已退回：库存与时间币已恢复。", "Given back: the piece and the minutes.")
-            return done(f"{HREF}/reservations/{key}", *said)
+            message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
+            return done(f"{HREF}/reservations/{key}", *message)
         return show(
-            "hours/office/reservation.html", title=t("一条兑换", "A reservation"), row=row,
+            "hours/office/reservation.html", title=t("兑换详情", "Reservation details"), row=row,
             form=form, status=form.status, words=STATES,
             back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
         )  # fmt: skip

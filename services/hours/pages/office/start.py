@@ -1,4 +1,4 @@
-"""The start page of the office: what needs a decision today, what is late, and figures."""
+"""The office dashboard: pending decisions, deadlines and statistics."""
 
 from collections import Counter
 from datetime import timedelta
@@ -27,107 +27,112 @@ _DUTY_OF = {
     "checks": "check_correction",
     "corrections": "decide_correction",
 }
-"""What has a deadline, by the kind of decision."""
+"""The deadline kind for each kind of pending decision that has one."""
 _LASTING = timedelta(minutes=5)
 
 
 def pages(desk: Desk) -> Pages:
-    """/office, and the pieces that other services' pages show of it."""
-    routes, kept = Pages("office", __name__), Kept(desk.clock, _LASTING)
+    """Build /office, the deadlines page and the overdue fragment embedded by other services."""
+    routes, cache = Pages("office", __name__), Kept(desk.clock, _LASTING)
 
     @routes.get("/office")
     @allow("organiser")
     def start() -> Response:
         args, duties = asked(YearArgs()), _duties(desk)
-        where, year = args["organisation_id"], args["year"] or desk.today.year
+        organisation_id, year = args["organisation_id"], args["year"] or desk.today.year
         return show(
             "hours/office/start.html", title=t("待办", "To do"),
             waiting=_waiting(duties["items"], desk), late=duties["late"], year=year,
             warning=duties["warning"], first_day=_first_day(desk),
-            figures=_figures(where, year, kept, desk), years=last_years(desk.today.year),
+            figures=_figures(organisation_id, year, cache, desk), years=last_years(desk.today.year),
             units=desk.units(current(), "organiser"),
-            form=Form({"organisation_id": where, "year": year}),
+            form=Form({"organisation_id": organisation_id, "year": year}),
         )  # fmt: skip
 
     @routes.get("/office/hours")
     @allow("organiser")
     def duties() -> Response:
-        found = _duties(desk)
-        kinds = Counter(one["kind"] for one in found["items"])
+        deadlines = _duties(desk)
+        kinds = Counter(duty["kind"] for duty in deadlines["items"])
         return show(
             "hours/office/duties.html", title=t("法定期限", "Deadlines"), words=DUTIES,
-            kinds=kinds, **found,
+            kinds=kinds, **deadlines,
         )  # fmt: skip
 
     @routes.get("/hours/parts/late")
     @allow("organiser")
     def late() -> Response:
-        found = _duties(desk)
-        return fragment("hours/parts/late.html", late=found["late"]) if found["late"] else nothing()
+        deadlines = _duties(desk)
+        return (
+            fragment("hours/parts/late.html", late=deadlines["late"])
+            if deadlines["late"]
+            else nothing()
+        )
 
     return routes
 
 
-def _figures(where: str | None, year: int, kept: Kept, desk: Desk) -> dict[str, Any]:
-    """The pictures of a year; ``at``: when those by kind were counted, which takes long."""
+def _figures(organisation_id: str | None, year: int, cache: Kept, desk: Desk) -> dict[str, Any]:
+    """Return a year's charts. ``at`` is when the cached totals by activity kind were computed."""
     by, store = current(), desk.store
-    sums = figures_of(where, year, by=by, store=store)
-    paths = paths_of(where, by=by, store=store)
-    kinds = kept.of((year, *paths), lambda: kinds_of(paths, year, store=store))
+    sums = figures_of(organisation_id, year, by=by, store=store)
+    paths = paths_of(organisation_id, by=by, store=store)
+    kinds = cache.of((year, *paths), lambda: kinds_of(paths, year, store=store))
     return {**pictures_of({**sums, "by_kind": kinds.found}), "at": kinds.at}
 
 
 def _waiting(duties: list[dict[str, Any]], desk: Desk) -> list[dict[str, Any]]:
-    """What waits, with its words, its address and the first day it is due; a single one is opened
-    at once."""
-    found = []
-    for one in decisions_for(current(), context=desk):
-        if one.count:
-            due = [duty for duty in duties if duty["kind"] == _DUTY_OF.get(one.kind)]
-            single = len(due) == one.count == 1
-            found.append(
+    """Return a to-do row (label, URL, earliest due date) for each kind of pending decision.
+
+    A row for a single item links straight to that item.
+    """
+    rows = []
+    for pending in decisions_for(current(), context=desk):
+        if pending.count:
+            due = [duty for duty in duties if duty["kind"] == _DUTY_OF.get(pending.kind)]
+            single = len(due) == pending.count == 1
+            rows.append(
                 {
-                    "label": str(WAITING[one.kind]),
-                    "href": due[0]["href"] if single else HREFS[one.kind],
-                    "count": one.count,
-                    "more": one.more,
+                    "label": str(WAITING[pending.kind]),
+                    "href": due[0]["href"] if single else HREFS[pending.kind],
+                    "count": pending.count,
+                    "more": pending.more,
                     "due": due[0]["due"] if due else None,
                     "late": bool(due and due[0]["late"]),
                 }
             )
-    return sorted(found, key=lambda one: not one["late"])
+    return sorted(rows, key=lambda row: not row["late"])
 
 
 def _first_day(desk: Desk) -> dict[str, Any] | None:
-    """What a new installation needs, and whether it is there; None once it is, and for whom it is
-    not to do."""
+    """Return the setup checklist, or None if complete or the caller is not a root admin."""
     store, root = desk.store, desk.store.copies.root()
     if root is None or not current().reaches("administrator", root["path"]):
         return None
-    kept = store.copies.kept
-    found = {
-        "tree": kept["organisations"].rows.count_documents({}, limit=2) > 1,
+    replicas = store.copies.kept
+    checklist = {
+        "tree": replicas["organisations"].rows.count_documents({}, limit=2) > 1,
         "signs": store.certificates.issuers.any(),
-        "activity": kept["activities"].rows.find_one({}, {}) is not None,
+        "activity": replicas["activities"].rows.find_one({}, {}) is not None,
     }
-    below = f"/office/organisations/{root['_id']}/list"
-    return None if all(found.values()) else {**found, "add_to": below}
+    add_url = f"/office/organisations/{root['_id']}/list"
+    return None if all(checklist.values()) else {**checklist, "add_to": add_url}
 
 
 def _duties(desk: Desk) -> dict[str, Any]:
-    found = duties_of(None, by=current(), context=desk, now=desk.clock(), language=language())
-    items = [{**one, "href": _href(one)} for one in found["items"]]
-    return {**found, "items": with_units(items, "organisation_id", store=desk.store)}
+    deadlines = duties_of(None, by=current(), context=desk, now=desk.clock(), language=language())
+    items = [{**duty, "href": _href(duty)} for duty in deadlines["items"]]
+    return {**deadlines, "items": with_units(items, "organisation_id", store=desk.store)}
 
 
 def _href(duty: dict[str, Any]) -> str:
-    """Where the duty is done."""
-    about = duty["about"]
+    """Return the URL of the page where the task is completed."""
+    record_id = duty["about"]
     return {
-        "close_activity": f"/organise/{about}",
-        "approve_back_entry": f"/office/back-entries/{about}",
-        "check_correction": f"/office/corrections/{about}",
-        "decide_correction": f"/office/corrections/{about}",
-        "approve_long_day": f"/office/approvals/{about.replace(':', '/')}",
-        "decide_objection": f"/office/objections/{about}",
+        "close_activity": f"/organise/{record_id}",
+        "approve_back_entry": f"/office/back-entries/{record_id}",
+        "check_correction": f"/office/corrections/{record_id}",
+        "decide_correction": f"/office/corrections/{record_id}",
+        "approve_long_day": f"/office/approvals/{record_id.replace(':', '/')}",
+        "decide_objection": f"/office/objections/{record_id}",
     }[duty["kind"]]

@@ -1,4 +1,4 @@
-"""A trial of rules: how far it is, who would gain or lose what, and applying it."""
+"""Office page showing a rule simulation's progress and results, with the form to apply it."""
 
 from datetime import timedelta
 from typing import Any
@@ -29,7 +29,7 @@ _SECONDS = 3
 
 
 def pages(desk: Desk) -> Pages:
-    """A page for each trial, which loads itself again while the trial is worked at."""
+    """Build the results page, which refreshes itself while the simulation runs."""
     routes = Pages("trial_results", __name__, url_prefix=HREF)
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
@@ -38,22 +38,33 @@ def pages(desk: Desk) -> Pages:
         by, form = current(), Form()
         trial = trial_of(key, by=by, store=desk.store)
         if form.sent and form.attempt(lambda: _apply(form, key, desk)):
-            said = (
+            message = (
                 "正在应用：每一笔时长重新计算。",
-                "It is being applied: all hours are counted anew.",
+                "Applying the rules. Hours are being recalculated.",
             )
-            return done(f"{HREF}/{key}", *said)
+            return done(f"{HREF}/{key}", *message)
         lines = lines_of(key, **asked(CursorArgs()), by=by, store=desk.store)
-        working = trial["state"] in (COUNTING, APPLYING)
-        named = with_people([_with_sums(trial)], "by", "applied_by", store=desk.store)
+        running = trial["state"] in (COUNTING, APPLYING)
+        with_names = with_people([_with_sums(trial)], "by", "applied_by", store=desk.store)
         response = show(
-            "hours/office/trial.html", title=t("试算结果", "A trial of rules"), form=form,
-            trial=with_units(named, "organisation_id", store=desk.store)[0], status=form.status,
-            words=RULES, shown=shown, states=TRIALS, working=working, lines=lines["items"],
-            next_cursor=lines["next_cursor"], why_not=refusal_of(lambda: _must(trial, desk)),
-            back=(f"{HREF}?organisation_id={trial['organisation_id']}", t("规则试算", "Trials")),
-        )  # fmt: skip
-        if working and not form.sent:
+            "hours/office/trial.html",
+            title=t("试算结果", "Simulation results"),
+            form=form,
+            trial=with_units(with_names, "organisation_id", store=desk.store)[0],
+            status=form.status,
+            words=RULES,
+            shown=shown,
+            states=TRIALS,
+            working=running,
+            lines=lines["items"],
+            next_cursor=lines["next_cursor"],
+            why_not=refusal_of(lambda: _must(trial, desk)),
+            back=(
+                f"{HREF}?organisation_id={trial['organisation_id']}",
+                t("规则试算", "Rule simulations"),
+            ),
+        )
+        if running and not form.sent:
             response.headers["Refresh"] = str(_SECONDS)
         return response
 
@@ -68,7 +79,7 @@ def pages(desk: Desk) -> Pages:
 
 
 def _with_sums(trial: dict[str, Any]) -> dict[str, Any]:
-    """The trial with its figures apart: ``people`` is going to be names."""
+    """Copy the totals into ``sums``, because ``people`` is later overwritten with names."""
     sums = {name: trial[name] for name in ("people", "gained", "lost")}
     return {**trial, "sums": sums, "applied_by": (trial["applied"] or {}).get("by")}
 
@@ -79,7 +90,7 @@ def _apply(form: Form, key: str, desk: Desk) -> Any:
 
 
 def _must(trial: Any, desk: Desk) -> None:
-    """Raises why the reader cannot apply it."""
+    """Raise a domain error if the caller cannot apply the simulation."""
     must_be_hers_to_apply(trial, current(), desk.store)
     if desk.clock() - trial["at"] > timedelta(days=MOST_DAYS):
         raise TrialTooOld(days=MOST_DAYS)

@@ -1,4 +1,4 @@
-"""Rules tried dry on a past period, and applied by a second person."""
+"""Office pages to list and start rule simulations (dry runs on a past period)."""
 
 from typing import Any
 
@@ -27,23 +27,30 @@ class Period(When):
 
 
 def pages(desk: Desk) -> Pages:
-    """An organisation's trials, and a new one."""
+    """Build the simulation list and the form for a new simulation."""
     routes = Pages("office_trials", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("coordinator")
     def listed() -> Response:
         by, args = current(), asked(Where())
-        units, where = desk.choice(by, "coordinator", args["organisation_id"])
+        units, organisation_id = desk.choice(by, "coordinator", args["organisation_id"])
         page = (args["cursor"], args["limit"])
-        found = trials_of(where, *page, by=by, store=desk.store)
-        items = with_people(found["items"], "by", store=desk.store)
+        trials = trials_of(organisation_id, *page, by=by, store=desk.store)
+        items = with_people(trials["items"], "by", store=desk.store)
         return show(
-            "hours/office/trials.html", title=t("规则试算", "Trials of rules"), units=units,
-            form=Form({"organisation_id": where}), where=where, words=RULES, shown=shown,
-            states=TRIALS, items=items, next_cursor=found["next_cursor"],
-            back=(f"{ALL_RULES}?organisation_id={where}", t("计时规则", "How hours count")),
-        )  # fmt: skip
+            "hours/office/trials.html",
+            title=t("规则试算", "Rule simulations"),
+            units=units,
+            form=Form({"organisation_id": organisation_id}),
+            where=organisation_id,
+            words=RULES,
+            shown=shown,
+            states=TRIALS,
+            items=items,
+            next_cursor=trials["next_cursor"],
+            back=(f"{ALL_RULES}?organisation_id={organisation_id}", t("计时规则", "Hour rules")),
+        )
 
     _new(routes, desk)
     return routes
@@ -55,15 +62,22 @@ def _new(routes: Pages, desk: Desk) -> None:
     def new() -> Response:
         form = Form({"organisation_id": request.args.get("organisation_id", "")})
         if form.sent and form.attempt(lambda: _try(form, desk)):
-            said = ("正在试算，不会改动任何时长。", "It is being counted; no hours are changed.")
-            return done(f"{HREF}/{form.result['_id']}", *said)
-        units, _, now = to_change(form, desk)
+            message = ("正在试算，不会改动任何时长。", "Simulation started. No hours will change.")
+            return done(f"{HREF}/{form.result['_id']}", *message)
+        units, _, current_values = to_change(form, desk)
         return show(
-            "hours/office/trial_new.html", title=t("在过去的时段试算", "Try rules on the past"),
-            form=form, status=form.status, units=units, words=RULES, shown=shown,
-            now=now, keys=chosen_keys(_KNOWN),
-            today=desk.today.isoformat(), back=(HREF, t("规则试算", "Trials of rules")),
-        )  # fmt: skip
+            "hours/office/trial_new.html",
+            title=t("新建试算", "Run a simulation"),
+            form=form,
+            status=form.status,
+            units=units,
+            words=RULES,
+            shown=shown,
+            now=current_values,
+            keys=chosen_keys(_KNOWN),
+            today=desk.today.isoformat(),
+            back=(HREF, t("规则试算", "Rule simulations")),
+        )
 
 
 def _try(form: Form, desk: Desk) -> Any:

@@ -1,32 +1,32 @@
-"""Words of the office's pages for what the hour bank calls by names."""
+"""Bilingual labels and links for the statuses and task kinds on the office pages."""
 
 from shared.pages import Both
 
 STATES = {
-    "filed": Both("待处理", "Waiting"),
-    "checked": Both("已核查，待决定", "Checked, to be decided"),
-    "approved": Both("已批准", "Approved"),
-    "accepted": Both("已采纳", "Accepted"),
-    "declined": Both("未通过", "Declined"),
+    "filed": Both("待处理", "Pending"),
+    "checked": Both("已核查，待审核", "Checked, awaiting decision"),
+    "approved": Both("已通过", "Approved"),
+    "accepted": Both("已通过", "Approved"),
+    "declined": Both("已驳回", "Rejected"),
     "withdrawn": Both("已撤回", "Withdrawn"),
-    "open": Both("待处理", "Waiting"),
-    "dismissed": Both("不成立", "Dismissed"),
+    "open": Both("待处理", "Pending"),
+    "dismissed": Both("已排除", "Dismissed"),
     "frozen": Both("已冻结", "Frozen"),
-    "reserved": Both("待领取", "To be fetched"),
-    "handed_over": Both("已领取", "Handed over"),
-    "given_back": Both("已退回", "Given back"),
+    "reserved": Both("待领取", "Ready to collect"),
+    "handed_over": Both("已领取", "Collected"),
+    "given_back": Both("已退回", "Refunded"),
 }
 
 WAITING = {
-    "approvals": Both("超出每日上限，待批准", "Long days to approve"),
-    "objections": Both("公示异议，待决定", "Objections to decide"),
-    "back_entries": Both("补录，待批准", "Back-entries to approve"),
+    "approvals": Both("超限时长，待审核", "Extra hours to approve"),
+    "objections": Both("公示异议，待处理", "Objections to review"),
+    "back_entries": Both("补录，待审核", "Back-entries to approve"),
     "checks": Both("更正申请，待核查", "Corrections to check"),
-    "corrections": Both("更正申请，待决定", "Corrections to decide"),
-    "stars": Both("星级申请，待决定", "Star applications to decide"),
-    "transfers": Both("转入申请，待决定", "Transfers to decide"),
-    "findings": Both("异常线索，待查看", "Findings to look at"),
-    "rules": Both("新规则，待第二人确认", "Rules for a second person to confirm"),
+    "corrections": Both("更正申请，待审核", "Corrections to approve"),
+    "stars": Both("星级申请，待审核", "Star applications to review"),
+    "transfers": Both("转入申请，待审核", "Transfers to review"),
+    "findings": Both("异常线索，待查看", "Anomalies to review"),
+    "rules": Both("规则变更，待确认", "Rule changes to confirm"),
 }
 HREFS = {
     "approvals": "/office/approvals",
@@ -42,27 +42,27 @@ HREFS = {
 
 DUTIES = {
     "close_activity": Both("活动结项", "Close the activity"),
-    "approve_back_entry": Both("批准补录", "Approve the back-entry"),
+    "approve_back_entry": Both("审核补录", "Approve the back-entry"),
     "check_correction": Both("核查更正申请", "Check the correction"),
-    "decide_correction": Both("决定更正申请", "Decide the correction"),
-    "approve_long_day": Both("批准超时", "Approve the long day"),
-    "decide_objection": Both("决定异议", "Decide the objection"),
+    "decide_correction": Both("审核更正申请", "Review the correction"),
+    "approve_long_day": Both("审核超限时长", "Review extra hours"),
+    "decide_objection": Both("处理异议", "Review the objection"),
 }
 
 FINDINGS = {
     "many_back_entries": Both("一次补录多人", "Many back-entries at once"),
     "nobody_came": Both("无人签到，全部补录", "Nobody checked in"),
     "at_night": Both("夜间服务", "Hours at night"),
-    "friends": Both("时长集中于少数人", "One organiser's few people"),
+    "friends": Both("时长集中于少数人", "Hours concentrated on a few people"),
     "shared_device": Both("一部手机多人签到", "One phone for many people"),
-    "too_far_apart": Both("两地相距过远", "Two places too far apart"),
-    "outside_place": Both("签到在活动范围之外", "Check-ins outside the place"),
-    "often_outside": Both("同一人多次在范围之外", "One person often outside"),
+    "too_far_apart": Both("两地相距过远", "Locations too far apart"),
+    "outside_place": Both("签到在活动范围之外", "Off-site check-ins"),
+    "often_outside": Both("同一人多次在范围之外", "Repeated off-site check-ins"),
 }
 
 TRIALS = {
-    "counting": Both("正在试算", "Being counted"),
-    "counted": Both("已算完", "Counted"),
-    "applying": Both("正在应用", "Being applied"),
+    "counting": Both("正在试算", "Running"),
+    "counted": Both("试算完成", "Complete"),
+    "applying": Both("正在应用", "Applying"),
     "applied": Both("已应用", "Applied"),
 }
