@@ -1,8 +1,8 @@
-"""What the hour bank hears, event → operation.
+"""Event consumers of the hours service.
 
-The story: volunteers says who somebody is and how the organisations stand; activities says who was
-there, and the minutes are credited. Compensation needs no event of its own: a corrected or voided
-attendance comes as a later revision, and what it leaves is reversed and credited anew.
+Events from the volunteers service update the replicas of people and organisations; attendance
+events from the activities service credit minutes. There is no compensation event: a corrected or
+voided attendance arrives as a later revision, which reverses the old credit and writes any new one.
 """
 
 from collections.abc import Callable
@@ -30,12 +30,12 @@ from shared.storage import endings
 
 
 def handlers(context: Context) -> dict[str, Handler]:
-    """The handlers by their names in the catalogue.
+    """Return the event handlers, keyed by their names in the event catalogue.
 
-    All are idempotent by the keys of what they write: copies by revision,
-    credits by attendance and revision, which hold as long as the journals do.
+    All are idempotent: replicas are deduplicated by revision, and credits by attendance and
+    revision for as long as the journals exist.
     """
-    copies = context.store.copies.kept
+    replicas = context.store.copies.kept
     credit_now = partial(credit_attendance, context=context)
 
     def credit(batch: Batch) -> list[Outcome]:
@@ -49,17 +49,17 @@ def handlers(context: Context) -> dict[str, Handler]:
         keep_activity(batch.events, store=context.store)
         apply_voiding(batch.events, context=context)
 
-    def keeping(operation: Callable[..., None]) -> Handler:
+    def store_handler(operation: Callable[..., None]) -> Handler:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
     return {
         "hours.end_access": keeps(partial(endings.keep, context.store.database)),
         "hours.keep_volunteer": Handler(people),
-        "hours.keep_organisation": keeps(copies["organisations"].keep),
+        "hours.keep_organisation": keeps(replicas["organisations"].keep),
         "hours.keep_site": keeps(site.copy(context.store.database).keep),
-        "hours.keep_team": keeps(copies["teams"].keep),
+        "hours.keep_team": keeps(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),
-        "hours.keep_training": keeping(keep_training),
-        "hours.supersede_certificates": keeping(supersede_certificates),
+        "hours.keep_training": store_handler(keep_training),
+        "hours.supersede_certificates": store_handler(supersede_certificates),
     }

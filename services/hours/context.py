@@ -1,4 +1,4 @@
-"""What this service's routes, pages, operations and views work with."""
+"""The context type (store, settings, clock) passed to routes, pages, operations and views."""
 
 from services.hours.settings import HoursSettings
 from services.hours.store import Store

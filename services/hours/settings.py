@@ -1,4 +1,4 @@
-"""What an office may set for the hour bank; the defaults are what offices commonly do."""
+"""Settings of the hours service, read from environment variables."""
 
 import re
 from dataclasses import dataclass, field
@@ -16,10 +16,13 @@ from shared.settings import Keys, environment, keys_in
 
 @dataclass(frozen=True, slots=True)
 class HoursSettings:
-    """``rules`` hold where no organisation has set its own. ``master_keys`` seal the private
-    halves of the organisations' signing keys; ``kindhours keys`` changes them.
-    ``partition``: the chains of blocks this process writes on; "": it finds its own. ``limits``:
-    from when on the detectors say something."""
+    """Settings of the hours service.
+
+    ``rules`` are the defaults where no organisation has set its own. ``master_keys`` encrypt the
+    organisations' private signing keys and are rotated by ``kindhours keys``. ``partition`` names
+    the ledger hash chains this process writes to; if empty, the process picks its own. ``limits``
+    are the anomaly detectors' thresholds.
+    """
 
     rules: Rules = field(default_factory=Rules)
     master_keys: Keys = field(default_factory=dict, repr=False)
@@ -28,12 +31,12 @@ class HoursSettings:
 
     @property
     def stars(self) -> tuple[int, ...]:
-        """Minutes of service each star asks for, rising."""
+        """Return the minutes required for each star, in ascending order."""
         return self.rules.stars
 
 
 def read() -> HoursSettings:
-    """From the environment. Raises EnvValidationError that lists all that is wrong."""
+    """Read the settings. Raises EnvValidationError listing every invalid variable."""
     env = environment()
     values = _values(env)
     master = keys_in(env, "HOURS_KEYS_MASTER")
@@ -44,8 +47,8 @@ def read() -> HoursSettings:
 
 
 def _values(env: Env) -> dict[str, Any]:
-    """What the office sets; where something is wrong, ``seal`` is about to say so."""
-    usual = Rules()
+    """Read the default rule values. Errors are reported later by ``env.seal``."""
+    defaults = Rules()
 
     def within(key: str) -> validate.Range:
         return validate.Range(*WHOLE[key])
@@ -56,46 +59,46 @@ def _values(env: Env) -> dict[str, Any]:
         subcast=int,
         validate=_must_be_some_hours,
     )
-    others: Any = env.json("HOURS_RULES", {}, validate=_must_be_rules) or {}
+    overrides: Any = env.json("HOURS_RULES", {}, validate=_must_be_rules) or {}
     return {
         "grace_before": env.int(
-            "HOURS_GRACE_BEFORE_MINUTES", usual.grace_before, validate=within("grace_before")
+            "HOURS_GRACE_BEFORE_MINUTES", defaults.grace_before, validate=within("grace_before")
         ),
         "grace_after": env.int(
-            "HOURS_GRACE_AFTER_MINUTES", usual.grace_after, validate=within("grace_after")
+            "HOURS_GRACE_AFTER_MINUTES", defaults.grace_after, validate=within("grace_after")
         ),
-        "step": env.int("HOURS_STEP_MINUTES", usual.step, validate=within("step")),
+        "step": env.int("HOURS_STEP_MINUTES", defaults.step, validate=within("step")),
         "minimum_share": env.int(
-            "HOURS_MINIMUM_SHARE_PERCENT", usual.minimum_share, validate=within("minimum_share")
+            "HOURS_MINIMUM_SHARE_PERCENT", defaults.minimum_share, validate=within("minimum_share")
         ),
         "stars": tuple(sorted(hours * 60 for hours in stars or ())),
-        # All the others by the names they have everywhere, as in {"day_limit": 600}.
-        **others,
+        # Any other rule, by its key, e.g. {"day_limit": 600}.
+        **overrides,
     }
 
 
 def _must_be_some_hours(stars: list[int]) -> None:
     if any(hours <= 0 for hours in stars) or len(set(stars)) != len(stars):
-        raise ValidationError("Whole hours above 0, each once, as in 100,300,600.")
+        raise ValidationError("Use distinct whole hours above 0, such as 100,300,600.")
 
 
 def _must_be_a_word(partition: str) -> None:
     if not re.fullmatch(r"[a-z0-9-]{0,20}", partition):
-        raise ValidationError("At most 20 small letters, digits and hyphens.")
+        raise ValidationError("Use at most 20 lower-case letters, digits and hyphens.")
 
 
 def _must_be_rules(values: Any) -> None:
-    """What an organisation may set, the office may set; but nothing is above the office."""
+    """Validate as for an organisation's rules, but reject null: there is nothing to inherit."""
     if not isinstance(values, dict) or None in values.values():
-        raise ValidationError('Rules by their names, as in {"day_limit": 600}.')
+        raise ValidationError('Use a JSON object of rules, such as {"day_limit": 600}.')
     try:
         checked(values)
     except RulesEmpty:
         return
-    except Invalid as wrong:
-        raise ValidationError(f"{wrong.field}: {wrong}") from None
+    except Invalid as error:
+        raise ValidationError(f"{error.field}: {error}") from None
 
 
 def _must_be_limits(values: Any) -> None:
-    if not isinstance(values, dict) or not all(sensible(*one) for one in values.items()):
-        raise ValidationError('Whole numbers by their names, as in {"back_entries": 40}.')
+    if not isinstance(values, dict) or not all(sensible(*item) for item in values.items()):
+        raise ValidationError('Use a JSON object of whole numbers, such as {"back_entries": 40}.')

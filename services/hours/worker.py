@@ -1,4 +1,4 @@
-"""The main of the hours worker: hears what happened and publishes what was credited."""
+"""Entry point of the hours worker: event consumers, outbox publishing and periodic jobs."""
 
 from shared.worker import Parts, owner, run  # isort: skip  (first: it prepares for eventlet)
 
@@ -26,20 +26,26 @@ from shared.storage.mongo import connect
 
 
 def build(general: Settings) -> Parts:
-    """Everything the worker runs, over one connection to the database."""
-    own, database = settings.read(), connect(general)
-    partition = own.partition or partitions.take(database, owner())
+    """Assemble the worker's handlers, outboxes and jobs on one database connection."""
+    hours_settings, database = settings.read(), connect(general)
+    partition = hours_settings.partition or partitions.take(database, owner())
     context = Context.of(
-        general, Store(database, own.master_keys, partition=partition, rules=own.rules), own
+        general,
+        Store(
+            database, hours_settings.master_keys, partition=partition, rules=hours_settings.rules
+        ),
+        hours_settings,
     )
     context.store.prepare()
-    context.store.rules.book(fresh=True)  # before the first batch, which reads none
+    context.store.rules.book(fresh=True)  # preload: batches do not load the rules
     return Parts(
         database=database,
         handlers=handlers(context),
         outboxes=OUTBOXES,
         jobs=_jobs(context),
-        may_go_on=lambda: bool(own.partition) or partitions.keep(database, partition, owner()),
+        may_go_on=lambda: (
+            bool(hours_settings.partition) or partitions.keep(database, partition, owner())
+        ),
     )
 
 

@@ -23,9 +23,9 @@ _FOLDER = Path(__file__).parent
 def create(
     settings: Settings, *, clock: Clock | None = None, own: HoursSettings | None = None
 ) -> Flask:
-    """The app on its own database. Tests pass a clock and the service's own settings."""
+    """Create the Flask app. Tests can pass a clock and the hours settings (``own``)."""
     own = own or read_own()
-    # On a partition of their own, commands of people do not meet the worker's batches.
+    # A separate ledger partition keeps web requests from contending with the worker's batches.
     partition = own.partition or "web"
     store = Store(connect(settings), own.master_keys, partition=partition, rules=own.rules)
     context = Context.of(settings, store, own, clock)
@@ -37,13 +37,13 @@ def create(
         clock=context.clock,
     )
     put_up(app, pages.blueprints(context), service="hours", folder=_FOLDER)
-    # Checks of certificates are counted by address: the one that nginx in front of us names.
+    # Certificate checks are rate-limited by client IP address, which nginx forwards.
     app.wsgi_app = ProxyFix(app.wsgi_app, x_for=1)  # type: ignore[method-assign]
     return app
 
 
 def __getattr__(name: str) -> Flask:
-    """``app`` is made when gunicorn asks for it, so that importing needs no environment."""
+    """Create ``app`` lazily, so that importing this module needs no environment variables."""
     if name != "app":
         raise AttributeError(name)
     return served(create(read("hours")), FORMAT)
