@@ -1,8 +1,8 @@
-"""What notifications hears, event → operation.
+"""Event handlers of the notifications service.
 
-The story: volunteers says who somebody is and how to reach her; activities and hours say what
-happened to her; she is told once, and a group hears of activities. Nothing here needs
-compensation: a correction is news of its own.
+The volunteers service supplies contact details; the other services publish the events that
+volunteers and the WeCom group are notified of. No handler needs compensation: a correction is a new
+notification.
 """
 
 from collections.abc import Callable, Collection
@@ -20,17 +20,16 @@ from shared.storage import endings
 
 
 def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict[str, Handler]:
-    """The handlers by their names in the catalogue; ``by`` says which channels
-    are set up now.
+    """Return the handlers by catalogue name; ``by`` returns the currently configured channels.
 
-    All are idempotent by the keys of what they write, so they need no inbox: copies by revision,
-    messages and deliveries by ids made from event, person and channel.
+    All are idempotent without an event inbox: replicas compare revisions, and message and delivery
+    ids are derived from event, recipient and channel.
     """
 
-    def tell(batch: Batch) -> None:
+    def handle_volunteer_events(batch: Batch) -> None:
         tell_volunteer(batch.events, context=context, by=by())
 
-    def post(batch: Batch) -> None:
+    def handle_group_events(batch: Batch) -> None:
         if GROUP in by():
             tell_group(batch.events, context=context)
 
@@ -42,6 +41,6 @@ def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict
         "notifications.send_code": Handler(
             lambda batch: send_code(batch.events, store=context.store, by=by())
         ),
-        "notifications.tell_group": Handler(post),
-        "notifications.tell_volunteer": Handler(tell, gathers=True),
+        "notifications.tell_group": Handler(handle_group_events),
+        "notifications.tell_volunteer": Handler(handle_volunteer_events, gathers=True),
     }

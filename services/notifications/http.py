@@ -1,4 +1,4 @@
-"""The HTTP API: everybody signed in reads her own messages and says how she wants them."""
+"""HTTP API for the signed-in user's messages and notification settings."""
 
 from typing import Any
 
@@ -51,7 +51,7 @@ class ReadAnswer(Schema):
 
 
 class PreferencesInput(Input):
-    """What is null or left out of ``email`` follows the registration."""
+    """Notification settings. A null language or a kind missing from ``email`` uses the default."""
 
     language = fields.String(required=True, allow_none=True, validate=validate.OneOf(LANGUAGES))
     email = fields.Dict(
@@ -71,7 +71,7 @@ class PreferencesAnswer(ChosenAnswer):
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """The routes over their dependencies."""
+    """Build the service's API blueprints."""
     return [_messages(context), _preferences(context.store)]
 
 
@@ -83,30 +83,30 @@ def _messages(context: Context) -> Blueprint:
     @routes.arguments(MessagesArgs(), location="query")
     @routes.response(200, MessagesAnswer())
     def messages(args: Plain) -> Plain:
-        """My messages, the newest first."""
-        wanted = views.PageWanted(args["unread"], args["cursor"], args["limit"])
-        return views.messages(current().volunteer_id, wanted, store=context.store)
+        """List your messages, newest first."""
+        query = views.PageWanted(args["unread"], args["cursor"], args["limit"])
+        return views.messages(current().volunteer_id, query, store=context.store)
 
     @routes.get("/unread")
     @allow("volunteer")
     @routes.response(200, UnreadAnswer())
     def unread() -> Plain:
-        """How many of my messages are unread."""
+        """Count your unread messages."""
         return views.unread(current().volunteer_id, store=context.store)
 
     @routes.post("/<string:message_id>/read")
     @allow("volunteer", provisional=True)
     @routes.response(200, MessageAnswer())
     def read(message_id: str) -> Plain:
-        """Mark one of my messages as read; the first time it was read stays."""
-        found = mark_read(message_id, current().volunteer_id, context=context)
-        return views.message(found, store=context.store)
+        """Mark a message as read, keeping the time it was first read."""
+        message = mark_read(message_id, current().volunteer_id, context=context)
+        return views.message(message, store=context.store)
 
     @routes.post("/read-all")
     @allow("volunteer", provisional=True)
     @routes.response(200, ReadAnswer())
     def read_all() -> Plain:
-        """Mark all my messages as read; answers how many were not."""
+        """Mark all your messages as read and return how many were unread."""
         return {"read": mark_all_read(current().volunteer_id, context=context)}
 
     return routes
@@ -123,7 +123,7 @@ def _preferences(store: Store) -> Blueprint:
         @allow("volunteer")
         @routes.response(200, PreferencesAnswer())
         def get(self) -> Tagged:
-            """In which language I am told, and which kinds of news come by e-mail."""
+            """Get your notification settings."""
             preferences = load()
             return preferences, etag(preferences)
 
@@ -131,11 +131,11 @@ def _preferences(store: Store) -> Blueprint:
         @routes.arguments(PreferencesInput())
         @routes.response(200, PreferencesAnswer())
         @if_match(load, key=lambda: current().volunteer_id)
-        def put(self, wanted: Plain) -> Tagged:
-            """Replace what I chose."""
-            mine = current().volunteer_id
-            chosen = Preferences(wanted["language"], wanted["email"], wanted["sms"])
-            choose_preferences(mine, chosen, store=store)
+        def put(self, body: Plain) -> Tagged:
+            """Replace your notification settings."""
+            volunteer_id = current().volunteer_id
+            updated = Preferences(body["language"], body["email"], body["sms"])
+            choose_preferences(volunteer_id, updated, store=store)
             preferences = load()
             return preferences, etag(preferences)
 

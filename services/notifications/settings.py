@@ -1,4 +1,4 @@
-"""Settings of notifications beyond those every service has."""
+"""Settings specific to the notifications service."""
 
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -8,14 +8,14 @@ from environs import Env, validate
 from services.notifications.domain.sending import robot_key
 from shared.settings import Keys, environment, keys_in
 
-# Repeats stay harmless for at least 30 days, so what they would repeat is kept as long.
+# Duplicate events must be ignored for at least 30 days, so their messages are kept that long.
 SHORTEST_KEEP_DAYS = 35
 GROUP_ADDRESS = "https://qyapi.weixin.qq.com/cgi-bin/webhook/send"
 
 
 @dataclass(frozen=True, slots=True)
 class Mail:
-    """How to reach the mail server; ``security`` is "none", "starttls" or "tls"."""
+    """SMTP settings; ``security`` is "none", "starttls" or "tls"."""
 
     host: str
     port: int
@@ -28,8 +28,9 @@ class Mail:
 
 @dataclass(frozen=True, slots=True)
 class Sms:
-    """Our account with the SMS vendor; ``template`` is the number of the approved text for
-    news, ``code_template`` of that with a code in it."""
+    """SMS account settings. ``template`` and ``code_template`` are the ids of the approved
+    templates for notifications and reset codes.
+    """
 
     secret_id: str = field(repr=False)
     secret_key: str = field(repr=False)
@@ -43,7 +44,7 @@ class Sms:
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """The robot of a group; who knows the key can write to the group."""
+    """WeCom bot settings. Anyone with the key can post to the group."""
 
     key: str = field(repr=False)
     address: str
@@ -56,9 +57,11 @@ Means = Mail | Sms | Group
 
 @dataclass(frozen=True, slots=True)
 class NotificationSettings:
-    """What is None is not set up here; the office may set it up on a page. Then ``keys`` seal its
-    secrets, and ``mail_seconds``, ``sms_address`` and ``group_address`` hold for it. How long
-    messages and settled deliveries are kept."""
+    """Channel settings and retention periods.
+
+    A channel that is None can be configured on the settings page instead. ``keys`` then encrypt its
+    secrets, and ``mail_seconds``, ``sms_address`` and ``group_address`` apply to it.
+    """
 
     mail: Mail | None = None
     messages_kept: timedelta = timedelta(days=730)
@@ -72,7 +75,7 @@ class NotificationSettings:
 
 
 def read() -> NotificationSettings:
-    """Raises EnvValidationError that lists all that is wrong."""
+    """Read the settings from the environment. Raises EnvValidationError listing every error."""
     env = environment()
     host = env.str("SMTP_HOST", "")
     mail_seconds = env.float("SMTP_TIMEOUT_SECONDS", 10.0)
@@ -91,9 +94,9 @@ def read() -> NotificationSettings:
     group_address = env.str("GROUP_ADDRESS", GROUP_ADDRESS)
     sms, group = _sms(env, sms_address), _group(env, group_address)
     keys = keys_in(env, "SENDING_KEYS")
-    shortest = validate.Range(min=SHORTEST_KEEP_DAYS)
-    messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=shortest)
-    deliveries_days = env.int("DELIVERIES_KEPT_DAYS", 90, validate=shortest)
+    min_retention = validate.Range(min=SHORTEST_KEEP_DAYS)
+    messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=min_retention)
+    deliveries_days = env.int("DELIVERIES_KEPT_DAYS", 90, validate=min_retention)
     env.seal()
     return NotificationSettings(
         mail=mail if host else None,
@@ -109,24 +112,24 @@ def read() -> NotificationSettings:
 
 
 def _sms(env: Env, address: str) -> Sms | None:
-    """None without SMS_APP_ID; with it all others are needed."""
+    """Read the SMS settings, or return None without SMS_APP_ID."""
     app_id = env.str("SMS_APP_ID", "")
     if not app_id:
         return None
-    said = validate.Length(min=1)
+    non_empty = validate.Length(min=1)
     return Sms(
-        secret_id=env.str("SMS_SECRET_ID", validate=said),
-        secret_key=env.str("SMS_SECRET_KEY", validate=said),
+        secret_id=env.str("SMS_SECRET_ID", validate=non_empty),
+        secret_key=env.str("SMS_SECRET_KEY", validate=non_empty),
         app_id=app_id,
-        sign=env.str("SMS_SIGN", validate=said),
-        template=env.str("SMS_TEMPLATE", validate=said),
+        sign=env.str("SMS_SIGN", validate=non_empty),
+        template=env.str("SMS_TEMPLATE", validate=non_empty),
         address=address,
         code_template=env.str("SMS_CODE_TEMPLATE", ""),
     )
 
 
 def _group(env: Env, address: str) -> Group | None:
-    """None without GROUP_KEY."""
+    """Read the WeCom settings, or return None without GROUP_KEY."""
     key = robot_key(env.str("GROUP_KEY", ""))
     language = env.str("GROUP_LANGUAGE", "zh", validate=validate.OneOf(("zh", "en")))
     return Group(key, address, language) if key else None

@@ -1,4 +1,4 @@
-"""What a person reads: her messages and her preferences, as plain data."""
+"""Read queries for a volunteer's messages and notification settings."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -15,7 +15,7 @@ Plain = dict[str, Any]
 
 @dataclass(frozen=True)
 class PageWanted:
-    """Which part of an inbox: ``cursor`` comes from the page before, None for the first."""
+    """A request for one inbox page; ``cursor`` is None for the first page."""
 
     unread: bool
     cursor: str | None
@@ -23,47 +23,47 @@ class PageWanted:
 
 
 def messages(
-    volunteer_id: str, wanted: PageWanted, *, store: Store, language: str | None = None
+    volunteer_id: str, query: PageWanted, *, store: Store, language: str | None = None
 ) -> Plain:
-    """One page, the newest first, in this language or else hers: {language, items, next_cursor}."""
-    after = _after(wanted.cursor) if wanted.cursor else None
-    rows = store.inbox.page(volunteer_id, unread=wanted.unread, after=after, limit=wanted.limit + 1)
-    shown, more = rows[: wanted.limit], len(rows) > wanted.limit
+    """Return {language, items, next_cursor}, newest first, by default in the user's language."""
+    after = _after(query.cursor) if query.cursor else None
+    rows = store.inbox.page(volunteer_id, unread=query.unread, after=after, limit=query.limit + 1)
+    page, has_more = rows[: query.limit], len(rows) > query.limit
     language = language or _language(volunteer_id, store)
     return {
         "language": language,
-        "items": [_item(row, language) for row in shown],
-        "next_cursor": paging.encode([shown[-1]["at"], shown[-1]["_id"]]) if more else None,
+        "items": [_item(row, language) for row in page],
+        "next_cursor": paging.encode([page[-1]["at"], page[-1]["_id"]]) if has_more else None,
     }
 
 
 def message(row: Document, *, store: Store, language: str | None = None) -> Plain:
-    """One message as the list shows it."""
+    """Serialise one message."""
     return _item(row, language or _language(row["volunteer_id"], store))
 
 
 def unread(volunteer_id: str, *, store: Store) -> Plain:
-    """{unread: how many}."""
+    """Return {unread: count}."""
     return {"unread": store.inbox.count_unread(volunteer_id)}
 
 
 def preferences(volunteer_id: str, *, store: Store) -> Plain:
-    """What holds now, {language, email{kind: bool}, sms}, and under ``chosen`` what she chose.
+    """Return the effective settings, with the volunteer's explicit choices under ``chosen``.
 
-    ``address`` and ``usual_email`` (whether mail is wanted where she chose nothing) are those of
-    her registration.
+    ``address`` and ``usual_email`` (the default for email notifications) come from the
+    registration.
     """
-    person, chosen = store.people.look_up([volunteer_id])[volunteer_id]
+    person, overrides = store.people.look_up([volunteer_id])[volunteer_id]
     return {
         "address": person and person.email,
         "usual_email": person is not None and person.wants_email,
-        "language": language_of(person, chosen),
-        "email": {kind: wants_email(kind, person, chosen) for kind in KINDS},
-        "sms": wants_sms(chosen),
+        "language": language_of(person, overrides),
+        "email": {kind: wants_email(kind, person, overrides) for kind in KINDS},
+        "sms": wants_sms(overrides),
         "chosen": {
-            "language": chosen.language,
-            "email": dict(chosen.email),
-            "sms": chosen.sms,
+            "language": overrides.language,
+            "email": dict(overrides.email),
+            "sms": overrides.sms,
         },
     }
 
@@ -80,5 +80,5 @@ def _after(cursor: str) -> tuple[datetime, str]:
 
 
 def _item(row: Document, language: str) -> Plain:
-    plain = {"id": row["_id"], "kind": row["kind"], "at": row["at"], "read_at": row["read_at"]}
-    return {**plain, **row["texts"][language], "about": row["about"]}
+    header = {"id": row["_id"], "kind": row["kind"], "at": row["at"], "read_at": row["read_at"]}
+    return {**header, **row["texts"][language], "about": row["about"]}

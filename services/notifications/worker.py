@@ -1,4 +1,4 @@
-"""The main of the notifications worker: hears events, sends, forgets what is old."""
+"""Entry point of the notifications worker: consume events, send deliveries, delete old data."""
 
 from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
 
@@ -21,12 +21,12 @@ from shared.storage.mongo import connect
 
 
 def build(general: Settings) -> Parts:
-    """Everything the worker runs, over one connection to the database."""
-    own = settings.read()
-    context = Context.of(general, Store(connect(general), own), own)
+    """Build the worker's handlers and jobs on one database connection."""
+    service_settings = settings.read()
+    context = Context.of(general, Store(connect(general), service_settings), service_settings)
     context.store.prepare()
-    if own.sms:
-        way_by(own.sms)  # ends here and now where the vendor's library is missing
+    if service_settings.sms:
+        way_by(service_settings.sms)  # fail at start-up if the SMS library is missing
     jobs = [
         Job("forget_old", 3600, lambda: forget_old(context=context)),
         Job("renew_secrets", 300, lambda: renew_secrets(store=context.store)),
@@ -44,5 +44,5 @@ def build(general: Settings) -> Parts:
 
 
 if __name__ == "__main__":
-    os.nice(5)  # whoever waits for hours goes first
+    os.nice(5)  # crediting hours has priority
     run("notifications", build, FORMAT)

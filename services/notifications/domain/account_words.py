@@ -1,4 +1,4 @@
-"""What a volunteer is told of her own account; as ``words.WORDS``."""
+"""Notification templates for account security events."""
 
 from services.notifications.domain.wording import Words
 
@@ -6,38 +6,38 @@ ACCOUNT_WORDS: dict[str, dict[str, Words]] = {
     "sign_in_code_issued": {
         "zh": Words(
             "有人为您开具了登录码",
-            "{organisation}的管理员为您开具了登录码，凭它可以重设您的密码。是谁开具的，可在“我的资料”中查看。"
-            "如果不是您本人要求的，请马上更改密码，并告诉上级妇联。",
+            "{organisation}的管理员为您开具了登录码，可用于重设您的密码。"
+            "开具人可在“我的资料”中查看。如非本人申请，请立即修改密码，并联系上级妇联。",
         ),
         "en": Words(
             "A sign-in code was issued for you",
-            "A coordinator of {organisation} issued a sign-in code for you, with which your "
-            "password can be set anew. “My record” says who. If you did not ask for it, change "
-            "your password now and tell the federation above.",
+            "A coordinator at {organisation} issued a sign-in code that can be used to "
+            "reset your password. You can see who issued it in “My profile”. If you did "
+            "not request it, change your password now and contact the parent federation.",
         ),
     },
     "renewal_reused": {
         "zh": Words(
-            "您的一处登录已被结束",
-            "有人重复使用了您一处登录的旧凭证，可能是被他人盗用，我们已结束这处登录。"
-            "请重新登录并更改密码；如仍有疑问，请联系所在村（社区）妇联。",
+            "您的账号已在一台设备下线",
+            "检测到您的旧登录凭证被重复使用，账号可能被盗用，相关设备已下线。"
+            "请重新登录并修改密码；如有疑问，请联系所在村（社区）妇联。",
         ),
         "en": Words(
-            "One of your sign-ins was ended",
-            "An old key of one of your sign-ins was used again, as a thief would do, so we "
-            "ended that sign-in. Please sign in again and change your password. If in doubt, ask "
-            "the women's federation of your community.",
+            "You were signed out on one device",
+            "We signed you out on one device because an old sign-in token was reused "
+            "and may have been stolen. Sign in again and change your password. If you "
+            "need help, contact your local women's federation.",
         ),
     },
     "sign_in_changed": {
         "zh": Words(
             "您的{what}已更改",
-            "您账号的{what}刚刚更改。如果不是您本人，请马上联系所在村（社区）妇联，并更改密码。",
+            "您账号的{what}刚刚更改。如非本人操作，请立即联系所在村（社区）妇联，并修改密码。",
         ),
         "en": Words(
             "Your {what} was changed",
-            "The {what} of your account was changed just now. If it was not you, tell the women's "
-            "federation of your community at once, and change your password.",
+            "The {what} for your account has just been changed. If this was not you, "
+            "change your password and contact your local women's federation immediately.",
         ),
     },
 }

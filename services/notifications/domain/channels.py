@@ -1,4 +1,4 @@
-"""The ways to reach somebody beside her inbox, and what is peculiar to each."""
+"""Delivery channels (email, SMS, WeCom group) and their limits."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -6,8 +6,11 @@ from datetime import timedelta
 
 @dataclass(frozen=True)
 class Channel:
-    """``patience``: how old news may be that is still sent. ``at_once`` are claimed together, for
-    at most ``rounds`` in one go."""
+    """A delivery channel.
+
+    ``patience`` is the maximum age of a message that is still sent. One run claims up to ``rounds``
+    batches of ``at_once`` deliveries.
+    """
 
     name: str
     patience: timedelta
@@ -18,10 +21,10 @@ class Channel:
 # RFC 5321, 4.5.4.1: "the give-up time generally needs to be at least 4-5 days".
 EMAIL = Channel("email", timedelta(days=5))
 SMS = Channel("sms", timedelta(days=1))
-# The robot of a group takes 20 messages a minute: the worker sends one every ``GROUP_SECONDS``.
+# A WeCom bot accepts 20 messages a minute, so the worker sends one every ``GROUP_SECONDS``.
 GROUP = Channel("group", timedelta(days=1), at_once=1, rounds=1)
 GROUP_SECONDS = 4
 CHANNELS = (EMAIL, SMS, GROUP)
 
-# An SMS costs money and disturbs: only for what changes where somebody has to be.
+# SMS costs money and interrupts, so it is used only when a volunteer's schedule changes.
 BY_SMS = frozenset({"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"})

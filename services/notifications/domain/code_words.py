@@ -1,4 +1,4 @@
-"""What comes with a code for a forgotten password. It is in no inbox: she cannot sign in."""
+"""The password reset code message. It bypasses the inbox, since the recipient cannot sign in."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -13,18 +13,20 @@ _WORDS = {
     ),
     "en": (
         "Your code: {code}",
-        "Set a new password with the code {code} within ten minutes. Tell it to nobody.",
+        "Use the code {code} to reset your password within 10 minutes. Do not share it.",
     ),
 }
 
 
 def code_of(event: Mapping[str, Any]) -> Code:
-    """The message for the person an event is about."""
+    """Build the reset code message for the event's volunteer."""
     data, at = event["data"], datetime.fromisoformat(event["time"])
     texts = {
-        language: Text(*(one.format(code=data["code"]) for one in words))
-        for language, words in _WORDS.items()
+        language: Text(*(template.format(code=data["code"]) for template in templates))
+        for language, templates in _WORDS.items()
     }
     until = datetime.fromisoformat(data["until"])
-    whose = data["volunteer_id"]
-    return Code(event["id"], whose, "password_code", at, {}, texts, code=data["code"], until=until)
+    volunteer_id = data["volunteer_id"]
+    return Code(
+        event["id"], volunteer_id, "password_code", at, {}, texts, code=data["code"], until=until
+    )

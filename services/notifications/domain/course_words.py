@@ -1,4 +1,4 @@
-"""What a volunteer is told of her courses and what they gave her; as ``words.WORDS``."""
+"""Notification templates for courses, training records and qualifications."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -13,7 +13,7 @@ COURSE_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Course passed: {activity}",
-            "You have passed “{activity}”; {hours} stand in your training record.{gained}",
+            "You have passed “{activity}”. We have added {hours} to your training record.{gained}",
         ),
     },
     "course_passed.again": {
@@ -23,18 +23,19 @@ COURSE_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Training corrected: {activity}",
-            "After a correction your record for “{activity}” is {hours}, and passed.{gained}",
+            "Your training record for “{activity}” was corrected to {hours}. You have "
+            "still passed.{gained}",
         ),
     },
     "course_passed.void": {
         "zh": Words(
             "培训未通过：{activity}",
-            "「{activity}」的考勤更正后，您的到课次数不够，通过记录已撤回。如有疑问请联系负责人。",
+            "「{activity}」的考勤更正后，您的到课次数不足，通过记录已撤销。如有疑问请联系负责人。",
         ),
         "en": Words(
             "Course not passed: {activity}",
-            "After a correction of “{activity}” you were in too few lessons, so the pass was taken "
-            "back. If that is wrong, please ask the organiser.",
+            "Your attendance at “{activity}” was corrected, and you no longer have "
+            "enough lessons to pass. If this is wrong, contact the organiser.",
         ),
     },
     "course_passed.revoked": {
@@ -56,11 +57,11 @@ COURSE_WORDS: dict[str, dict[str, Words]] = {
     },
     "training_reinstated": {
         "zh": Words(
-            "撤销决定已收回：{title}", "对您的培训记录「{title}」的撤销决定已收回。{because}"
+            "培训记录已恢复：{title}", "对您的培训记录「{title}」的撤销决定已取消。{because}"
         ),
         "en": Words(
-            "Revocation lifted: {title}",
-            "The office has lifted its revocation of your training “{title}”.{because}",
+            "Training reinstated: {title}",
+            "Your training “{title}” is no longer revoked.{because}",
         ),
     },
     "qualification_due": {
@@ -68,25 +69,25 @@ COURSE_WORDS: dict[str, dict[str, Words]] = {
             "资格即将到期：{qualification}", "您的「{qualification}」{until}到期。{following}"
         ),
         "en": Words(
-            "Ends soon: {qualification}",
-            "Your qualification “{qualification}” ends on {until}.{following}",
+            "Expires soon: {qualification}",
+            "Your qualification “{qualification}” expires on {until}.{following}",
         ),
     },
 }
 
 
 def course_facts(data: Mapping[str, Any], language: str) -> dict[str, str]:
-    """Of an event that names a qualification: its words, each a whole sentence or nothing."""
+    """Return the placeholder values for an event that names a qualification."""
     name, until, course = data["qualification"], data["until"], data.get("next_course")
     gained = following = ""
     if language == "zh":
-        holds = f"，有效期至{until}" if until else ""
-        gained = f"您因此具备资格「{name}」{holds}。" if name else ""
+        validity = f"，有效期至{until}" if until else ""
+        gained = f"您因此具备资格「{name}」{validity}。" if name else ""
         following = f"下一期「{course}」{data['next_date']}开课，现在就可以报名。" if course else ""
     else:
-        holds = f" until {until}" if until else ""
-        gained = f" You now have the qualification “{name}”{holds}." if name else ""
+        validity = f" until {until}" if until else ""
+        gained = f" You now have the qualification “{name}”{validity}." if name else ""
         if course:
             following = f" The next course, “{course}”, begins on {data['next_date']}."
-    said = {"qualification": name or "", "until": until or ""}
-    return {**said, "gained": gained, "following": following}
+    values = {"qualification": name or "", "until": until or ""}
+    return {**values, "gained": gained, "following": following}

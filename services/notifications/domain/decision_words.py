@@ -1,4 +1,4 @@
-"""What a volunteer is told of decisions that people take about hours; as ``words.WORDS``."""
+"""Notification templates for objections, corrections, back-entries, wallets and transfers."""
 
 from services.notifications.domain.wording import Words
 
@@ -11,8 +11,9 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Objection during public notice: {activity}",
-            "Somebody objected to your {hours} in “{activity}”. They wait until a coordinator has "
-            "decided; you need not do anything, we will tell you.{because}",
+            "Someone has objected to your {hours} for “{activity}”. The hours are on "
+            "hold until a coordinator decides. You do not need to do anything; we will "
+            "notify you of the result.{because}",
         ),
     },
     "held_credit_decided": {
@@ -38,13 +39,14 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
     "correction_filed": {
         "zh": Words(
             "更正申请已收到：{activity}",
-            "您申请将「{activity}」的服务时间记为{when}。活动组织者会先核实，再由另一位管理人员决定，"
-            "每一步都会通知您。",
+            "您申请将「{activity}」的服务时间记为{when}。申请先由活动负责人核实，"
+            "再由另一位管理员审核，处理进展会通知您。",
         ),
         "en": Words(
             "Request received: {activity}",
-            "You asked to have your service in “{activity}” recorded as {when}. The organiser "
-            "checks it first, then somebody else decides; we tell you at each step.",
+            "You asked for your attendance at “{activity}” to be recorded as {when}. "
+            "The organiser will check your request, then a second person will decide. "
+            "We will notify you at each step.",
         ),
     },
     "correction_requested": {
@@ -53,20 +55,21 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
             "有志愿者申请将其在「{activity}」的服务时间记为{when}。请核实并写明结果。",
         ),
         "en": Words(
-            "Please check a request: {activity}",
-            "A volunteer asks to have her service in “{activity}” recorded as {when}. Please check "
-            "it and say what you found.",
+            "Correction request to check: {activity}",
+            "A volunteer has asked for their attendance at “{activity}” to be recorded "
+            "as {when}. Check the request and record your findings.",
         ),
     },
     "correction_checked": {
         "zh": Words(
             "更正申请已核实：{activity}",
-            "您关于「{activity}」（{when}）的更正申请已由组织者核实：{finding}现等待另一位管理人员决定。",
+            "您关于「{activity}」（{when}）的更正申请已由活动负责人核实："
+            "{finding}现等待另一位管理员审核。",
         ),
         "en": Words(
             "Your request was checked: {activity}",
-            "The organiser checked your request about “{activity}” ({when}): {finding} Somebody "
-            "else decides now.",
+            "The organiser checked your request about “{activity}” ({when}): {finding} "
+            "A second person will now decide.",
         ),
     },
     "correction_decided": {
@@ -86,9 +89,10 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
             "如有新的证明，可以重新补录。",
         ),
         "en": Words(
-            "Back-entry declined: {activity}",
-            "What you entered for volunteer {number} in “{activity}” ({when}) was declined; "
-            "nothing of it counts.{because} With a better proof you may enter it again.",
+            "Back-entry rejected: {activity}",
+            "Your back-entry for volunteer {number} in “{activity}” ({when}) was "
+            "rejected, so no hours were credited.{because} You can submit it again with "
+            "new evidence.",
         ),
     },
     "minutes_received": {
@@ -97,24 +101,26 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
             "志愿者{number}转给您{hours}时间币，已到账。{because}",
         ),
         "en": Words(
-            "You were given {hours} of time currency",
-            "Volunteer {number} transferred {hours} of time currency to you.{because}",
+            "You received {hours} of time credits",
+            "Volunteer {number} transferred {hours} of time credits to you.{because}",
         ),
     },
     "purse_frozen": {
         "zh": Words(
-            "您的时间币账户已冻结",
+            "您的时间币钱包已冻结",
             "您的时间币暂时不能使用，服务时长照常记录。{because}如有疑问，请联系您所在的组织。",
         ),
         "en": Words(
-            "Your time currency is frozen",
-            "You cannot use your time currency for now; your service goes on being recorded."
-            "{because} If you have questions, please turn to your organisation.",
+            "Your wallet is frozen",
+            "You cannot use your time credits for now. Your hours will still be "
+            "recorded.{because} If you have questions, contact your organisation.",
         ),
     },
     "purse_unfrozen": {
-        "zh": Words("您的时间币账户已解冻", "您的时间币可以正常使用了。{because}"),
-        "en": Words("Your time currency is free", "You can use your time currency again.{because}"),
+        "zh": Words("您的时间币钱包已解冻", "您的时间币可以正常使用了。{because}"),
+        "en": Words(
+            "Your wallet is no longer frozen", "You can use your time credits again.{because}"
+        ),
     },
     "transfer_decided": {
         "zh": Words(
@@ -123,19 +129,20 @@ DECISION_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Transfer of your record: {verdict}",
-            "Your request that {organisation} keeps your service record was {verdict}.{because}",
+            "Your request to transfer your service record to {organisation} was "
+            "{verdict}.{because}",
         ),
     },
     "record_due": {
         "zh": Words(
-            "请结束活动：{activity}",
-            "「{activity}」已结束，尚未关闭。按规定应在{due}前完成记录{overdue}。"
-            "请核对签退并关闭活动。",
+            "请办理结项：{activity}",
+            "「{activity}」已结束，尚未结项。按规定应在{due}前完成记录{overdue}。"
+            "请核对签退情况并结项。",
         ),
         "en": Words(
             "Please close the activity: {activity}",
-            "“{activity}” is over and not closed. Its record is due by {due}{overdue}. Please "
-            "check who has no check-out, and close it.",
+            "“{activity}” has ended but has not been closed. Its record is due by "
+            "{due}{overdue}. Review any missing check-outs, then close it.",
         ),
     },
 }

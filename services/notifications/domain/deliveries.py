@@ -1,7 +1,7 @@
-"""What becomes of an e-mail, an SMS or a word for a group: sent, tried again, or given up.
+"""Delivery states, retries and back-off for email, SMS and group messages.
 
-States: waiting → sent | refused (the server said no for good) | unwanted (she wants no such news,
-has no address, or has left) | expired (nobody took it for the patience of its channel).
+States: waiting → sent | refused (permanently rejected by the server) | unwanted (the recipient
+opted out, has no address or has left) | expired (not sent within the channel's maximum age).
 """
 
 from dataclasses import dataclass
@@ -17,14 +17,14 @@ LONGEST_PAUSE = timedelta(minutes=5)
 _MOST_DOUBLINGS = 10
 
 _FOOTERS = {
-    "zh": "爱心计时  {url}\n可在“消息设置”里关闭这类邮件：{url}/messages/preferences",
-    "en": "Kindhours  {url}\nTo get no more such e-mails: {url}/messages/preferences",
+    "zh": "爱心计时  {url}\n可在“通知设置”中关闭这类邮件：{url}/messages/preferences",
+    "en": "Kindhours  {url}\nUnsubscribe: {url}/messages/preferences",
 }
 
 
 @dataclass(frozen=True)
 class Delivery:
-    """A delivery in hand; ``tries`` counts the failures before this one."""
+    """A claimed delivery; ``tries`` counts earlier failed attempts."""
 
     id: str
     volunteer_id: str
@@ -34,16 +34,17 @@ class Delivery:
     tries: int
     claim: str
     to: str | None = None
-    """A former address, or the group; else hers at the time of sending."""
+    """A previous email address, or the group. None means the recipient's current address."""
     patience: timedelta = EMAIL.patience
     code: str | None = None
-    """She asked for it: it is sent whatever news she wants."""
+    """A password reset code, sent regardless of notification preferences."""
 
 
 @dataclass(frozen=True)
 class Letter:
-    """Plain words to one address; ``id`` is the same at every try, so that a receiver can tell a
-    repeat."""
+    """A plain-text message to one address. ``id`` is stable across retries, so the receiver can
+    detect duplicates.
+    """
 
     id: str
     to: str
@@ -55,7 +56,7 @@ class Letter:
 
 @dataclass
 class Rest:
-    """How long a server that is down is left alone; all that is for it waits with it."""
+    """Exponential back-off for an unavailable server; its deliveries wait meanwhile."""
 
     failures: int = 0
     until: datetime | None = None
@@ -64,32 +65,33 @@ class Rest:
         return self.until is not None and now < self.until
 
     def begin(self, now: datetime) -> None:
-        """One more failure in a row: rest 5, 10, 20 … 300 seconds."""
+        """Record another consecutive failure and pause for 5, 10, 20 … 300 seconds."""
         self.failures += 1
         doublings = min(self.failures - 1, _MOST_DOUBLINGS)
         self.until = now + min(FIRST_PAUSE * 2**doublings, LONGEST_PAUSE)
 
     def end(self) -> None:
-        """The server takes mail again."""
+        """Reset the back-off after a success."""
         self.failures, self.until = 0, None
 
 
-def letter_of(one: Delivery, to: str, language: str, url: str | None) -> Letter:
-    """The words in one language; for news by mail, which has ``url``, with a line that says who
-    writes and how to stop it."""
-    text = one.texts[language]
+def letter_of(delivery: Delivery, to: str, language: str, url: str | None) -> Letter:
+    """Render a delivery in one language. With ``url`` (email notifications), add the unsubscribe
+    footer.
+    """
+    text = delivery.texts[language]
     if url is None:
-        return Letter(one.id, to, text.title, text.body, one.at, one.code)
+        return Letter(delivery.id, to, text.title, text.body, delivery.at, delivery.code)
     footer = _FOOTERS[language].format(url=url)
-    return Letter(one.id, to, text.title, f"{text.body}\n\n-- \n{footer}\n", one.at)
+    return Letter(delivery.id, to, text.title, f"{text.body}\n\n-- \n{footer}\n", delivery.at)
 
 
-def next_try(one: Delivery, now: datetime) -> datetime | None:
-    """When to try again after this failure: in 1, 2, 4 … 60 minutes; None to give up."""
-    wait = min(FIRST_WAIT * 2 ** min(one.tries, _MOST_DOUBLINGS), LONGEST_WAIT)
-    return None if is_stale(one, now + wait) else now + wait
+def next_try(delivery: Delivery, now: datetime) -> datetime | None:
+    """Return the next retry time (in 1, 2, 4 … 60 minutes), or None to give up."""
+    wait = min(FIRST_WAIT * 2 ** min(delivery.tries, _MOST_DOUBLINGS), LONGEST_WAIT)
+    return None if is_stale(delivery, now + wait) else now + wait
 
 
-def is_stale(one: Delivery, now: datetime) -> bool:
-    """Whether the news is too old to be sent; it still stands in the inbox."""
-    return now > one.at + one.patience
+def is_stale(delivery: Delivery, now: datetime) -> bool:
+    """Check whether the delivery is too old to send. The inbox message is unaffected."""
+    return now > delivery.at + delivery.patience

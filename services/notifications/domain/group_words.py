@@ -1,4 +1,4 @@
-"""What a group is told of activities, as one message in one language."""
+"""WeCom group messages about published, changed and cancelled activities."""
 
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
@@ -12,35 +12,37 @@ _TITLES = {
     "activity_changed": ("活动有变更（{changes}）：{title}", "Changed ({changes}): {title}"),
     "activity_cancelled": ("活动取消：{title}", "Cancelled: {title}"),
 }
-_GOES_ON = ("照常举行：{title}", "On again after all: {title}")
+_GOES_ON = ("照常举行：{title}", "No longer cancelled: {title}")
 _WORTH_TELLING = {"status", "shifts", "address"}
 _MOST_SHIFTS = 5
-_MORE = ("……共{count}场", "… {count} shifts in all")
+_MORE = ("……共{count}场", "… {count} shifts in total")
 
 
 def group_message_of(event: Mapping[str, Any], zone: tzinfo, url: str) -> Message | None:
-    """The message, or None where there is nothing to come to or to stay away from: a change of
-    other things, an activity that is over."""
+    """Build the group message for an activity event.
+
+    Returns None if the activity has ended, or if a change leaves status, shifts and address alone.
+    """
     kind, data = event["type"].split(".", 1)[-1], event["data"]
-    if "voided" in data:  # a correction of the records
+    if "voided" in data:  # only a correction to the records
         return None
     at, changes = datetime.fromisoformat(event["time"]), data.get("changes", [])
-    ends = [datetime.fromisoformat(one["end"]) for one in data["shifts"]]
+    ends = [datetime.fromisoformat(shift["end"]) for shift in data["shifts"]]
     if max(ends, default=at) <= at or (changes and not _WORTH_TELLING & set(changes)):
         return None
     titles = _GOES_ON if "status" in changes else _TITLES[kind]
     texts = {}
     for number, language in enumerate(LANGUAGES):
-        named = {"title": data["title"], "changes": field_names(changes, language)}
-        title = " ".join(titles[number].format_map(named).split())
+        placeholders = {"title": data["title"], "changes": field_names(changes, language)}
+        title = " ".join(titles[number].format_map(placeholders).split())
         texts[language] = Text(title, _body(data, language, zone, url))
     about = {"activity_id": data["activity_id"]}
     return Message(event["id"], "", kind, at, about, texts, to="group")
 
 
 def _body(data: Mapping[str, Any], language: str, zone: tzinfo, url: str) -> str:
-    """When, where, and the public page."""
-    times = sorted((one["start"], one["end"]) for one in data["shifts"])
+    """Format the shift times, the address and the link to the public page."""
+    times = sorted((shift["start"], shift["end"]) for shift in data["shifts"])
     lines = [
         span(datetime.fromisoformat(start), datetime.fromisoformat(end), language, zone)
         for start, end in times[:_MOST_SHIFTS]

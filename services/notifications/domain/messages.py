@@ -1,8 +1,7 @@
-"""What a fact from the bus says to the person it is about, in every language we speak.
+"""Build a volunteer's notification from an event, in Chinese and English.
 
-Both languages are written down when the fact is heard: the message then depends on nothing but
-the event, so it comes out the same in whatever order and however often events arrive, and a person
-who changes her language reads her whole inbox in it.
+Both languages are rendered when the event is consumed. The message depends only on the event, so
+event order and duplicates do not matter, and switching language applies to the whole inbox.
 """
 
 from collections.abc import Mapping
@@ -31,7 +30,7 @@ _AS_THEY_ARE = (
 
 @dataclass(frozen=True)
 class Text:
-    """What one language says; the title is a single line."""
+    """A message's single-line title and body in one language."""
 
     title: str
     body: str
@@ -39,7 +38,7 @@ class Text:
 
 @dataclass(frozen=True)
 class Message:
-    """``kind`` names the fact; ``at`` is when it happened; ``texts`` is keyed by language."""
+    """A notification. ``kind`` and ``at`` come from the event; ``texts`` is keyed by language."""
 
     event_id: str
     volunteer_id: str
@@ -48,46 +47,46 @@ class Message:
     about: dict[str, str]
     texts: dict[str, Text]
     to: str | None = None
-    """Her former address, which our copy of her may know no more; it is told in any case."""
+    """A previous email address, no longer in the replica; notified regardless of preferences."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Code(Message):
-    """A message with a code that is of no use after ``until``; it goes past the inbox."""
+    """A message with a password reset code that expires at ``until``. It bypasses the inbox."""
 
     code: str
     until: datetime
 
 
 def has_words_for(event_type: str) -> bool:
-    """Whether a volunteer is told anything about facts of this type."""
+    """Check whether this event type has a notification template."""
     return event_type.split(".", 1)[-1] in WORDS
 
 
 def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
-    """The message for the person an event is about; times are shown in ``zone``.
+    """Build the message for the event's volunteer, showing times in ``zone``.
 
-    The event keeps its contract and ``has_words_for`` its type.
+    The event must conform to its contract, and its type must have a template.
     """
     kind, data = event["type"].split(".", 1)[-1], event["data"]
     at, texts = datetime.fromisoformat(event["time"]), {}
-    chosen = WORDS.get(f"{kind}.{variant(kind, data)}", WORDS[kind])
+    templates = WORDS.get(f"{kind}.{variant(kind, data)}", WORDS[kind])
     for language in LANGUAGES:
-        words, facts = chosen[language], _facts(data, language, zone)
+        template, values = templates[language], _facts(data, language, zone)
         if "sign_up_id" in data:
-            facts |= sign_up_facts(data, at, language, zone)
+            values |= sign_up_facts(data, at, language, zone)
         if "qualification" in data:
-            facts |= course_facts(data, language)
-        title = " ".join(words.title.format_map(facts).split())
-        texts[language] = Text(title, words.body.format_map(facts).strip())
+            values |= course_facts(data, language)
+        title = " ".join(template.title.format_map(values).split())
+        texts[language] = Text(title, template.body.format_map(values).strip())
     about = {name: data[name] for name in ("activity_id", "shift_id", "sign_up_id") if name in data}
-    former = data.get("email_before")
-    return Message(event["id"], data["volunteer_id"], kind, at, about, texts, former)
+    previous_email = data.get("email_before")
+    return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)
 
 
 def _facts(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
-    """Everything the words may name, as far as this event tells it."""
-    facts: dict[str, object] = {
+    """Return the placeholder values that the event data provides."""
+    values: dict[str, object] = {
         "activity": data.get("activity_title"),
         "role": data.get("role"),
         "address": data.get("address"),
@@ -103,35 +102,35 @@ def _facts(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, ob
     if start is not None:
         end = data.get("end", data.get("check_out_at"))
         moments = datetime.fromisoformat(start), datetime.fromisoformat(end)
-        facts["when"] = span(*moments, language, zone)
+        values["when"] = span(*moments, language, zone)
     for name, key in (("hours", "minutes"), ("before", "minutes_before")):
         if key in data:
-            facts[name] = length(data[key], language)
+            values[name] = length(data[key], language)
     if "changes" in data:
-        facts["changes"] = field_names(data["changes"], language)
+        values["changes"] = field_names(data["changes"], language)
     if "finding" in data:
-        facts["finding"] = _ended(data["finding"], language)
+        values["finding"] = _ended(data["finding"], language)
     if "due" in data:
-        facts |= {"due": data["due"], "overdue": overdue(data["late"], language)}
+        values |= {"due": data["due"], "overdue": overdue(data["late"], language)}
     if "verdict" in data:
-        facts["verdict"] = verdict(data["verdict"], language)
+        values["verdict"] = verdict(data["verdict"], language)
     if "certificate_number" in data:
-        facts |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
-        facts |= {"period": days(data["first_day"], data["last_day"], language)}
-        facts |= {"issuer": data["issuer"]}
+        values |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
+        values |= {"period": days(data["first_day"], data["last_day"], language)}
+        values |= {"issuer": data["issuer"]}
     if "explanation" in data:
-        facts["explanation"] = data["explanation"][language]
-    return facts
+        values["explanation"] = data["explanation"][language]
+    return values
 
 
-def _ended(said: str, language: str) -> str:
-    """What somebody wrote, as a whole sentence."""
-    return said.rstrip("。.！! ") + ("。" if language == "zh" else ".")
+def _ended(text: str, language: str) -> str:
+    """End user-entered text with exactly one full stop."""
+    return text.rstrip("。.！! ") + ("。" if language == "zh" else ".")
 
 
 def _because(reason: str | None, language: str) -> str:
-    """The reason somebody gave, in her own words, or nothing."""
+    """Format the reason as a sentence, or return "" if there is none."""
     if not reason:
         return ""
-    said = reason.rstrip("。.！! ")
-    return f"原因：{said}。" if language == "zh" else f" Reason: {said}."
+    text = reason.rstrip("。.！! ")
+    return f"原因：{text}。" if language == "zh" else f" Reason: {text}."

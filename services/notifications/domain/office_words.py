@@ -1,4 +1,4 @@
-"""What somebody of the office is reminded of; as ``words.WORDS``."""
+"""Reminder templates for office staff: plan items, projects, calls for projects and venues."""
 
 from services.notifications.domain.wording import Words
 
@@ -6,22 +6,23 @@ OFFICE_WORDS: dict[str, dict[str, Words]] = {
     "tasks_due": {
         "zh": Words(
             "计划中的工作尚未安排：{titles}",
-            "{titles}：计划在{last_day}前完成，目前还没有安排活动。只提醒这一次。",
+            "{titles}：计划在{last_day}前完成，目前尚未安排活动。本提醒仅发送一次。",
         ),
         "en": Words(
-            "Planned, and not arranged yet: {titles}",
-            "{titles}: planned until {last_day}, and nothing is arranged yet. This is said once.",
+            "No activities scheduled yet: {titles}",
+            "{titles}: due by {last_day}, but no activities are scheduled yet. This is "
+            "the only reminder.",
         ),
     },
     "projects_due": {
         "zh": Words(
             "项目节点临近：{titles}",
-            "{titles}：{last_day}前应完成中期检查或结项，并在项目页登记。只提醒这一次。",
+            "{titles}：{last_day}前应完成中期检查或结项，并在项目页登记。本提醒仅发送一次。",
         ),
         "en": Words(
-            "A day of a project is near: {titles}",
-            "{titles}: until {last_day} the midway check or the closing is due. Say on the "
-            "project's page that it is done. This is said once.",
+            "Project deadline approaching: {titles}",
+            "{titles}: the mid-term review or closure is due by {last_day}. Record it "
+            "on the project page. This is the only reminder.",
         ),
     },
     "calls_due": {
@@ -30,19 +31,20 @@ OFFICE_WORDS: dict[str, dict[str, Words]] = {
             "{titles}：{last_day}是下一个截止日期（申报、评审或签约）。每个日期只提醒一次。",
         ),
         "en": Words(
-            "A last day is near: {titles}",
-            "{titles}: {last_day} is the next last day to apply, judge or sign. Each is said once.",
+            "Call for projects deadline approaching: {titles}",
+            "{titles}: the next deadline (application, review or signing) is "
+            "{last_day}. You get one reminder for each deadline.",
         ),
     },
     "places_unused": {
         "zh": Words(
-            "阵地很久没有活动：{titles}",
-            "{titles}已有{days}天以上没有举办活动。可以安排一次，或登记为停用。",
+            "阵地长期未开展活动：{titles}",
+            "{titles}已有{days}天以上没有举办活动。请安排活动，或登记为停用。",
         ),
         "en": Words(
-            "Nothing held for a long time: {titles}",
-            "Nothing was held at {titles} for {days} days or more. Arrange something there, or say "
-            "that it is no longer used.",
+            "Venue not used recently: {titles}",
+            "No activities have been held at {titles} for {days} days or more. Schedule "
+            "an activity, or mark the venue as out of use.",
         ),
     },
 }

@@ -1,4 +1,4 @@
-"""Whom we tell, in which language, and whether by e-mail as well."""
+"""Notification recipients and their language, email and SMS preferences."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -6,17 +6,17 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True)
 class Preferences:
-    """What a person chose here; what she left open follows her registration."""
+    """A volunteer's notification settings. Unset values default to those given at registration."""
 
     language: str | None = None
     email: Mapping[str, bool] = field(default_factory=dict)
     sms: bool | None = None
-    """Whether what is urgent comes by SMS; it does unless she says no."""
+    """Whether urgent notifications are sent by SMS; None means yes."""
 
 
 @dataclass(frozen=True)
 class Person:
-    """Our copy of what volunteers tells about a person."""
+    """A recipient's details, replicated from the volunteers service."""
 
     language: str
     email: str | None
@@ -24,21 +24,21 @@ class Person:
     status: str
 
 
-def language_of(person: Person | None, chosen: Preferences) -> str:
-    """Her choice, else her registration's language, else Chinese."""
-    return chosen.language or (person.language if person else "zh")
+def language_of(person: Person | None, preferences: Preferences) -> str:
+    """Return the preferred language, falling back to the registered one and then to Chinese."""
+    return preferences.language or (person.language if person else "zh")
 
 
-def wants_email(kind: str, person: Person | None, chosen: Preferences) -> bool:
-    """Whether mail of this kind is wanted: her choice for it, else that of her registration."""
-    return chosen.email.get(kind, person is not None and person.wants_email)
+def wants_email(kind: str, person: Person | None, preferences: Preferences) -> bool:
+    """Check whether the recipient wants this kind by email, defaulting to their registration."""
+    return preferences.email.get(kind, person is not None and person.wants_email)
 
 
-def wants_sms(chosen: Preferences) -> bool:
-    """Whether what is urgent may come by SMS."""
-    return chosen.sms is not False
+def wants_sms(preferences: Preferences) -> bool:
+    """Check whether urgent notifications may be sent by SMS."""
+    return preferences.sms is not False
 
 
 def can_mail(person: Person) -> bool:
-    """Whether there is somewhere to send to; nobody who has left is written to."""
+    """Check that the recipient has an email address and has not left."""
     return bool(person.email) and person.status != "left"

@@ -1,4 +1,4 @@
-"""Times, lengths of time and field names as people read them, in each language."""
+"""Format times, durations, field names and verdicts for notifications in both languages."""
 
 from datetime import datetime, tzinfo
 
@@ -9,9 +9,9 @@ CHANGED = {
     "zh": {"phone": "手机号", "email": "邮箱", "password": "密码", "second_factor": "两步验证"},
     "en": {
         "phone": "phone number",
-        "email": "e-mail address",
+        "email": "email address",
         "password": "password",
-        "second_factor": "two-step sign-in",
+        "second_factor": "two-step verification",
     },
 }
 _WEEKDAYS = {
@@ -22,16 +22,16 @@ _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct",
 
 
 def span(start: datetime, end: datetime, language: str, zone: tzinfo) -> str:
-    """From when to when, in the zone's own time; the second date only when it is another day."""
-    here, there = start.astimezone(zone), end.astimezone(zone)
-    until = f"{there:%H:%M}"
-    if there.date() != here.date():
-        until = moment(there, language)
-    return f"{moment(here, language)}–{until}"
+    """Format a time range in ``zone``, repeating the date only if it ends on another day."""
+    local_start, local_end = start.astimezone(zone), end.astimezone(zone)
+    until = f"{local_end:%H:%M}"
+    if local_end.date() != local_start.date():
+        until = moment(local_end, language)
+    return f"{moment(local_start, language)}–{until}"
 
 
 def moment(at: datetime, language: str) -> str:
-    """A day with its weekday and the time; ``at`` is local."""
+    """Format a local time with its date and weekday."""
     weekday = _WEEKDAYS[language][at.weekday()]
     if language == "zh":
         return f"{at.year}年{at.month}月{at.day}日（{weekday}）{at:%H:%M}"
@@ -39,39 +39,39 @@ def moment(at: datetime, language: str) -> str:
 
 
 def days(first: str, last: str, language: str) -> str:
-    """From one day to another, both as 2026-05-03."""
+    """Format a range of ISO dates."""
     return f"{first} 至 {last}" if language == "zh" else f"{first} to {last}"
 
 
 def length(minutes: int, language: str) -> str:
-    """Whole minutes as hours and minutes; hours are left out when there are none, and so on."""
+    """Format a duration as hours and minutes, omitting a part that is zero."""
     hours, rest = divmod(minutes, 60)
     units = ("小时", "分钟") if language == "zh" else (" h", " min")
-    words = [f"{n}{unit}" for n, unit in zip((hours, rest), units, strict=True) if n]
-    return ("" if language == "zh" else " ").join(words) or f"0{units[1]}"
+    parts = [f"{n}{unit}" for n, unit in zip((hours, rest), units, strict=True) if n]
+    return ("" if language == "zh" else " ").join(parts) or f"0{units[1]}"
 
 
 def field_names(fields: list[str], language: str) -> str:
-    """Which fields changed; one nobody has named yet is shown as it is called in the code."""
-    words = (NAMES.get(name, (name, name))[LANGUAGES.index(language)] for name in fields)
-    return ("、" if language == "zh" else ", ").join(dict.fromkeys(words))
+    """Join the fields' labels, using the field name where there is no label."""
+    labels = (NAMES.get(name, (name, name))[LANGUAGES.index(language)] for name in fields)
+    return ("、" if language == "zh" else ", ").join(dict.fromkeys(labels))
 
 
 _VERDICTS = {
     "upheld": ("异议成立，时长已更正", "upheld: the hours were corrected"),
-    "dismissed": ("异议不成立，时长不变", "dismissed: the hours stand"),
-    "accepted": ("已采纳", "accepted"),
-    "declined": ("未采纳", "declined"),
+    "dismissed": ("异议不成立，时长不变", "dismissed: the hours are unchanged"),
+    "accepted": ("已通过", "approved"),
+    "declined": ("已驳回", "rejected"),
 }
 
 
-def verdict(word: str, language: str) -> str:
-    """How something was decided."""
-    return _VERDICTS[word][LANGUAGES.index(language)]
+def verdict(value: str, language: str) -> str:
+    """Translate a verdict."""
+    return _VERDICTS[value][LANGUAGES.index(language)]
 
 
 def overdue(late: bool, language: str) -> str:
-    """Says that a day has passed, or nothing."""
+    """Return the clause saying that a deadline has passed, or ""."""
     if not late:
         return ""
     return "，现已逾期" if language == "zh" else ", which has passed"

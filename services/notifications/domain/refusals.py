@@ -1,4 +1,4 @@
-"""The refusals of this service."""
+"""Domain errors of the notifications service."""
 
 from shared.refusal import Conflict, NotFound
 
@@ -7,25 +7,25 @@ class MessageNotFound(NotFound):
     """Raised when there is no such message in this person's inbox."""
 
     zh = "没有找到这条消息。"
-    en = "There is no such message in your inbox."
+    en = "This message could not be found."
 
 
 class NotSetUp(Conflict):
-    """Raised when there is no server to send by."""
+    """Raised when the channel is not configured."""
 
-    zh = "还没有设置，无法发送。"
-    en = "This is not set up, so nothing can be sent."
+    zh = "该通知渠道尚未设置，无法发送。"
+    en = "This channel has not been set up, so messages cannot be sent."
 
 
 class NoAddress(Conflict):
-    """Raised when the person who asks for a test can't be reached that way."""
+    """Raised when the user requesting a test has no address for the channel."""
 
     zh = "您的资料里还没有邮箱或手机号，请先在“我的资料”中填写。"
-    en = "Your own record has no such address. Write it under “My record” first."
+    en = "Add your email address or phone number in “My profile” first."
 
 
 class NotTaken(Conflict):
-    """Raised when the server refuses a test; its own words say most to who has set it up."""
+    """Raised when the server rejects a test message; quotes its reply for the administrator."""
 
-    zh = "没有发出去。服务器的回答：{reason}"
-    en = "It was not sent. What the server said: {reason}"
+    zh = "发送失败。服务器返回：{reason}"
+    en = "Sending failed. The server replied: {reason}"

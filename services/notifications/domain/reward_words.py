@@ -1,4 +1,4 @@
-"""What a volunteer is told of the shop, of honours and of stars; as ``words.WORDS``."""
+"""Notification templates for rewards, honours and star ratings."""
 
 from services.notifications.domain.wording import Words
 
@@ -11,39 +11,46 @@ REWARD_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Reserved for you: {title}",
-            "You paid {hours} of time currency for “{title}”. Please fetch it at {place} by "
-            "{last_day} and show the code {code}; what is not fetched is given back by itself.",
+            "You redeemed {hours} of time credits for “{title}”. Collect it from "
+            "{place} by {last_day} using the code {code}. If you do not collect it, you "
+            "will be refunded automatically.",
         ),
     },
     "offer_fetched": {
         "zh": Words("已领取：{title}", "您兑换的「{title}」已在{place}领取。"),
-        "en": Words("Handed over: {title}", "“{title}” was handed over to you at {place}."),
+        "en": Words("Collected: {title}", "You collected “{title}” from {place}."),
     },
     "offer_returned": {
         "zh": Words(
             "兑换已退回：{title}",
-            "您兑换的「{title}」已退回，{hours}已回到您的时间币账户。{because}",
+            "您兑换的「{title}」已退回，{hours}已退还至您的钱包。{because}",
         ),
         "en": Words(
-            "Given back: {title}",
-            "“{title}” was given back: {hours} are in your wallet again.{because}",
+            "Refunded: {title}",
+            "Your reservation for “{title}” was cancelled. We have refunded {hours} to "
+            "your wallet.{because}",
         ),
     },
     "honour_awarded": {
         "zh": Words("恭喜您获得荣誉：{title}", "{unit}于{date}授予您「{title}」。感谢您的付出！"),
-        "en": Words("An honour: {title}", "{unit} gave you “{title}” on {date}. Thank you!"),
+        "en": Words(
+            "Honour awarded: {title}", "{unit} awarded you “{title}” on {date}. Thank you!"
+        ),
     },
     "honour_revoked": {
         "zh": Words(
             "荣誉记录已撤销：{title}", "您的荣誉记录「{title}」（{date}）已撤销。{because}"
         ),
         "en": Words(
-            "Honour taken back: {title}",
-            "The record of your honour “{title}” of {date} was taken back.{because}",
+            "Honour revoked: {title}",
+            "Your honour “{title}” ({date}) was revoked.{because}",
         ),
     },
     "star_declined": {
         "zh": Words("{star}星级申请未通过", "您申请的{star}星级志愿者未通过审核。{because}"),
-        "en": Words("Star {star} was not given", "You applied for star {star}.{because}"),
+        "en": Words(
+            "{star}-star application rejected",
+            "Your application for a {star}-star rating was rejected.{because}",
+        ),
     },
 }

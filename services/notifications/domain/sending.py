@@ -1,4 +1,4 @@
-"""What the office may set up to send by, and when a secret is to be typed again."""
+"""Rules and errors for configuring a channel, including when a secret must be re-entered."""
 
 from collections.abc import Mapping
 
@@ -6,21 +6,21 @@ from shared.refusal import Conflict, Invalid
 
 Words = Mapping[str, object]
 Secrets = dict[str, str]
-"""By their names in the settings."""
+"""Secret values by setting name."""
 
 
 class SetOutside(Conflict):
-    """Raised when the environment sets it: that goes first."""
+    """Raised when the channel is configured by environment variables, which take precedence."""
 
-    zh = "这一项由装系统的人在环境变量中设置，不能在这里修改。"
-    en = "Whoever installed the system has set this in its environment; it can't be changed here."
+    zh = "该项已由运维人员通过环境变量设置，不能在此修改。"
+    en = "This is set by environment variables on the server and cannot be changed here."
 
 
 class SecretWanted(Invalid):
-    """Raised when a secret is neither typed nor known."""
+    """Raised when a required secret is neither entered nor stored."""
 
     zh = "必填，请填写。"
-    en = "Please fill this in."
+    en = "This field is required."
 
 
 class TypeItAgain(Invalid):
@@ -31,53 +31,53 @@ class TypeItAgain(Invalid):
 
 
 class SecretLost(Conflict):
-    """Raised when the key is gone that the secrets were sealed with."""
+    """Raised when the key that encrypted the stored secrets is missing."""
 
-    zh = "保存的密码或密钥已无法读取（系统的 SENDING_KEYS 换过了），请全部重新填写。"
+    zh = "保存的密码或密钥已无法读取（系统的 SENDING_KEYS 已更换），请全部重新填写。"
     en = (
-        "The secrets kept here can't be read: the SENDING_KEYS of the system are others now. Type "
-        "all of them again."
+        "The saved credentials cannot be read because SENDING_KEYS has changed. Enter "
+        "them all again."
     )
 
 
 class LibraryMissing(Conflict):
-    """Raised where Kindhours was installed without the vendor's library."""
+    """Raised when the SMS provider's library is not installed."""
 
-    zh = "这里没有安装短信组件。请装系统的人安装 kindhours[sms]。"
-    en = "SMS need a library that is not here. Ask whoever installed the system for kindhours[sms]."
+    zh = "未安装短信组件，请联系运维人员安装 kindhours[sms]。"
+    en = "The SMS library is not installed. Ask your IT support to install kindhours[sms]."
 
 
-def mail_secrets(before: Words, said: Words, known: Secrets, password: str) -> Secrets:
-    """The password from now on: what is typed, else the one that is known. None without a user.
+def mail_secrets(before: Words, config: Words, stored: Secrets, password: str) -> Secrets:
+    """Return the SMTP password to store: the entered one, else the stored one; "" without a user.
 
     Raises SecretWanted, TypeItAgain.
     """
-    if not said["user"]:
+    if not config["user"]:
         return {"password": ""}
-    moved = any(before.get(name) != said[name] for name in ("host", "port", "security"))
-    if moved and not password and known.get("password"):
+    server_changed = any(before.get(name) != config[name] for name in ("host", "port", "security"))
+    if server_changed and not password and stored.get("password"):
         raise TypeItAgain(field="password")
-    return _whole({"password": password}, known)
+    return _whole({"password": password}, stored)
 
 
-def sms_secrets(known: Secrets, secret_id: str, secret_key: str) -> Secrets:
-    """The same of the vendor's two. Raises SecretWanted."""
-    return _whole({"secret_id": secret_id, "secret_key": secret_key}, known)
+def sms_secrets(stored: Secrets, secret_id: str, secret_key: str) -> Secrets:
+    """Return the SMS credentials to store. Raises SecretWanted."""
+    return _whole({"secret_id": secret_id, "secret_key": secret_key}, stored)
 
 
-def robot_key(typed: str) -> str:
-    """Of a group's robot, from its whole address as it is copied, or from the key alone."""
-    return typed.rpartition("key=")[2].strip()
+def robot_key(url_or_key: str) -> str:
+    """Extract a WeCom bot's key from its webhook URL. A bare key is accepted too."""
+    return url_or_key.rpartition("key=")[2].strip()
 
 
-def group_secrets(known: Secrets, key: str) -> Secrets:
-    """Its key. Raises SecretWanted."""
-    return _whole({"key": robot_key(key)}, known)
+def group_secrets(stored: Secrets, key: str) -> Secrets:
+    """Return the WeCom bot key to store. Raises SecretWanted."""
+    return _whole({"key": robot_key(key)}, stored)
 
 
-def _whole(typed: Secrets, known: Secrets) -> Secrets:
-    whole = {name: value or known.get(name, "") for name, value in typed.items()}
-    for name, value in whole.items():
+def _whole(entered: Secrets, stored: Secrets) -> Secrets:
+    merged = {name: value or stored.get(name, "") for name, value in entered.items()}
+    for name, value in merged.items():
         if not value:
             raise SecretWanted(field=name)
-    return whole
+    return merged

@@ -1,4 +1,4 @@
-"""What the words about a sign-up name: who did it, until when she can say no, what else is then."""
+"""Template variants and placeholder values for sign-up notifications."""
 
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
@@ -11,7 +11,7 @@ _HAD_PLACE = ("accepted", "waitlisted")
 
 
 def variant(kind: str, data: Data) -> str:
-    """Which words of its kind an event asks for; "" for the usual ones."""
+    """Return the template variant for an event, or "" for the default template."""
     if data.get("restored"):
         return "restored"
     if kind == "sign_up_eligibility_changed":
@@ -25,11 +25,11 @@ def variant(kind: str, data: Data) -> str:
     return str(data.get("done_by", ""))
 
 
-def sign_up_facts(data: Data, told_at: datetime, language: str, zone: tzinfo) -> dict[str, str]:
-    """Each is a whole sentence or nothing, but ``who`` and ``unmet``."""
-    facts = {
+def sign_up_facts(data: Data, event_time: datetime, language: str, zone: tzinfo) -> dict[str, str]:
+    """Return the placeholder values. All but ``who`` and ``unmet`` are a full sentence or ""."""
+    values = {
         "who": _who(data, language),
-        "unless": _unless(data, told_at, language, zone),
+        "unless": _unless(data, event_time, language, zone),
         "unmet": _unmet(data, language),
         "lessons": _part_of_course(data, language)
         or _lessons(data.get("lessons"), "was" in data, language),
@@ -39,9 +39,9 @@ def sign_up_facts(data: Data, told_at: datetime, language: str, zone: tzinfo) ->
         "left": _left(data.get("left_at"), language, zone),
     }
     return (
-        facts
+        values
         if language == "zh"
-        else {k: v and f" {v}" for k, v in facts.items()} | {"who": facts["who"]}
+        else {k: v and f" {v}" for k, v in values.items()} | {"who": values["who"]}
     )
 
 
@@ -53,17 +53,20 @@ def _who(data: Data, language: str) -> str:
     return f"负责人{name}" if language == "zh" else f"The organiser {name}".strip()
 
 
-def _unless(data: Data, told_at: datetime, language: str, zone: tzinfo) -> str:
-    """What to do if she cannot come; nothing where it has begun."""
-    if "start" not in data or datetime.fromisoformat(data["start"]) <= told_at:
+def _unless(data: Data, event_time: datetime, language: str, zone: tzinfo) -> str:
+    """Return the sentence on how to cancel, or "" once the shift has started."""
+    if "start" not in data or datetime.fromisoformat(data["start"]) <= event_time:
         return ""
     if "withdraw_until" not in data:
-        early = "如不能参加，请尽早退出报名。", "If you cannot come, please give it back early."
+        early = (
+            "如不能参加，请尽早取消报名。",
+            "If you cannot attend, please cancel as soon as possible.",
+        )
         return early[language != "zh"]
     until = moment(datetime.fromisoformat(data["withdraw_until"]).astimezone(zone), language)
     if language == "zh":
-        return f"如不能参加，请在{until}前退出报名。"
-    return f"If you cannot come, please give it back by {until}."
+        return f"如不能参加，请在{until}前取消报名。"
+    return f"If you cannot attend, please cancel by {until}."
 
 
 def _lessons(number: int | None, ended: bool, language: str) -> str:
@@ -72,7 +75,7 @@ def _lessons(number: int | None, ended: bool, language: str) -> str:
     if language == "zh":
         return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
     all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
-    return f"That is the first lesson: {all_of_them} {number}."
+    return f"This is the first lesson: {all_of_them} {number}."
 
 
 def _part_of_course(data: Data, language: str) -> str:
@@ -81,7 +84,7 @@ def _part_of_course(data: Data, language: str) -> str:
     held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
     if language == "zh":
         return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能通过。"
-    return f"You have a place in {held} of the {total} lessons; passing takes {needed}."
+    return f"You have a place in {held} of the {total} lessons. You must attend {needed} to pass."
 
 
 _UNMET = {
@@ -106,20 +109,20 @@ def _clash(title: str | None, language: str) -> str:
         return ""
     if language == "zh":
         return (
-            f"新的时间与您在「{title}」的名额重叠，两个名额都还为您保留，"
-            "请在“我的班次”里选择保留哪一个。"
+            f"新的时间与您报名的「{title}」重叠，两个名额均为您保留，"
+            "请在“我的报名”中选择保留哪一个。"
         )
     return (
-        f"It is now at the same time as your place in “{title}”. You still have both: please "
-        "choose in “My shifts” which one you keep."
+        f"This now overlaps with your shift in “{title}”. You are still signed up for "
+        "both: choose which to keep in “My shifts”."
     )
 
 
-def _bring(what: str | None, language: str) -> str:
-    if not what:
+def _bring(items: str | None, language: str) -> str:
+    if not items:
         return ""
-    said = " ".join(what.split()).rstrip("。.！! ")
-    return f"请携带：{said}。" if language == "zh" else f"Please bring: {said}."
+    text = " ".join(items.split()).rstrip("。.！! ")
+    return f"请携带：{text}。" if language == "zh" else f"Please bring: {text}."
 
 
 def _left(left_at: str | None, language: str, zone: tzinfo) -> str:
@@ -127,5 +130,5 @@ def _left(left_at: str | None, language: str, zone: tzinfo) -> str:
         return ""
     clock = f"{datetime.fromisoformat(left_at).astimezone(zone):%H:%M}"
     if language == "zh":
-        return f"您在场的时间记到{clock}，不用签退，可以离开了。"
-    return f"Your time there counts until {clock}; you need not check out and can go."
+        return f"您的服务时间记录至{clock}，无需签退即可离开。"
+    return f"Your attendance is recorded until {clock}. You can leave without checking out."

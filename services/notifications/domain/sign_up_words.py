@@ -1,4 +1,4 @@
-"""What a volunteer is told of her sign-ups; as ``words.WORDS``."""
+"""Notification templates for sign-ups."""
 
 from services.notifications.domain.wording import Words
 
@@ -10,8 +10,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Application received: {activity}",
-            "You applied as {role} for “{activity}”, {when}, at {address}. "
-            "The organiser chooses; we will tell you the result.",
+            "You applied as {role} for “{activity}”, {when}, at {address}. The "
+            "organiser will review your application and we will notify you of the "
+            "result.",
         ),
     },
     "sign_up_accepted": {
@@ -20,8 +21,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "您已被录取为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
         ),
         "en": Words(
-            "You have a place: {activity}",
-            "You have a place as {role} in “{activity}”, {when}, at {address}.{lessons}{unless}",
+            "Sign-up accepted: {activity}",
+            "You have been accepted as {role} for “{activity}”, {when}, at "
+            "{address}.{lessons}{unless}",
         ),
     },
     "sign_up_accepted.organiser": {
@@ -31,7 +33,7 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "{lessons}{clash}{unless}",
         ),
         "en": Words(
-            "Signed up for you: {activity}",
+            "You have been signed up: {activity}",
             "{who} signed you up as {role} for “{activity}”, {when}, at {address}."
             "{lessons}{clash}{unless}",
         ),
@@ -42,9 +44,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "您在「{activity}」的{role}名额已恢复。时间：{when}；地点：{address}。{lessons}{clash}{unless}",
         ),
         "en": Words(
-            "Your place is back: {activity}",
-            "You have your place as {role} in “{activity}” again: {when}, at {address}."
-            "{lessons}{clash}{unless}",
+            "Sign-up restored: {activity}",
+            "Your sign-up as {role} for “{activity}” has been restored: {when}, at "
+            "{address}.{lessons}{clash}{unless}",
         ),
     },
     "sign_up_waitlisted": {
@@ -54,8 +56,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "On the waitlist: {activity}",
-            "“{activity}” has no free place for {role} ({when}). You are number {position} on the "
-            "waitlist; when a place comes free you move up by yourself and we tell you.",
+            "“{activity}” has no places left for {role} ({when}). You are number "
+            "{position} on the waitlist. If a place becomes available, you will move up "
+            "automatically and we will notify you.",
         ),
     },
     "sign_up_moved_up": {
@@ -64,9 +67,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "有空位了，您已递补为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
         ),
         "en": Words(
-            "You moved up: {activity}",
-            "A place came free: you are now {role} in “{activity}”, {when}, at {address}."
-            "{lessons}{unless}",
+            "Accepted from the waitlist: {activity}",
+            "A place became available and you have been accepted as {role} for "
+            "“{activity}”, {when}, at {address}.{lessons}{unless}",
         ),
     },
     "sign_up_eligibility_changed": {
@@ -107,87 +110,91 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "很抱歉，您报名的「{activity}」的{role}（{when}）未被录取。{lessons}{because}",
         ),
         "en": Words(
-            "Not chosen: {activity}",
-            "We are sorry: you were not chosen as {role} for “{activity}” ({when})."
-            "{lessons}{because}",
+            "Sign-up declined: {activity}",
+            "Sorry, you were not selected as {role} for “{activity}” ({when}).{lessons}{because}",
         ),
     },
     "sign_up_declined.had_place": {
         "zh": Words(
-            "您已不在名单上：{activity}",
+            "您已被移出名单：{activity}",
             "{who}将您从「{activity}」的{role}名单中移除了（{when}）。{because}{again}",
         ),
         "en": Words(
-            "You are off the list: {activity}",
-            "{who} took you off the list of “{activity}” ({role}, {when}).{because}{again}",
+            "Removed from the roster: {activity}",
+            "{who} removed you from the roster for “{activity}” ({role}, {when}).{because}{again}",
         ),
     },
     "sign_up_withdrawn": {
         "zh": Words(
-            "已退出报名：{activity}",
-            "您已退出「{activity}」的{role}（{when}）。{lessons}感谢您提前告知。",
+            "已取消报名：{activity}",
+            "您已取消「{activity}」的{role}报名（{when}）。{lessons}感谢您提前告知。",
         ),
         "en": Words(
-            "Sign-up withdrawn: {activity}",
-            "You gave back your place as {role} in “{activity}” ({when}).{lessons} "
-            "Thank you for saying so.",
+            "Sign-up cancelled: {activity}",
+            "You cancelled your sign-up as {role} for “{activity}” ({when}).{lessons} "
+            "Thank you for letting us know.",
         ),
     },
     "sign_up_withdrawn.organiser": {
         "zh": Words(
-            "已为您退出报名：{activity}",
-            "{who}按您的意思为您退出了「{activity}」的{role}（{when}）。{because}您可以再次报名。",
+            "已为您取消报名：{activity}",
+            "{who}已按您的要求取消「{activity}」的{role}报名（{when}）。{because}您可以再次报名。",
         ),
         "en": Words(
-            "Place given back for you: {activity}",
-            "{who} gave back your place as {role} in “{activity}” ({when}), as you had asked."
-            "{because} You can sign up again.",
+            "Sign-up cancelled for you: {activity}",
+            "{who} cancelled your sign-up as {role} for “{activity}” ({when}) at your "
+            "request.{because} You can sign up again.",
         ),
     },
     "sign_up_withdrawn.suspension": {
         "zh": Words(
-            "名额已收回：{activity}",
-            "您的志愿者资格已被暂停，因此您在「{activity}」的{role}名额（{when}）已收回。"
-            "{lessons}{because}资格恢复后，如仍有空位会自动还给您。有疑问请联系您所在的组织。",
+            "名额已取消：{activity}",
+            "您的志愿者资格已被暂停，"
+            "因此您在「{activity}」的{role}名额（{when}）已取消。"
+            "{lessons}{because}资格恢复后，如仍有空位将自动恢复报名。如有疑问，"
+            "请联系您所在的组织。",
         ),
         "en": Words(
-            "Place taken back: {activity}",
-            "You are suspended as a volunteer, so your place as {role} in “{activity}” ({when}) "
-            "was taken back.{lessons}{because} When the suspension is lifted you get it again if "
-            "it is still free. If you have questions, please turn to your organisation.",
+            "Sign-up cancelled: {activity}",
+            "You are suspended as a volunteer, so your sign-up as {role} for "
+            "“{activity}” ({when}) was cancelled.{lessons}{because} It will be restored "
+            "when the suspension ends if a place is still available. If you have "
+            "questions, contact your organisation.",
         ),
     },
     "sign_up_withdrawn.leaving": {
         "zh": Words(
             "报名已取消：{activity}",
-            "您的志愿者登记已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{lessons}",
+            "您的志愿者账号已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{lessons}",
         ),
         "en": Words(
-            "Sign-up ended: {activity}",
+            "Sign-up cancelled: {activity}",
             "You are no longer registered as a volunteer, so your sign-up as {role} for "
-            "“{activity}” ({when}) has ended.{lessons}",
+            "“{activity}” ({when}) was cancelled.{lessons}",
         ),
     },
     "sign_up_rescheduled": {
         "zh": Words(
             "活动有变更：{activity}",
-            "您报名的「{activity}」有变更：{changes}。现在是：{role}，{when}，地点：{address}。"
-            "{lessons}{clash}{unless}",
+            "您报名的「{activity}」有变更：{changes}。最新安排：{role}，{when}，地点："
+            "{address}。{lessons}{clash}{unless}",
         ),
         "en": Words(
             "Changed: {activity}",
-            "“{activity}” has changed: {changes}. It is now: {role}, {when}, at {address}."
-            "{lessons}{clash}{unless}",
+            "“{activity}” has changed: {changes}. New details: {role}, {when}, at "
+            "{address}.{lessons}{clash}{unless}",
         ),
     },
     "sign_up_rescheduled.organiser": {
         "zh": Words(
             "您的安排有调整：{activity}",
-            "{who}调整了您在「{activity}」的安排。现在是：{role}，{when}，地点：{address}。{unless}",
+            "{who}调整了您在「{activity}」的安排。最新安排：{role}，{when}，地点："
+            "{address}。{unless}",
         ),
         "en": Words(
-            "You were moved: {activity}",
-            "{who} moved you within “{activity}”. It is now: {role}, {when}, at {address}.{unless}",
+            "Your sign-up has changed: {activity}",
+            "{who} changed your sign-up for “{activity}”. New details: {role}, {when}, "
+            "at {address}.{unless}",
         ),
     },
     "sign_up_cancelled": {
@@ -202,12 +209,12 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
     },
     "sign_up_reminded": {
         "zh": Words(
-            "别忘了：{activity}",
+            "活动提醒：{activity}",
             "您报名了「{activity}」的{role}。时间：{when}；地点：{address}。{bring}{unless}",
         ),
         "en": Words(
-            "Coming soon: {activity}",
-            "You have a place as {role} in “{activity}”: {when}, at {address}.{bring}{unless}",
+            "Reminder: {activity}",
+            "You are signed up as {role} for “{activity}”: {when}, at {address}.{bring}{unless}",
         ),
     },
     "no_show_marked": {
@@ -216,9 +223,9 @@ SIGN_UP_WORDS: dict[str, dict[str, Words]] = {
             "您报名的「{activity}」（{when}）没有签到记录，已记为缺席。如有误，请联系活动负责人更正。",
         ),
         "en": Words(
-            "Marked absent: {activity}",
-            "There is no check-in of yours for “{activity}” ({when}), so you were marked absent. "
-            "If that is wrong, please ask the organiser to correct it.",
+            "Marked as a no-show: {activity}",
+            "You did not check in for “{activity}” ({when}), so you were marked as a "
+            "no-show. If this is wrong, ask the organiser to correct it.",
         ),
     },
 }

@@ -1,4 +1,4 @@
-"""How what a person is told is written down."""
+"""The type of a notification template."""
 
 from dataclasses import dataclass
 

@@ -1,8 +1,8 @@
-"""What a volunteer is told, by fact: one small table of titles and bodies in both languages.
+"""All notification templates, by event and language.
 
-The key is the fact's name on the bus without its publisher; it is also the message's ``kind``.
-Where the same fact has other words, its key goes on behind a dot: by whom it was done, what it was.
-The names in braces are the facts that ``domain/messages.py`` fills in.
+The key is the event type without its publisher, and is also the message's ``kind``. A variant
+follows a dot, as in ``sign_up_accepted.organiser``. ``domain/messages.py`` fills in the
+placeholders.
 """
 
 from services.notifications.domain.account_words import ACCOUNT_WORDS
@@ -37,7 +37,7 @@ WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "{hours} credited: {activity}",
-            "For “{activity}” ({when}), your hours grew by {hours}. {explanation}",
+            "You have been credited with {hours} for “{activity}” ({when}). {explanation}",
         ),
     },
     "hours_corrected": {
@@ -57,8 +57,8 @@ WORDS: dict[str, dict[str, Words]] = {
             "您的爱心计时累计{hours}，达到{star}星级志愿者标准。感谢您的付出！",
         ),
         "en": Words(
-            "You reached star {star}",
-            "Your hours have come to {hours}: you are now a volunteer of star {star}. Thank you!",
+            "You are now a {star}-star volunteer",
+            "You have volunteered for {hours} and earned a {star}-star rating. Thank you!",
         ),
     },
     "certificate_superseded": {
@@ -69,9 +69,9 @@ WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Certificate no longer valid: {certificate}",
-            "Hours that your certificate {certificate} of {issued} ({period}) rests on were "
-            "corrected, so it is no longer valid. You can make a new one at any time, free of "
-            "charge.{because}",
+            "Your certificate {certificate}, issued on {issued} ({period}), is no "
+            "longer valid because the hours on it were corrected. You can get a new one "
+            "at any time, free of charge.{because}",
         ),
     },
     "certificate_revoked": {
@@ -82,7 +82,8 @@ WORDS: dict[str, dict[str, Words]] = {
         ),
         "en": Words(
             "Certificate revoked: {certificate}",
-            "{issuer} revoked your certificate {certificate} of {issued} ({period}).{because}",
+            "{issuer} revoked your certificate {certificate}, issued on {issued} "
+            "({period}).{because}",
         ),
     },
 }

@@ -1,9 +1,9 @@
-"""Choose the language and which kinds of news come by e-mail, and whether SMS may."""
+"""Save a volunteer's notification settings: language, email and SMS."""
 
 from services.notifications.domain.people import Preferences
 from services.notifications.store import Store
 
 
-def choose_preferences(volunteer_id: str, chosen: Preferences, *, store: Store) -> None:
-    """Replace what was chosen before; what ``chosen`` leaves open follows the registration."""
-    store.people.choose(volunteer_id, chosen)
+def choose_preferences(volunteer_id: str, preferences: Preferences, *, store: Store) -> None:
+    """Replace the stored settings. Unset values default to those given at registration."""
+    store.people.choose(volunteer_id, preferences)

@@ -1,4 +1,4 @@
-"""Set up, or change, the mail server, the account with the SMS vendor or the robot of a group."""
+"""Configure a delivery channel: the mail server, the SMS account or the WeCom bot."""
 
 from typing import Any
 
@@ -20,12 +20,12 @@ from shared.storage.repeats import is_repeat
 
 
 def choose_sending(
-    channel: Channel, said: dict[str, Any], typed: Secrets, *, by: str, context: Context
+    channel: Channel, config: dict[str, Any], entered_secrets: Secrets, *, by: str, context: Context
 ) -> None:
-    """``said`` is no secret; of ``typed`` what is empty stays as it is. For administrators of the
-    whole tree.
+    """Save a channel's settings; an empty secret keeps its stored value.
 
-    Raises SetOutside, LibraryMissing, SecretWanted, TypeItAgain, Changed.
+    The caller must be a root administrator. Raises SetOutside, LibraryMissing, SecretWanted,
+    TypeItAgain, Changed.
     """
     sending = context.store.sending
     if sending.outside(channel):
@@ -35,18 +35,18 @@ def choose_sending(
     before = sending.chosen(channel)
     if is_repeat(before):
         return
-    known = _known(before, context)
+    stored = _known(before, context)
     if channel is EMAIL:
-        secrets = mail_secrets(before.get("said", {}), said, known, **typed)
+        secrets = mail_secrets(before.get("said", {}), config, stored, **entered_secrets)
     elif channel is SMS:
-        secrets = sms_secrets(known, **typed)
+        secrets = sms_secrets(stored, **entered_secrets)
     else:
-        secrets = group_secrets(known, **typed)
-    sending.choose(before, said, secrets, Told(by, context.clock()))
+        secrets = group_secrets(stored, **entered_secrets)
+    sending.choose(before, config, secrets, Told(by, context.clock()))
 
 
 def _known(before: Document, context: Context) -> Secrets:
-    """None where their key is gone: then they are typed again."""
+    """Return the stored secrets, or {} if their key is missing and they must be re-entered."""
     try:
         return context.store.sending.secrets(before)
     except KeyMissing:

@@ -1,4 +1,4 @@
-"""Send by mail, by SMS or to the group no more."""
+"""Turn off a delivery channel."""
 
 from services.notifications.context import Context
 from services.notifications.domain.channels import Channel
@@ -8,8 +8,10 @@ from shared.storage.repeats import is_repeat
 
 
 def leave_sending(channel: Channel, *, by: str, context: Context) -> None:
-    """What the office has set up is forgotten, with its secrets. For administrators of the whole
-    tree. Raises SetOutside, Changed."""
+    """Delete the channel's stored settings and secrets.
+
+    The caller must be a root administrator. Raises SetOutside, Changed.
+    """
     sending = context.store.sending
     if sending.outside(channel):
         raise SetOutside

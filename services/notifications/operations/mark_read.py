@@ -1,4 +1,4 @@
-"""Mark one message of one's own as read."""
+"""Mark one of a volunteer's messages as read."""
 
 from services.notifications.context import Context
 from services.notifications.domain.refusals import MessageNotFound
@@ -6,8 +6,8 @@ from shared.storage.mongo import Document
 
 
 def mark_read(message_id: str, volunteer_id: str, *, context: Context) -> Document:
-    """The message, read now or before. Raises MessageNotFound for anybody else's."""
-    found = context.store.inbox.mark_read(message_id, volunteer_id, context.clock())
-    if found is None:
+    """Mark the message as read and return it. Raises MessageNotFound, also for another user's."""
+    message = context.store.inbox.mark_read(message_id, volunteer_id, context.clock())
+    if message is None:
         raise MessageNotFound()
-    return found
+    return message

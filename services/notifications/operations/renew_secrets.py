@@ -1,11 +1,11 @@
-"""Seal what mail server, SMS vendor and group know us by with the newest key."""
+"""Re-encrypt the channels' credentials with the newest key."""
 
 from services.notifications.store import Store
 
 
 def renew_secrets(*, store: Store) -> int:
-    """Returns how many records were sealed anew; 0 means that older keys may be taken away.
+    """Return the number of records re-encrypted; at 0, older keys can be removed.
 
-    A crash or a second run does no harm. Raises KeyMissing when a key is gone that is still needed.
+    Safe to interrupt and rerun. Raises KeyMissing if a key that is still in use is missing.
     """
     return store.sending.renew()

@@ -1,4 +1,4 @@
-"""Send by one channel as it is set up at the moment."""
+"""The periodic job that sends one channel's deliveries using its current settings."""
 
 from dataclasses import dataclass
 
@@ -12,7 +12,7 @@ from services.notifications.settings import Group, Means
 
 @dataclass
 class Turns:
-    """What is remembered between the turns of a channel: what it was set up with."""
+    """State kept between a channel's runs: its last settings and the sender built from them."""
 
     channel: Channel
     context: Context
@@ -20,16 +20,16 @@ class Turns:
     mailing: Mailing | None = None
 
 
-def send_by(turns: Turns) -> None:
-    """Other settings are another server: it gets no rest for the failures of the old one."""
-    means = turns.context.store.sending.means(turns.channel)
-    if means != turns.means:
-        turns.mailing = _mailing(means, turns) if means else None
-        turns.means = means
-    if turns.mailing:
-        send_deliveries(turns.mailing)
+def send_by(state: Turns) -> None:
+    """Send the channel's due deliveries. Changed settings rebuild the sender and reset back-off."""
+    config = state.context.store.sending.means(state.channel)
+    if config != state.means:
+        state.mailing = _mailing(config, state) if config else None
+        state.means = config
+    if state.mailing:
+        send_deliveries(state.mailing)
 
 
-def _mailing(means: Means, turns: Turns) -> Mailing:
-    language = means.language if isinstance(means, Group) else None
-    return Mailing(turns.context, way_by(means), Rest(), turns.channel, language)
+def _mailing(config: Means, state: Turns) -> Mailing:
+    language = config.language if isinstance(config, Group) else None
+    return Mailing(state.context, way_by(config), Rest(), state.channel, language)

@@ -1,4 +1,4 @@
-"""Send a code for a forgotten password, by the one way that volunteers chose."""
+"""Queue password reset codes on the channel that each event names."""
 
 from collections.abc import Collection, Sequence
 
@@ -9,8 +9,7 @@ from shared.contracts.envelope import Event
 
 
 def send_code(events: Sequence[Event], *, store: Store, by: Collection[Channel]) -> None:
-    """Leave a delivery for each, once whatever is delivered twice; it waits only as long as the
-    code holds."""
+    """Queue one delivery per event, ignoring duplicates. The delivery expires with its code."""
     for channel in by:
-        mine = [code_of(event) for event in events if event["data"]["by"] == channel.name]
-        store.waiting[channel.name].add(mine)
+        messages = [code_of(event) for event in events if event["data"]["by"] == channel.name]
+        store.waiting[channel.name].add(messages)

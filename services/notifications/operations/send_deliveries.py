@@ -1,4 +1,4 @@
-"""Send what is due by one channel: e-mails, SMS, words for a group."""
+"""Send one channel's due deliveries, with retries and back-off."""
 
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -24,14 +24,13 @@ from services.notifications.senders import Line, NotNow, Refused, ServerDown, Wa
 from services.notifications.store.deliveries import Deliveries
 from shared.logs import logger
 
-# Long enough for what is claimed at once, to a slow server; a crash delays those in hand by this.
+# Long enough to send a batch to a slow server. A crash delays claimed deliveries by this much.
 LEASE = timedelta(minutes=5)
 
 
 @dataclass(frozen=True)
 class Mailing:
-    """What sending needs; ``rest`` remembers between runs that the server was down. ``language``
-    is that of a group, where there is nobody to ask."""
+    """A channel's sender and back-off state. ``language`` is set only for the WeCom group."""
 
     context: Context
     post: Way
@@ -43,7 +42,7 @@ class Mailing:
 
     @property
     def deliveries(self) -> Deliveries:
-        """Those of this channel."""
+        """Return this channel's delivery queue."""
         return self.context.store.waiting[self.channel.name]
 
 
@@ -56,96 +55,104 @@ def send_deliveries(mailing: Mailing) -> None:
     _send_queue(mailing, mailing.rest, codes=False)
 
 
-def _is_ready(mailing: Mailing, rest: Rest, *, codes: bool) -> bool:
+def _is_ready(mailing: Mailing, backoff: Rest, *, codes: bool) -> bool:
     now = mailing.context.clock()
-    return not rest.lasts(now) and mailing.deliveries.any_due(now, codes=codes)
+    return not backoff.lasts(now) and mailing.deliveries.any_due(now, codes=codes)
 
 
-def _send_queue(mailing: Mailing, rest: Rest, *, codes: bool) -> None:
+def _send_queue(mailing: Mailing, backoff: Rest, *, codes: bool) -> None:
     """Send one queue over one connection. Notices yield to a new code after each batch."""
-    if not _is_ready(mailing, rest, codes=codes):
+    if not _is_ready(mailing, backoff, codes=codes):
         return
     channel = mailing.channel
     try:
-        with mailing.post.line() as line:
+        with mailing.post.line() as connection:
             for _ in range(channel.rounds):
                 now = mailing.context.clock()
                 claimed = mailing.deliveries.claim(now, now + LEASE, channel.at_once, codes=codes)
                 if not claimed:
                     break
-                _send_all(claimed, line, mailing)
+                _send_all(claimed, connection, mailing)
                 if not codes and _is_ready(mailing, mailing.code_rest, codes=True):
                     break
     except ServerDown as error:
-        rest.begin(mailing.context.clock())
-        until = str(rest.until)
+        backoff.begin(mailing.context.clock())
+        until = str(backoff.until)
         logger().warning("mail_server_down", by=channel.name, reason=str(error), until=until)
     else:
-        rest.end()
+        backoff.end()
 
 
-def _send_all(claimed: list[Delivery], line: Line, mailing: Mailing) -> None:
-    """Send each; on ServerDown those not tried yet are given back."""
-    people = mailing.context.store.people.look_up(one.volunteer_id for one in claimed)
+def _send_all(claimed: list[Delivery], connection: Line, mailing: Mailing) -> None:
+    """Process a claimed batch. On ServerDown, release the deliveries not yet tried."""
+    people = mailing.context.store.people.look_up(delivery.volunteer_id for delivery in claimed)
     try:
-        for one in claimed:
-            _decide(one, *people[one.volunteer_id], line, mailing)
+        for delivery in claimed:
+            _decide(delivery, *people[delivery.volunteer_id], connection, mailing)
     except ServerDown:
         mailing.deliveries.release(claimed[0].claim, mailing.context.clock())
         raise
 
 
 def _decide(
-    one: Delivery, person: Person | None, chosen: Preferences, line: Line, mailing: Mailing
+    delivery: Delivery,
+    person: Person | None,
+    preferences: Preferences,
+    connection: Line,
+    mailing: Mailing,
 ) -> None:
-    """Settle one delivery: send it, unless it is too old, unwanted, or its person unknown yet."""
+    """Send a delivery, unless it has expired, is unwanted or its recipient is still unknown."""
     now = mailing.context.clock()
-    if is_stale(one, now):
-        mailing.deliveries.settle(one, "expired", now)
-    elif one.to:
-        _send(one, one.to, language_of(person, chosen), line, mailing)
-    elif person is None or not _phone_is_known(one, mailing):
-        _try_later(one, "the person's details have not arrived", mailing)
-    elif to := _address(one, person, chosen, mailing):
-        _send(one, to, language_of(person, chosen), line, mailing)
+    if is_stale(delivery, now):
+        mailing.deliveries.settle(delivery, "expired", now)
+    elif delivery.to:
+        _send(delivery, delivery.to, language_of(person, preferences), connection, mailing)
+    elif person is None or not _phone_is_known(delivery, mailing):
+        _try_later(delivery, "the person's details have not arrived", mailing)
+    elif to := _address(delivery, person, preferences, mailing):
+        _send(delivery, to, language_of(person, preferences), connection, mailing)
     else:
-        mailing.deliveries.settle(one, "unwanted", now)
+        mailing.deliveries.settle(delivery, "unwanted", now)
 
 
-def _phone_is_known(one: Delivery, mailing: Mailing) -> bool:
-    """Where it matters; she may have none."""
-    return mailing.channel is not SMS or mailing.context.store.phones.know(one.volunteer_id)
+def _phone_is_known(delivery: Delivery, mailing: Mailing) -> bool:
+    """Check that the phone replica has arrived (it may hold no number). True for other channels."""
+    return mailing.channel is not SMS or mailing.context.store.phones.know(delivery.volunteer_id)
 
 
-def _address(one: Delivery, person: Person, chosen: Preferences, mailing: Mailing) -> str | None:
-    """Where she is reached by this channel; None where she is not, or wants no such news."""
+def _address(
+    delivery: Delivery, person: Person, preferences: Preferences, mailing: Mailing
+) -> str | None:
+    """Return the recipient's address on this channel, or None if they have none or opted out."""
     if mailing.channel is SMS:
-        wanted = person.status != "left" and (one.code or wants_sms(chosen))
-        return mailing.context.store.phones.of(one.volunteer_id) if wanted else None
-    wanted = can_mail(person) and (one.code or wants_email(one.kind, person, chosen))
-    return person.email if wanted else None
+        allowed = person.status != "left" and (delivery.code or wants_sms(preferences))
+        return mailing.context.store.phones.of(delivery.volunteer_id) if allowed else None
+    allowed = can_mail(person) and (
+        delivery.code or wants_email(delivery.kind, person, preferences)
+    )
+    return person.email if allowed else None
 
 
-def _send(one: Delivery, to: str, language: str, line: Line, mailing: Mailing) -> None:
-    url = mailing.context.url if mailing.channel is EMAIL and not one.code else None
+def _send(delivery: Delivery, to: str, language: str, connection: Line, mailing: Mailing) -> None:
+    url = mailing.context.url if mailing.channel is EMAIL and not delivery.code else None
     try:
-        line.send(letter_of(one, to, mailing.language or language, url))
-    except Refused as trouble:
-        mailing.deliveries.settle(one, "refused", mailing.context.clock(), str(trouble))
-    except NotNow as trouble:
-        _try_later(one, str(trouble), mailing)
-    except ServerDown as trouble:
-        # Behind the others, so that a mail the server stumbles over does not stop them for ever.
-        _try_later(one, str(trouble), mailing)
+        connection.send(letter_of(delivery, to, mailing.language or language, url))
+    except Refused as error:
+        mailing.deliveries.settle(delivery, "refused", mailing.context.clock(), str(error))
+    except NotNow as error:
+        _try_later(delivery, str(error), mailing)
+    except ServerDown as error:
+        # Requeue it last, so that one message that breaks the server cannot block the rest.
+        _try_later(delivery, str(error), mailing)
         raise
     else:
-        mailing.deliveries.settle(one, "sent", mailing.context.clock())
+        mailing.deliveries.settle(delivery, "sent", mailing.context.clock())
 
 
-def _try_later(one: Delivery, error: str, mailing: Mailing) -> None:
+def _try_later(delivery: Delivery, error: str, mailing: Mailing) -> None:
     now = mailing.context.clock()
-    again = next_try(one, now)
-    if again is None:
-        mailing.deliveries.settle(one, "expired", now, error)
+    retry_at = next_try(delivery, now)
+    if retry_at is None:
+        mailing.deliveries.settle(delivery, "expired", now, error)
     else:
-        mailing.deliveries.postpone(one, again, error)
+        mailing.deliveries.postpone(delivery, retry_at, error)

@@ -1,4 +1,4 @@
-"""Send a message to the person who asks, or to the group, to see whether it is taken."""
+"""Send a test message to the administrator or the WeCom group to check a channel's settings."""
 
 from dataclasses import replace
 
@@ -15,18 +15,21 @@ from services.notifications.store.sealing import KeyMissing
 from shared.ids import command_id
 
 _WORDS = {
-    "zh": ("测试邮件", "收到这封邮件，说明网站的邮件设置是好的。"),
-    "en": ("A test", "If you read this, the site can send e-mail."),
+    "zh": ("测试邮件", "收到此邮件，说明网站的邮件设置正确。"),
+    "en": ("Test email", "The site's email settings are working."),
 }
 _TO_GROUP = {
     "zh": ("测试消息", "今后，新活动、改期和取消会自动发到本群。"),
-    "en": ("A test", "From now on this group hears of new, moved and cancelled activities."),
+    "en": (
+        "Test message",
+        "This group will be notified of new, rescheduled and cancelled activities.",
+    ),
 }
 _TEMPLATES = {
     "notice": {"zh": "【通知模板】", "en": "[Notice template] "},
     "code": {"zh": "【验证码模板】", "en": "[Code template] "},
 }
-_SENT = {"zh": "已发送。", "en": "It was sent."}
+_SENT = {"zh": "已发送。", "en": "Sent."}
 _SAMPLE_CODE = "000000"
 
 
@@ -38,29 +41,29 @@ def send_test(
     An SMS test uses both templates, unless ``only`` is "notice" or "code". Raises NotSetUp,
     SecretLost, NoAddress, or NotTaken with the cause.
     """
-    means = _settings(channel, context)
+    config = _settings(channel, context)
     to = _own_address(channel, volunteer_id, context)
-    title, words = (_TO_GROUP if channel is GROUP else _WORDS)[language]
-    letter = Letter(command_id(), to, title, f"{words}\n\n{context.url}", context.clock())
-    if isinstance(means, Sms):
-        _test_templates(means, letter, language, only)
+    title, body = (_TO_GROUP if channel is GROUP else _WORDS)[language]
+    message = Letter(command_id(), to, title, f"{body}\n\n{context.url}", context.clock())
+    if isinstance(config, Sms):
+        _test_templates(config, message, language, only)
     else:
-        _send(means, letter)
+        _send(config, message)
     return to
 
 
 def _test_templates(sms: Sms, notice: Letter, language: str, only: str) -> None:
     """Try each template even if another fails, and report them separately."""
-    letters = {"notice": notice}
+    messages = {"notice": notice}
     if sms.code_template:
-        letters["code"] = replace(notice, code=_SAMPLE_CODE)
-    if only and only not in letters:
+        messages["code"] = replace(notice, code=_SAMPLE_CODE)
+    if only and only not in messages:
         raise NotSetUp
-    names = [only] if only else list(letters)
+    names = [only] if only else list(messages)
     errors = {}
     for name in names:
         try:
-            _send(sms, letters[name])
+            _send(sms, messages[name])
         except NotTaken as error:
             errors[name] = error.text(language)
     if errors:
@@ -68,27 +71,27 @@ def _test_templates(sms: Sms, notice: Letter, language: str, only: str) -> None:
         raise TemplateTestFailed(results=" ".join(results))
 
 
-def _send(means: Means, letter: Letter) -> None:
+def _send(config: Means, message: Letter) -> None:
     try:
-        with way_by(means).line() as line:
-            line.send(letter)
+        with way_by(config).line() as connection:
+            connection.send(message)
     except ServerDown as error:
         raise error.why(reason=str(error)[:300]) from error
     except NotNow as error:
-        why = PhoneLimitReached if isinstance(means, Sms) else NotTaken
-        raise why(reason=str(error)[:300]) from error
+        error_type = PhoneLimitReached if isinstance(config, Sms) else NotTaken
+        raise error_type(reason=str(error)[:300]) from error
     except Refused as error:
         raise NotTaken(reason=str(error)[:300]) from error
 
 
 def _settings(channel: Channel, context: Context) -> Means:
     try:
-        means = context.store.sending.means(channel)
+        config = context.store.sending.means(channel)
     except KeyMissing:
         raise SecretLost from None
-    if means is None:
+    if config is None:
         raise NotSetUp
-    return means
+    return config
 
 
 def _own_address(channel: Channel, volunteer_id: str, context: Context) -> str:

@@ -1,4 +1,4 @@
-"""Tell a group which activities there are, which moved, and which do not take place."""
+"""Notify the WeCom group of new, changed and cancelled activities."""
 
 from collections.abc import Sequence
 
@@ -9,6 +9,6 @@ from shared.contracts.envelope import Event
 
 
 def tell_group(events: Sequence[Event], *, context: Context) -> None:
-    """Once for each event, whatever is delivered twice. Nobody's name is in it."""
-    found = [group_message_of(event, context.zone, context.url) for event in events]
-    context.store.waiting[GROUP.name].add([one for one in found if one])
+    """Queue one group message per event, ignoring duplicates. The messages name no people."""
+    messages = [group_message_of(event, context.zone, context.url) for event in events]
+    context.store.waiting[GROUP.name].add([message for message in messages if message])

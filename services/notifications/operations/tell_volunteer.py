@@ -1,4 +1,4 @@
-"""Tell each person what happened: in the inbox at once, and by e-mail or SMS where it is wanted."""
+"""Notify volunteers in their inbox, and by email or SMS according to their settings."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -12,26 +12,26 @@ from shared.contracts.envelope import Event
 
 
 def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[Channel]) -> None:
-    """Write a message for each event, whole batches in four round trips.
+    """Store a message and its deliveries for each event, in four round trips per batch.
 
-    Once for each event, person and channel whatever is delivered twice: the ids of messages and
-    deliveries come from these three. ``by``: the channels that are set up.
+    Duplicates are ignored, because ids are derived from event, recipient and channel. ``by`` holds
+    the configured channels.
     """
     messages = [message_of(event, context.zone) for event in events]
     if EMAIL in by:
         context.store.deliveries.add(_to_mail(messages, context.store))
     if SMS in by:
-        urgent = [replace(one, to=None) for one in messages if one.kind in BY_SMS]
+        urgent = [replace(message, to=None) for message in messages if message.kind in BY_SMS]
         context.store.waiting[SMS.name].add(urgent)
     context.store.inbox.put(messages)
 
 
 def _to_mail(messages: Sequence[Message], store: Store) -> list[Message]:
-    """Those to send by e-mail. Who is not known yet is decided when the mail is sent."""
-    people = store.people.look_up(one.volunteer_id for one in messages)
-    found = []
-    for one in messages:
-        person, chosen = people[one.volunteer_id]
-        if one.to or person is None or wants_email(one.kind, person, chosen):
-            found.append(one)
-    return found
+    """Select the messages to email. Recipients not yet replicated are checked at sending time."""
+    people = store.people.look_up(message.volunteer_id for message in messages)
+    selected = []
+    for message in messages:
+        person, preferences = people[message.volunteer_id]
+        if message.to or person is None or wants_email(message.kind, person, preferences):
+            selected.append(message)
+    return selected

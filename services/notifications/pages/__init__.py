@@ -1,4 +1,4 @@
-"""The pages of the notifications: one file a subject, thin: form → schema → operation or view."""
+"""HTML pages of the notifications service, one module per topic."""
 
 from services.notifications.context import Context
 from services.notifications.pages import health, inbox, preferences, sending
@@ -6,7 +6,7 @@ from shared.pages import Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
-    """All pages of this service."""
+    """Build the service's page blueprints."""
     return [
         preferences.pages(context.store),
         sending.pages(context),

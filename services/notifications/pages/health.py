@@ -1,20 +1,20 @@
-"""How the messages of notifications go, in words an office understands."""
+"""This service's section of the system status page, with a label for each event handler."""
 
 from services.notifications.store import Store
 from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
 _WORK = {
-    "notifications.end_access": Both("结束已失效的登录", "Ending access that is over"),
-    "notifications.keep_phone": Both("更新手机号码", "Keeping phones up to date"),
-    "notifications.keep_site": Both("更新网站名称和标志", "Keeping name and logo up to date"),
-    "notifications.keep_volunteer": Both("更新志愿者联系方式", "Keeping addresses up to date"),
-    "notifications.send_code": Both("发送重设密码的验证码", "Sending codes for passwords"),
-    "notifications.tell_group": Both("给群里发活动消息", "Telling the group of activities"),
-    "notifications.tell_volunteer": Both("给志愿者发消息", "Telling volunteers what happened"),
+    "notifications.end_access": Both("撤销已失效的登录", "Revoking access"),
+    "notifications.keep_phone": Both("更新手机号码", "Updating phone numbers"),
+    "notifications.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
+    "notifications.keep_volunteer": Both("更新志愿者联系方式", "Updating contact details"),
+    "notifications.send_code": Both("发送重设密码的验证码", "Sending password reset codes"),
+    "notifications.tell_group": Both("发送企业微信群通知", "Notifying the WeCom group"),
+    "notifications.tell_volunteer": Both("发送志愿者通知", "Notifying volunteers"),
 }
 
 
 def pages(store: Store) -> Pages:
-    """See shared.watch.pages."""
+    """Build the system status routes."""
     return health_pages("notifications", Both("消息", "Messages"), _WORK, store.database)

@@ -1,4 +1,4 @@
-"""/messages: what happened to me, the newest first; opening one marks it as read."""
+"""The inbox pages (/messages). Opening a message marks it as read."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ _MOST_TOLD = 99
 
 
 def pages(context: Context) -> Pages:
-    """Only one's own; a message of somebody else is not found."""
+    """Build the inbox routes. Another user's message returns 404."""
     routes = Pages("inbox", __name__)
     _reading(routes, context)
     _counting(routes, context.store)
@@ -33,14 +33,14 @@ def _reading(routes: Pages, context: Context) -> None:
     @routes.get(HERE)
     @allow("volunteer")
     def inbox() -> Response:
-        asked = {word: request.args[word] for word in ("cursor", "unread") if word in request.args}
-        args, mine = MessagesArgs().load(asked), current().volunteer_id
-        wanted = views.PageWanted(args["unread"], args["cursor"], _A_PAGE)
-        found = views.messages(mine, wanted, store=context.store, language=language())
+        params = {name: request.args[name] for name in ("cursor", "unread") if name in request.args}
+        args, volunteer_id = MessagesArgs().load(params), current().volunteer_id
+        query = views.PageWanted(args["unread"], args["cursor"], _A_PAGE)
+        page = views.messages(volunteer_id, query, store=context.store, language=language())
         return show(
-            "notifications/inbox.html", title=t("消息", "Messages"), found=found,
+            "notifications/inbox.html", title=t("消息", "Messages"), inbox=page,
             unread_only=args["unread"], first=not args["cursor"],
-            unread=views.unread(mine, store=context.store)["unread"],
+            unread=views.unread(volunteer_id, store=context.store)["unread"],
         )  # fmt: skip
 
     @routes.get(f"{HERE}/<string:message_id>")
@@ -60,7 +60,7 @@ def _reading(routes: Pages, context: Context) -> None:
         return done(
             HERE,
             f"{count}条消息已标为已读。",
-            agree(f"{count} message[s] [is|are] marked as read.", count),
+            agree(f"{count} message[s] marked as read.", count),
         )
 
 

@@ -1,4 +1,4 @@
-"""/messages/preferences: in which language I am told, and which news come by e-mail or SMS."""
+"""The notification settings page (/messages/preferences): language, email and SMS."""
 
 from flask import Response
 from marshmallow import fields, validate
@@ -20,7 +20,7 @@ IN_ITS_OWN_WORDS = {"zh": "中文", "en": "English"}
 
 
 class Chosen(Input):
-    """``email``: the kinds that are ticked."""
+    """The settings form; ``email`` lists the ticked notification kinds."""
 
     language = fields.String(load_default=None, allow_none=True, validate=validate.OneOf(LANGUAGES))
     email = fields.List(fields.String(validate=validate.OneOf(tuple(KINDS))), load_default=list)
@@ -28,43 +28,48 @@ class Chosen(Input):
 
 
 def pages(store: Store) -> Pages:
-    """What follows the registration goes on following it until it is chosen otherwise."""
+    """Build the settings route. A kind keeps following the registration default until changed."""
     routes = Pages("preferences", __name__)
 
     @routes.route(HERE, methods=["GET", "POST"])
     @allow("volunteer")
     def preferences() -> Response:
-        mine, texting = current().volunteer_id, SMS in store.sending.channels()
-        lock_for_edit(mine)
-        known = views.preferences(mine, store=store)
-        chosen = known["chosen"]
+        volunteer_id, sms_enabled = current().volunteer_id, SMS in store.sending.channels()
+        lock_for_edit(volunteer_id)
+        effective = views.preferences(volunteer_id, store=store)
+        overrides = effective["chosen"]
         form = EditForm(
             {
-                "language": chosen["language"] or "",
-                "email": [kind for kind, wanted in known["email"].items() if wanted],
-                "sms": known["sms"],
+                "language": overrides["language"] or "",
+                "email": [kind for kind, enabled in effective["email"].items() if enabled],
+                "sms": effective["sms"],
             }
         )
 
         def choose() -> None:
-            given = form.load(Chosen())
-            ticked, usual = set(given["email"]), known["usual_email"]
+            data = form.load(Chosen())
+            ticked, default = set(data["email"]), effective["usual_email"]
             email = {
                 kind: kind in ticked
                 for kind in KINDS
-                if kind in chosen["email"] or (kind in ticked) != usual
+                if kind in overrides["email"] or (kind in ticked) != default
             }
-            sms = given["sms"] if texting else chosen["sms"]
-            choose_preferences(mine, Preferences(given["language"], email, sms), store=store)
+            sms = data["sms"] if sms_enabled else overrides["sms"]
+            choose_preferences(volunteer_id, Preferences(data["language"], email, sms), store=store)
 
         if form.sent and form.attempt(choose):
-            return done(HERE, "设置已保存。", "Your choices are saved.")
+            return done(HERE, "设置已保存。", "Your settings have been saved.")
         return show(
-            "notifications/preferences.html", title=t("怎样通知我", "How I am told"),
-            status=form.status, form=form, subjects=SUBJECTS,
-            kinds=[(kind, about.name) for kind, about in KINDS.items()],
-            languages=[(word, IN_ITS_OWN_WORDS[word]) for word in LANGUAGES],
-            address=known["address"], texting=texting, back=("/messages", t("消息", "Messages")),
-        )  # fmt: skip
+            "notifications/preferences.html",
+            title=t("通知设置", "Notification settings"),
+            status=form.status,
+            form=form,
+            subjects=SUBJECTS,
+            kinds=[(kind, definition.name) for kind, definition in KINDS.items()],
+            languages=[(code, IN_ITS_OWN_WORDS[code]) for code in LANGUAGES],
+            address=effective["address"],
+            texting=sms_enabled,
+            back=("/messages", t("消息", "Messages")),
+        )
 
     return routes

@@ -1,4 +1,4 @@
-"""/office/settings/sending: by what the site reaches people, and whether that works."""
+"""The page for configuring and testing email, SMS and WeCom (/office/settings/sending)."""
 
 from typing import Any
 
@@ -24,46 +24,50 @@ _FIRST: dict[Channel, dict[str, Any]] = {
     EMAIL: {"port": 465, "security": "tls"},
     GROUP: {"language": "zh"},
 }
-_CHANNELS = {one.name: one for one in CHANNELS}
+_CHANNELS = {channel.name: channel for channel in CHANNELS}
 
 
 def pages(context: Context) -> Pages:
-    """For administrators of the whole tree. No secret is ever shown."""
+    """Build the routes, for root administrators only. Secrets are never displayed."""
     routes = Pages("sending", __name__)
 
     @routes.route(HERE, methods=["GET", "POST"])
     @allow("administrator", secret=True)
     def sending() -> Response:
-        """Each of the forms is saved by itself."""
+        """Show the channel forms and save the submitted one."""
         _must_be_of_all()
         lock_for_edit("sending")
         forms = (_form(channel, context) for channel in _CHANNELS.values())
-        sent = next((form for form in forms if form.sent), Form())
-        if sent.name and sent.attempt(lambda: _save(sent, context)):
+        submitted = next((form for form in forms if form.sent), Form())
+        if submitted.name and submitted.attempt(lambda: _save(submitted, context)):
             return done(
-                HERE, "已保存。请发一条测试消息，看是否收得到。", "Saved. Now send yourself a test."
+                HERE,
+                "已保存。请发送测试消息，确认能否收到。",
+                "Settings saved. Send a test to check them.",
             )
-        return _shown(sent, context)
+        return _shown(submitted, context)
 
     @routes.post(_BY)
     @allow("administrator")
     def test(by: str) -> Response:
-        """To my own address, or to the group, now."""
+        """Send a test message to the administrator or the group immediately."""
         _must_be_of_all()
-        form, me = Form(), current().volunteer_id
+        form, user_id = Form(), current().volunteer_id
         channel, only = _CHANNELS[by], request.form.get("only", "")
-        if form.attempt(lambda: send_test(channel, me, language(), context=context, only=only)):
+        if form.attempt(
+            lambda: send_test(channel, user_id, language(), context=context, only=only)
+        ):
             to = form.result or t("企业微信群", "the WeCom group")
-            return done(HERE, f"已发往 {to}，请查收。", f"Sent to {to}. Please look.")
+            return done(HERE, f"已发往 {to}，请查收。", f"Sent to {to}. Check that it arrived.")
         return _shown(form, context)
 
     @routes.post(f"{_BY}/off")
     @allow("administrator")
     def leave(by: str) -> Response:
         _must_be_of_all()
-        form, me = Form(), current().volunteer_id
-        if form.attempt(lambda: leave_sending(_CHANNELS[by], by=me, context=context)):
-            return done(HERE, "已停用。", "It is off.")
+        form, user_id = Form(), current().volunteer_id
+        if form.attempt(lambda: leave_sending(_CHANNELS[by], by=user_id, context=context)):
+            return done(HERE, "已停用。", "The channel has been turned off.")
         return _shown(form, context)
 
     return routes
@@ -75,10 +79,10 @@ def _form(channel: Channel, context: Context) -> Form:
 
 
 def _save(form: Form, context: Context) -> None:
-    said = form.load(_SCHEMAS[form.name])
-    typed = {name: said.pop(name) for name in SECRETS[form.name]}
-    me = current().volunteer_id
-    choose_sending(_CHANNELS[form.name], said, typed, by=me, context=context)
+    config = form.load(_SCHEMAS[form.name])
+    secrets = {name: config.pop(name) for name in SECRETS[form.name]}
+    user_id = current().volunteer_id
+    choose_sending(_CHANNELS[form.name], config, secrets, by=user_id, context=context)
 
 
 def _must_be_of_all() -> None:
@@ -86,33 +90,36 @@ def _must_be_of_all() -> None:
         raise OutOfScope
 
 
-def _shown(sent: Form, context: Context) -> Response:
-    """``sent``: what was just tried, with what is wrong with it."""
+def _shown(submitted: Form, context: Context) -> Response:
+    """Render the page, with any errors of the submitted form."""
     return show(
         "notifications/sending.html",
-        title=t("邮件、短信和群", "E-mail, SMS and group"),
-        status=sent.status,
-        back=("/office/settings", t("网站设置", "The site")),
-        form=sent,
-        email=_way(EMAIL, sent, context),
-        sms=_way(SMS, sent, context),
-        group=_way(GROUP, sent, context),
+        title=t("邮件、短信和企业微信", "Email, SMS and WeCom"),
+        status=submitted.status,
+        back=("/office/settings", t("网站设置", "Site settings")),
+        form=submitted,
+        email=_way(EMAIL, submitted, context),
+        sms=_way(SMS, submitted, context),
+        group=_way(GROUP, submitted, context),
     )
 
 
-def _way(channel: Channel, sent: Form, context: Context) -> dict[str, Any]:
-    """``outside``: what the environment sets, which is only shown; else a form. ``kept``: there are
-    secrets, which stay while their fields are empty."""
-    outside = context.store.sending.outside(channel)
-    said = context.store.sending.chosen(channel).get("said")
-    form = sent if sent.name == channel.name else _form(channel, context)
+def _way(channel: Channel, submitted: Form, context: Context) -> dict[str, Any]:
+    """Build a channel's view model.
+
+    ``outside`` holds read-only settings from the environment. ``kept`` means that secrets are
+    stored, so their fields may be left empty.
+    """
+    env_config = context.store.sending.outside(channel)
+    config = context.store.sending.chosen(channel).get("said")
+    form = submitted if submitted.name == channel.name else _form(channel, context)
     return {
-        "outside": outside,
-        "on": bool(outside or said),
+        "outside": env_config,
+        "on": bool(env_config or config),
         "has_code_template": bool(
-            getattr(outside, "code_template", said and said.get("code_template"))
+            getattr(env_config, "code_template", config and config.get("code_template"))
         ),
-        "chosen": bool(said),
-        "kept": bool(said and said.get("user", True)),
+        "chosen": bool(config),
+        "kept": bool(config and config.get("user", True)),
         "form": form,
     }

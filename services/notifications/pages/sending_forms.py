@@ -1,4 +1,4 @@
-"""What is typed to set up a mail server, an account with the SMS vendor, or a group's robot."""
+"""Form schemas for the mail server, SMS account and WeCom bot settings."""
 
 import re
 from email.headerregistry import Address
@@ -10,50 +10,53 @@ from shared.pages import t
 from shared.web.schemas import Input, Prose, Text, WholeNumber
 
 SECRETS = {"email": ("password",), "sms": ("secret_id", "secret_key"), "group": ("key",)}
-"""Sealed, never shown; one that is left empty stays as it is."""
+"""Fields that are encrypted and never displayed. An empty one keeps its stored value."""
 _LABEL = "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
 
 
-def _host(typed: str) -> None:
-    if not re.fullmatch(rf"{_LABEL}([.]{_LABEL})*", typed):
+def _host(value: str) -> None:
+    if not re.fullmatch(rf"{_LABEL}([.]{_LABEL})*", value):
         raise ValidationError(
-            t("只填服务器地址，例如 smtp.example.com。", "The address only, like smtp.example.com.")
+            t(
+                "只填服务器地址，例如 smtp.example.com。",
+                "Enter only the host name, like smtp.example.com.",
+            )
         )
 
 
-def _plain(typed: str) -> None:
-    """Mail servers and vendors take no others."""
-    if not (typed.isascii() and (typed.isprintable() or not typed)):
+def _plain(value: str) -> None:
+    """Require printable ASCII, which is all that mail servers and SMS providers accept."""
+    if not (value.isascii() and (value.isprintable() or not value)):
         raise ValidationError(
-            t("只能用英文字母、数字和符号。", "Only letters from A to Z, digits and signs.")
+            t("只能用英文字母、数字和符号。", "Use only letters A to Z, numbers and symbols.")
         )
 
 
-def _sender(typed: str) -> None:
-    _plain(typed)
+def _sender(value: str) -> None:
+    _plain(value)
     try:
-        Address(addr_spec=typed)
+        Address(addr_spec=value)
     except ValueError:
         raise ValidationError("Not a valid email address.") from None
 
 
-def _number(typed: str) -> None:
-    if not re.fullmatch("[0-9]*", typed):
-        raise ValidationError(t("只填数字。", "Digits only."))
+def _number(value: str) -> None:
+    if not re.fullmatch("[0-9]*", value):
+        raise ValidationError(t("只能填写数字。", "Enter numbers only."))
 
 
-def _robot(typed: str) -> None:
-    if not re.fullmatch("[A-Za-z0-9-]*", robot_key(typed)):
+def _robot(value: str) -> None:
+    if not re.fullmatch("[A-Za-z0-9-]*", robot_key(value)):
         raise ValidationError(
             t(
                 "这不是企业微信群机器人的地址，请在群里重新复制。",
-                "This is no address of a WeCom robot. Copy it from the group again.",
+                "This is not a WeCom bot's webhook URL. Copy it from the group again.",
             )
         )
 
 
 class MailPage(Input):
-    """As settings.Mail has it."""
+    """The mail server form."""
 
     host = Text(required=True, max=253, validate=_host)
     port = WholeNumber(required=True, min=1, max=65535)
@@ -64,7 +67,7 @@ class MailPage(Input):
 
 
 class SmsPage(Input):
-    """As settings.Sms has it."""
+    """The SMS account form."""
 
     app_id = Text(required=True, max=20, validate=_number)
     secret_id = Text(load_default="", min=0, validate=_plain)
@@ -75,7 +78,7 @@ class SmsPage(Input):
 
 
 class GroupPage(Input):
-    """As settings.Group has it; ``key`` may be the whole address."""
+    """The WeCom bot form; ``key`` may be the full webhook URL."""
 
     key = fields.String(load_default="", validate=[validate.Length(max=1000), _robot])
     language = fields.String(required=True, validate=validate.OneOf(("zh", "en")))

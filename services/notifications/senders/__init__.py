@@ -1,6 +1,6 @@
-"""Sending: one interface over the mail server, the SMS vendor and the robot of a group.
+"""The common interface of the email, SMS and WeCom senders.
 
-The refusals of each are told apart by whose fault they are.
+The exceptions distinguish a failure of the server from a failure of one message.
 """
 
 from contextlib import AbstractContextManager
@@ -11,33 +11,33 @@ from services.notifications.domain.refusals import NotTaken
 
 
 class ServerDown(Exception):
-    """Raised when a server is away or takes nothing of ours at all: no letter's own fault.
+    """Raised when the server is unreachable or would reject every message.
 
-    ``why`` says it to whoever has set it up.
+    ``why`` is the error to show to the administrator.
     """
 
-    def __init__(self, words: str, why: type[NotTaken] = NotTaken) -> None:
-        super().__init__(words)
+    def __init__(self, message: str, why: type[NotTaken] = NotTaken) -> None:
+        super().__init__(message)
         self.why = why
 
 
 class NotNow(Exception):
-    """Raised when the server refuses this letter for the present."""
+    """Raised when the server rejects this message temporarily."""
 
 
 class Refused(Exception):
-    """Raised when the server refuses this letter for good, or it cannot be sent at all."""
+    """Raised when the server rejects this message permanently, or it cannot be sent at all."""
 
 
 class Line(Protocol):
-    """An open way to a server."""
+    """An open connection to a server."""
 
     def send(self, letter: Letter) -> None:
-        """Raises Refused, NotNow, or ServerDown (then nobody knows whether it arrived)."""
+        """Send a message. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
 
 
 class Way(Protocol):
-    """How letters leave."""
+    """A channel's transport."""
 
     def line(self) -> AbstractContextManager[Line]:
-        """Raises ServerDown."""
+        """Open a connection. Raises ServerDown."""

@@ -1,4 +1,4 @@
-"""Words for a group, by the webhook of a WeCom group robot.
+"""Send group messages through a WeCom bot's webhook.
 
 https://developer.work.weixin.qq.com/document/path/91770
 """
@@ -16,45 +16,45 @@ from services.notifications.settings import Group
 
 LONGEST_BYTES = 2048
 _NO_ROBOT = 93000
-# Of the documented errors, those of this one message: what it says is not taken. All others (busy,
-# too many a minute, an address that is none) would meet the next message too.
+# Error codes that reject this message's content. All others (busy, rate limit, invalid URL) would
+# affect the next message too.
 _FOR_GOOD = frozenset({40008, 40035, 40058, 44004, 45002})
 
 
 class Robot:
-    """The way to the group, and its line: each message is a request of its own."""
+    """The WeCom sender. It acts as its own connection, since each message is one request."""
 
     def __init__(self, group: Group) -> None:
         self._group = group
 
     @contextmanager
     def line(self) -> Iterator["Robot"]:
-        """There is nothing to open."""
+        """Yield the sender itself; there is no connection to open."""
         yield self
 
     def send(self, letter: Letter) -> None:
-        """Raises Refused or ServerDown; neither names the address, which holds the key."""
-        words = _cut(f"{letter.subject}\n{letter.body}")
+        """Post a message. Raises Refused or ServerDown, without the URL, which contains the key."""
+        text = _cut(f"{letter.subject}\n{letter.body}")
         try:
-            answer = requests.post(
+            response = requests.post(
                 self._group.address,
                 params={"key": self._group.key},
-                json={"msgtype": "text", "text": {"content": words}},
+                json={"msgtype": "text", "text": {"content": text}},
                 timeout=self._group.timeout_seconds,
                 allow_redirects=False,
             )
-            status = answer.status_code
-            code = answer.json()["errcode"] if status == 200 else f"HTTP {status}"
-        except requests.RequestException as trouble:
-            raise ServerDown(type(trouble).__name__, GroupAway) from None
-        except (KeyError, TypeError) as trouble:
-            raise ServerDown("an answer that is none of theirs") from trouble
+            status = response.status_code
+            code = response.json()["errcode"] if status == 200 else f"HTTP {status}"
+        except requests.RequestException as error:
+            raise ServerDown(type(error).__name__, GroupAway) from None
+        except (KeyError, TypeError) as error:
+            raise ServerDown("unexpected response format") from error
         if code in _FOR_GOOD:
             raise Refused(f"errcode {code}")
         if code != 0:
             raise ServerDown(f"errcode {code}", RobotUnknown if code == _NO_ROBOT else NotTaken)
 
 
-def _cut(words: str) -> str:
-    """At most what the robot takes, and no half letter."""
-    return words.encode()[:LONGEST_BYTES].decode("utf-8", "ignore")
+def _cut(text: str) -> str:
+    """Truncate text to the bot's byte limit without splitting a character."""
+    return text.encode()[:LONGEST_BYTES].decode("utf-8", "ignore")

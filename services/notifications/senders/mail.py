@@ -1,4 +1,4 @@
-"""E-mail over SMTP."""
+"""Send email over SMTP."""
 
 import smtplib
 import ssl
@@ -25,24 +25,24 @@ class MailLine:
         self._sender = sender
 
     def send(self, letter: Letter) -> None:
-        """Raises Refused, NotNow, or ServerDown (then nobody knows whether it arrived)."""
+        """Send an email. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
         message = _message(letter, self._sender)
         try:
             self._smtp.send_message(message)
-        except smtplib.SMTPRecipientsRefused as trouble:
-            ((code, reason),) = trouble.recipients.values()
-            raise message_error(code, reason) from trouble
-        except smtplib.SMTPDataError as trouble:
-            raise message_error(trouble.smtp_code, trouble.smtp_error) from trouble
-        except smtplib.SMTPNotSupportedError as trouble:
-            raise Refused(str(trouble)) from trouble
-        except (smtplib.SMTPException, OSError) as trouble:
-            # A refused sender is here too: all our mail has the same, so it is our settings' fault.
-            raise server_error(trouble) from trouble
+        except smtplib.SMTPRecipientsRefused as error:
+            ((code, reason),) = error.recipients.values()
+            raise message_error(code, reason) from error
+        except smtplib.SMTPDataError as error:
+            raise message_error(error.smtp_code, error.smtp_error) from error
+        except smtplib.SMTPNotSupportedError as error:
+            raise Refused(str(error)) from error
+        except (smtplib.SMTPException, OSError) as error:
+            # Includes a rejected sender, which is a settings error that affects every email.
+            raise server_error(error) from error
 
 
 class Post:
-    """The way to the mail server."""
+    """The SMTP sender."""
 
     def __init__(self, mail: Mail) -> None:
         self._mail = mail
@@ -53,8 +53,8 @@ class Post:
         """Connect and sign in. Raises ServerDown."""
         try:
             smtp = self._connect()
-        except (smtplib.SMTPException, OSError) as trouble:
-            raise server_error(trouble) from trouble
+        except (smtplib.SMTPException, OSError) as error:
+            raise server_error(error) from error
         try:
             yield MailLine(smtp, self._sender)
         finally:
@@ -62,16 +62,16 @@ class Post:
                 smtp.quit()
 
     def _connect(self) -> smtplib.SMTP:
-        mail, known = self._mail, ssl.create_default_context()
+        mail, tls_context = self._mail, ssl.create_default_context()
         if mail.security == "tls":
             smtp: smtplib.SMTP = smtplib.SMTP_SSL(
-                mail.host, mail.port, timeout=mail.timeout_seconds, context=known
+                mail.host, mail.port, timeout=mail.timeout_seconds, context=tls_context
             )
         else:
             smtp = smtplib.SMTP(mail.host, mail.port, timeout=mail.timeout_seconds)
         try:
             if mail.security == "starttls":
-                smtp.starttls(context=known)
+                smtp.starttls(context=tls_context)
             if mail.user:
                 _log_in(smtp, mail)
         except BaseException:
@@ -99,8 +99,8 @@ def _message(letter: Letter, sender: Address) -> EmailMessage:
     message = EmailMessage()
     try:
         message["To"] = Address(addr_spec=letter.to)
-    except ValueError as trouble:
-        raise Refused(f"not an address: {trouble}"[:300]) from trouble
+    except ValueError as error:
+        raise Refused(f"not an address: {error}"[:300]) from error
     message["From"] = sender
     message["Subject"] = letter.subject
     message["Date"] = format_datetime(letter.at)

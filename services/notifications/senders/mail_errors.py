@@ -54,14 +54,14 @@ _ADDRESS = re.compile(r"\S+@\S+")
 
 def server_error(error: Exception) -> ServerDown:
     """Explain a failure that would affect every mail."""
-    why = next(why for kind, why in _EXPLANATIONS if isinstance(error, kind))
+    error_type = next(error_type for kind, error_type in _EXPLANATIONS if isinstance(error, kind))
     if not isinstance(error, smtplib.SMTPResponseException):
-        return ServerDown(str(error), why)
+        return ServerDown(str(error), error_type)
     reply = _reply_text(error.smtp_code, error.smtp_error)
     # QQ lists "login frequency limited" among the possible causes of any failed login.
-    if why is not PasswordWrong and _mentions(_SENDER_LIMIT, reply):
-        why = QuotaReached
-    return ServerDown(reply, why)
+    if error_type is not PasswordWrong and _mentions(_SENDER_LIMIT, reply):
+        error_type = QuotaReached
+    return ServerDown(reply, error_type)
 
 
 def message_error(code: int, reason: bytes | str) -> ServerDown | NotNow | Refused:

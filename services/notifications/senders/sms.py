@@ -1,7 +1,7 @@
-"""SMS over Tencent Cloud, by its own library (the extra ``sms``).
+"""Send SMS through the Tencent Cloud SDK (the ``sms`` extra).
 
-An operator in China delivers approved texts only, which are named by their numbers: one says no
-more than that there is news, the other has a code in it. https://cloud.tencent.com/document/api/382/55981
+Chinese carriers deliver only approved templates, identified by number. One template announces a new
+message; the other carries a reset code. https://cloud.tencent.com/document/api/382/55981
 """
 
 import json
@@ -25,8 +25,8 @@ from services.notifications.settings import Sms
 
 _REGION = "ap-guangzhou"
 _TAKEN = "Ok"
-# Of the documented errors, those of this one phone. All others are of our account, our settings or
-# their servers, and the next message would meet them too.
+# Permanent errors for one phone number. Account, settings and server errors would affect the next
+# message too.
 _FOR_GOOD = frozenset(
     {
         "FailedOperation.PhoneNumberInBlacklist",
@@ -48,12 +48,12 @@ _WHY = {
     "UnauthorizedOperation.SmsSdkAppId": ApplicationWrong,
     "UnauthorizedOperation.RequestPermission": KeysWrong,
 }
-"""By how a code begins."""
+"""The error to show to the administrator, by error code prefix."""
 _FOR_NOW = ("LimitExceeded.PhoneNumber", "LimitExceeded.DeliveryFrequencyLimit")
 
 
 class Texting:
-    """The way to the vendor, and its line: each message is a request of its own."""
+    """The SMS sender. It acts as its own connection, since each message is one request."""
 
     def __init__(self, sms: Sms) -> None:
         try:
@@ -63,8 +63,8 @@ class Texting:
             from tencentcloud.sms.v20210111.sms_client import SmsClient
         except ImportError as missing:
             raise ImportError(
-                "SMS_APP_ID is set, and the vendor's library is not there: "
-                "install kindhours[sms], or type `uv sync --extra sms`"
+                "SMS_APP_ID is set, but the Tencent Cloud SDK is missing: install "
+                "kindhours[sms], or run `uv sync --extra sms`"
             ) from missing
         scheme, _, host = sms.address.rpartition("://")
         profile = HttpProfile(scheme or "https", host, reqTimeout=sms.timeout_seconds)
@@ -76,15 +76,18 @@ class Texting:
 
     @contextmanager
     def line(self) -> Iterator["Texting"]:
-        """There is nothing to open."""
+        """Yield the sender itself; there is no connection to open."""
         yield self
 
     def send(self, letter: Letter) -> None:
-        """Raises Refused, NotNow, or ServerDown; their words are the vendor's codes, as its
-        sentences may name the phone."""
+        """Send an SMS.
+
+        Raises Refused, NotNow or ServerDown with only the provider's error code, because its error
+        text may contain the phone number.
+        """
         from tencentcloud.common.exception import TencentCloudSDKException
 
-        wanted = {
+        params = {
             "PhoneNumberSet": [letter.to],
             "SmsSdkAppId": self._sms.app_id,
             "SignName": self._sms.sign,
@@ -93,17 +96,17 @@ class Texting:
             "SessionContext": letter.id,
         }
         try:
-            answer = json.loads(self._client.call("SendSms", wanted))
-            (status,) = answer["Response"]["SendStatusSet"]
+            response = json.loads(self._client.call("SendSms", params))
+            (status,) = response["Response"]["SendStatusSet"]
             code = str(status["Code"])
-        except TencentCloudSDKException as trouble:
-            if isinstance(trouble.__context__, ServerDown):  # the library wraps every exception
-                raise trouble.__context__ from None
-            code = str(trouble.get_code())
+        except TencentCloudSDKException as cause:
+            if isinstance(cause.__context__, ServerDown):  # the library wraps every exception
+                raise cause.__context__ from None
+            code = str(cause.get_code())
         except requests.RequestException as error:  # while the response body is read
             raise ServerDown(type(error).__name__, NoAnswer) from error
-        except (ValueError, KeyError, TypeError) as trouble:
-            raise ServerDown("an answer that is none of theirs") from trouble
+        except (ValueError, KeyError, TypeError) as cause:
+            raise ServerDown("unexpected response format") from cause
         if code != _TAKEN:
             raise _fault(code)
 
@@ -115,10 +118,10 @@ def _refuse_redirect(response: requests.Response, **_: object) -> None:
 
 
 def _fault(code: str) -> Exception:
-    """Whose fault an answer of the vendor is."""
+    """Map the provider's error code to an exception."""
     if code in _FOR_GOOD:
         return Refused(code)
     if code.startswith(_FOR_NOW):
         return NotNow(code)
-    known = (why for begins, why in _WHY.items() if code.startswith(begins))
-    return ServerDown(code, next(known, NotTaken))
+    matches = (error_type for prefix, error_type in _WHY.items() if code.startswith(prefix))
+    return ServerDown(code, next(matches, NotTaken))

@@ -1,4 +1,4 @@
-"""From what is set up to the way that letters leave by."""
+"""Create the sender for a channel's settings."""
 
 from importlib.util import find_spec
 
@@ -10,12 +10,12 @@ from services.notifications.settings import Mail, Means, Sms
 
 
 def can_text() -> bool:
-    """Whether the vendor's library is there."""
+    """Check whether the Tencent Cloud SDK is installed."""
     return find_spec("tencentcloud") is not None
 
 
-def way_by(means: Means) -> Way:
-    """Raises ImportError where the vendor's library is missing."""
-    if isinstance(means, Mail):
-        return Post(means)
-    return Texting(means) if isinstance(means, Sms) else Robot(means)
+def way_by(config: Means) -> Way:
+    """Create the matching sender. Raises ImportError for SMS if the SDK is missing."""
+    if isinstance(config, Mail):
+        return Post(config)
+    return Texting(config) if isinstance(config, Sms) else Robot(config)

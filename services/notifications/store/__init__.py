@@ -1,4 +1,4 @@
-"""The collections of notifications, and the only code that knows them."""
+"""MongoDB access for the notifications service."""
 
 from services.notifications.domain.channels import CHANNELS, EMAIL
 from services.notifications.settings import NotificationSettings
@@ -16,17 +16,17 @@ OUTBOXES = (sending.COLLECTION,)
 
 
 class Store:
-    """The small stores of one database; ``waiting`` has one for each channel."""
+    """The service's collections; ``waiting`` holds one delivery queue per channel."""
 
-    def __init__(self, database: Db, own: NotificationSettings | None = None) -> None:
+    def __init__(self, database: Db, settings: NotificationSettings | None = None) -> None:
         self.database = database
         self.inbox = Inbox(database)
         self.people = People(database)
         self.phones = Phones(database)
-        self.waiting = {one.name: Deliveries(database, one) for one in CHANNELS}
+        self.waiting = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.waiting[EMAIL.name]
-        self.sending = Sending(database, own or NotificationSettings())
+        self.sending = Sending(database, settings or NotificationSettings())
 
     def prepare(self) -> None:
-        """Bring the database to this release's format. Repeatable."""
+        """Migrate the database to the current format. Idempotent."""
         migrate(self.database, FORMAT)

@@ -1,13 +1,11 @@
-"""What is to be sent: the collections ``deliveries`` (e-mail), ``deliveries_sms`` and
-``deliveries_group``, which are alike.
+"""Delivery queues: ``deliveries`` (email), ``deliveries_sms`` and ``deliveries_group``.
 
 _id = id_from(event, volunteer, channel), volunteer_id, kind, at, texts,
 state (see domain/deliveries), tries, error | None,
-due_at: when it may be taken; taking it moves this past the lease, so a crash gives it back,
-code, until: only of a code, which is of no use later,
-claim: who has it in hand | None, settled_at: only once it waits no more.
-
-The address is looked up when the mail is sent; only a former one stands in the delivery (to).
+due_at: when it can be claimed; a claim moves it to the lease's end, so a crash releases it,
+code, until: a reset code and its expiry (reset codes only),
+claim: the current lease's id | None, settled_at: set on reaching a final state,
+to: a previous address; the current address is looked up at sending time.
 """
 
 from collections.abc import Sequence
@@ -40,20 +38,20 @@ INDEXES = [
 
 
 def collection_of(channel: Channel) -> str:
-    """E-mail was the first, and has no word behind the name."""
+    """Return the channel's collection name. Email has no suffix."""
     return COLLECTION if channel is EMAIL else f"{COLLECTION}_{channel.name}"
 
 
 class Deliveries:
-    """Those of one channel. Each method is one round trip, ``claim`` three."""
+    """One channel's delivery queue. Each method is one round trip, ``claim`` three."""
 
     def __init__(self, database: Db, channel: Channel) -> None:
         self._channel = channel
         self._deliveries = database[collection_of(channel)]
 
     def add(self, messages: Sequence[Message]) -> None:
-        """A delivery for each message, due at once; one already there stays as it is."""
-        insert_new(self._deliveries, [_document(one, self._channel) for one in messages])
+        """Queue a delivery for each message, due immediately. Existing deliveries are unchanged."""
+        insert_new(self._deliveries, [_document(message, self._channel) for message in messages])
 
     def any_due(self, now: datetime, *, codes: bool = False) -> bool:
         """Check for due notices or, with ``codes``, for due password codes."""
@@ -75,23 +73,25 @@ class Deliveries:
         self._deliveries.update_many(
             {"_id": {"$in": ids}, **_due(now, codes)}, {"$set": {"claim": claim, "due_at": until}}
         )
-        mine = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
-        return [_delivery(row, claim, self._channel) for row in mine]
+        claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
+        return [_delivery(row, claim, self._channel) for row in claimed]
 
-    def settle(self, one: Delivery, state: str, now: datetime, error: str | None = None) -> None:
-        """It waits no more."""
+    def settle(
+        self, delivery: Delivery, state: str, now: datetime, error: str | None = None
+    ) -> None:
+        """Move a claimed delivery to a final state."""
         self._deliveries.update_one(
-            {"_id": one.id, "claim": one.claim},
+            {"_id": delivery.id, "claim": delivery.claim},
             {
                 "$set": {"state": state, "settled_at": now, "error": error, "claim": None},
                 "$unset": {"due_at": ""},
             },
         )
 
-    def postpone(self, one: Delivery, until: datetime, error: str) -> None:
-        """It failed once more and is tried again at ``until``."""
+    def postpone(self, delivery: Delivery, until: datetime, error: str) -> None:
+        """Record a failed attempt and schedule a retry at ``until``."""
         self._deliveries.update_one(
-            {"_id": one.id, "claim": one.claim},
+            {"_id": delivery.id, "claim": delivery.claim},
             {
                 "$set": {"due_at": until, "error": error, "claim": None},
                 "$inc": {"tries": 1},
@@ -99,13 +99,13 @@ class Deliveries:
         )
 
     def release(self, claim: str, now: datetime) -> None:
-        """Give back what was claimed and not tried."""
+        """Release a claim's untried deliveries."""
         self._deliveries.update_many(
             {"claim": claim, "state": "waiting"}, {"$set": {"due_at": now, "claim": None}}
         )
 
     def forget(self, before: datetime) -> int:
-        """Delete what was settled before then; several round trips."""
+        """Delete deliveries that finished before the given time, in batches."""
         return delete_slowly(self._deliveries, {"settled_at": {"$lt": before}})
 
 
@@ -133,7 +133,7 @@ def _document(message: Message, channel: Channel) -> Document:
 
 def _delivery(row: Document, claim: str, channel: Channel) -> Delivery:
     texts = {language: Text(**text) for language, text in row["texts"].items()}
-    named = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
+    copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
     patience = row["until"] - row["at"] if "until" in row else channel.patience
-    known = {"id": row["_id"], "claim": claim, "to": row.get("to"), "code": row.get("code")}
-    return Delivery(texts=texts, patience=patience, **known, **named)
+    extra = {"id": row["_id"], "claim": claim, "to": row.get("to"), "code": row.get("code")}
+    return Delivery(texts=texts, patience=patience, **extra, **copied)

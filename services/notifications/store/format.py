@@ -1,6 +1,6 @@
-"""The format of this service's database: its indexes, and the steps from earlier formats.
+"""Indexes and migrations of the notifications database.
 
-CONTRIBUTING.md says how a step is added.
+See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.notifications.domain.channels import CHANNELS
@@ -16,7 +16,7 @@ FORMAT = Format(
         kernel.INDEXES,
         notes.INDEXES,
         {inbox.COLLECTION: inbox.INDEXES, sending.COLLECTION: sending.INDEXES},
-        {deliveries.collection_of(one): deliveries.INDEXES for one in CHANNELS},
+        {deliveries.collection_of(channel): deliveries.INDEXES for channel in CHANNELS},
     ),
     STEPS,
 )

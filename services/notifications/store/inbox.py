@@ -1,9 +1,9 @@
-"""The inbox of every person: the collection ``messages``.
+"""Inbox messages: the ``messages`` collection.
 
 _id = id_from(event, volunteer, "inbox"), event_id, volunteer_id, kind, at, read_at | None,
-about{activity_id, shift_id, sign_up_id as far as the event names them},
+about{activity_id, shift_id, sign_up_id, where the event has them},
 texts{zh: {title, body}, en: {title, body}},
-commands: by which command all were marked as read, if it had a key (shared/storage/repeats.py)
+commands: the id of the "mark all as read" command, if it had an idempotency key
 """
 
 from collections.abc import Sequence
@@ -19,7 +19,7 @@ from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 from shared.storage.repeats import marked
 
-_NO_SUCH_INDEX = 2  # BadValue: the hint names none
+_NO_SUCH_INDEX = 2  # BadValue: the hinted index does not exist
 NEWEST = [("at", DESCENDING), ("_id", DESCENDING)]
 COLLECTION = "messages"
 _HERS = [("volunteer_id", ASCENDING), *NEWEST]
@@ -31,26 +31,26 @@ INDEXES = [
 
 
 class Inbox:
-    """Each method is one round trip."""
+    """The messages of all volunteers."""
 
     def __init__(self, database: Db) -> None:
         self._messages = database[COLLECTION]
 
     def put(self, messages: Sequence[Message]) -> None:
-        """Add messages; one already there stays as it is, read or unread."""
+        """Insert messages. Existing ones keep their read status."""
         insert_new(
             self._messages,
             [
-                {"_id": id_from(one.event_id, one.volunteer_id, "inbox"), **asdict(one)}
+                {"_id": id_from(message.event_id, message.volunteer_id, "inbox"), **asdict(message)}
                 | {"read_at": None}
-                for one in messages
+                for message in messages
             ],
         )
 
     def page(
         self, volunteer_id: str, *, unread: bool, after: tuple[datetime, str] | None, limit: int
     ) -> list[Document]:
-        """The newest first, those ``after`` (at, id) of the last page; at most ``limit``."""
+        """Return up to ``limit`` messages, newest first, following the (at, id) in ``after``."""
         query: Document = {"volunteer_id": volunteer_id}
         if unread:
             query["read_at"] = None
@@ -61,17 +61,17 @@ class Inbox:
         return list(self._messages.find(query, limit=limit).sort(NEWEST))
 
     def count_unread(self, volunteer_id: str, most: int = 1_000_000) -> int:
-        """How many are unread; counted no further than ``most``, in the index of those alone."""
+        """Count unread messages, up to ``most``, using the partial index."""
         unread = {"volunteer_id": volunteer_id, "read_at": None}
         try:
             return self._messages.count_documents(unread, limit=most, hint="unread")
-        except OperationFailure as no:
-            if no.code != _NO_SUCH_INDEX:
+        except OperationFailure as error:
+            if error.code != _NO_SUCH_INDEX:
                 raise
-        return self._messages.count_documents(unread, limit=most)  # no worker has made it yet
+        return self._messages.count_documents(unread, limit=most)  # the index is not built yet
 
     def mark_read(self, message_id: str, volunteer_id: str, now: datetime) -> Document | None:
-        """Mark one of her own as read, and answer it; the first time it was read stays."""
+        """Mark the volunteer's message as read and return it, keeping the first read time."""
         return self._messages.find_one_and_update(
             {"_id": message_id, "volunteer_id": volunteer_id},
             [{"$set": {"read_at": {"$ifNull": ["$read_at", now]}}}],
@@ -79,16 +79,18 @@ class Inbox:
         )
 
     def mark_all_read(self, volunteer_id: str, now: datetime) -> int:
-        """How many were unread until now; a repeated command marks no more and answers the same.
+        """Mark all messages as read and return how many were unread.
 
-        Under a key that is two round trips.
+        A retry with the same idempotency key changes nothing and returns the same count.
         """
-        hers: Document = {"volunteer_id": volunteer_id}
-        if (mark := marked()) and (before := self._messages.count_documents({**hers, **mark})):
+        query: Document = {"volunteer_id": volunteer_id}
+        if (command := marked()) and (
+            before := self._messages.count_documents({**query, **command})
+        ):
             return before
-        change = {"$set": {"read_at": now, **mark}}
-        return self._messages.update_many({**hers, "read_at": None}, change).modified_count
+        change = {"$set": {"read_at": now, **command}}
+        return self._messages.update_many({**query, "read_at": None}, change).modified_count
 
     def forget(self, before: datetime) -> int:
-        """Delete messages about facts older than ``before``; several round trips."""
+        """Delete messages about events older than ``before``, in batches."""
         return delete_slowly(self._messages, {"at": {"$lt": before}})

@@ -1,8 +1,8 @@
-"""Whom we tell, and how they want it: the collections ``people`` and ``preferences``.
+"""Recipients and their notification settings: the ``people`` and ``preferences`` collections.
 
 people       _id = volunteer_id, language, email | None, wants_email, status, revision:
-             our copy of what volunteers tells; the highest revision wins
-preferences  _id = volunteer_id, language | None, email{kind: bool}, sms: what she chose here
+             replicated from the volunteers service; the highest revision wins
+preferences  _id = volunteer_id, language | None, email{kind: bool}, sms
 """
 
 from collections.abc import Iterable
@@ -15,24 +15,33 @@ _PERSON = ("language", "email", "wants_email", "status")
 
 
 class People(Copy):
-    """Each method is one round trip, ``look_up`` two."""
+    """The replica of recipients, with their preferences."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, "people", "volunteer_id", _PERSON)
         self._preferences = database["preferences"]
 
     def look_up(self, ids: Iterable[str]) -> dict[str, tuple[Person | None, Preferences]]:
-        """What we know of each of ``ids``; None for a person whose copy has not arrived."""
-        wanted = list(set(ids))
-        people = self.those(wanted)
-        chosen = {row["_id"]: row for row in self._preferences.find({"_id": {"$in": wanted}})}
-        return {key: (_person(people.get(key)), _preferences(chosen.get(key))) for key in wanted}
+        """Return (person, preferences) by id; the person is None if not yet replicated."""
+        unique_ids = list(set(ids))
+        people = self.those(unique_ids)
+        preferences = {
+            row["_id"]: row for row in self._preferences.find({"_id": {"$in": unique_ids}})
+        }
+        return {
+            key: (_person(people.get(key)), _preferences(preferences.get(key)))
+            for key in unique_ids
+        }
 
-    def choose(self, volunteer_id: str, chosen: Preferences) -> None:
-        """Replace what she chose."""
+    def choose(self, volunteer_id: str, preferences: Preferences) -> None:
+        """Replace the volunteer's preferences."""
         self._preferences.replace_one(
             {"_id": volunteer_id},
-            {"language": chosen.language, "email": dict(chosen.email), "sms": chosen.sms},
+            {
+                "language": preferences.language,
+                "email": dict(preferences.email),
+                "sms": preferences.sms,
+            },
             upsert=True,
         )
 

@@ -1,7 +1,7 @@
-"""Where an SMS reaches people: the collection ``phones``.
+"""Phone numbers for SMS: the ``phones`` collection.
 
-_id = volunteer_id, phone (E.164) | None, revision: our copy of what volunteers tells; the highest
-revision wins. Apart from ``people``, as it is filled by a handler of its own.
+_id = volunteer_id, phone (E.164) | None, revision. Replicated from the volunteers service; the
+highest revision wins. It is separate from ``people`` because a different handler fills it.
 """
 
 from shared.copies import Copy
@@ -9,16 +9,16 @@ from shared.storage.mongo import Db
 
 
 class Phones(Copy):
-    """Each method is one round trip."""
+    """The replica of volunteers' phone numbers."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, "phones", "volunteer_id", ("phone",))
 
     def know(self, volunteer_id: str) -> bool:
-        """Whether her copy has arrived; it may say that she has none."""
+        """Check whether the volunteer has been replicated, with or without a number."""
         return self.get(volunteer_id) is not None
 
     def of(self, volunteer_id: str) -> str | None:
-        """Her phone, as far as we know one."""
+        """Return the volunteer's phone number, if known."""
         row = self.get(volunteer_id)
         return row["phone"] if row else None

@@ -1,4 +1,4 @@
-"""Secrets at rest: sealed with AES-256-GCM, bound to their record."""
+"""Encrypt channel secrets at rest with AES-256-GCM, bound to their record."""
 
 import json
 import os
@@ -15,24 +15,24 @@ _NONCE_BYTES = 12
 
 
 class KeyMissing(Exception):
-    """Raised when no key is configured, or not the one a record was sealed with."""
+    """Raised when no key is configured, or the key that encrypted a record is missing."""
 
 
 class Vault:
-    """``keys`` are 32 bytes by version; the highest one seals."""
+    """A set of 32-byte keys by version; the highest version encrypts."""
 
     def __init__(self, keys: Keys) -> None:
         self._keys = {version: AESGCM(key) for version, key in keys.items()}
 
     @property
     def version(self) -> int:
-        """Of the key that seals now. Raises KeyMissing."""
+        """Return the current key's version. Raises KeyMissing."""
         if not self._keys:
             raise KeyMissing("SENDING_KEYS is not configured")
         return max(self._keys)
 
     def seal(self, secrets: Secrets, name: str) -> dict[str, Any]:
-        """The fields ``cipher`` and ``version`` of the record ``name``."""
+        """Encrypt secrets into the ``cipher`` and ``version`` fields of the record ``name``."""
         version, nonce = self.version, os.urandom(_NONCE_BYTES)
         cipher = self._keys[version].encrypt(
             nonce, json.dumps(secrets).encode(), _place(name, version)
@@ -40,18 +40,18 @@ class Vault:
         return {"cipher": nonce + cipher, "version": version}
 
     def open(self, record: Mapping[str, Any], name: str) -> Secrets:
-        """Raises KeyMissing."""
+        """Decrypt a record's secrets. Raises KeyMissing."""
         version, cipher = record["version"], record["cipher"]
         if version not in self._keys:
             raise KeyMissing(f"SENDING_KEYS has no version {version}")
-        nonce, sealed = cipher[:_NONCE_BYTES], cipher[_NONCE_BYTES:]
+        nonce, ciphertext = cipher[:_NONCE_BYTES], cipher[_NONCE_BYTES:]
         try:
-            found: Secrets = json.loads(
-                self._keys[version].decrypt(nonce, sealed, _place(name, version))
+            secrets: Secrets = json.loads(
+                self._keys[version].decrypt(nonce, ciphertext, _place(name, version))
             )
         except InvalidTag:
-            raise KeyMissing(f"SENDING_KEYS has another version {version}") from None
-        return found
+            raise KeyMissing(f"SENDING_KEYS has a different key for version {version}") from None
+        return secrets
 
 
 def _place(name: str, version: int) -> bytes:

@@ -1,8 +1,8 @@
-"""By what we send: the environment says it, or the office, in the collection ``sending``.
+"""Channel settings, from the environment or the ``sending`` collection.
 
 _id              "email" | "sms" | "group"
-said             what is no secret, by the names of the classes in settings; absent: it is off
-cipher, version  the secrets (sealing.py), and the version of the key they are sealed with
+said             non-secret values, named as in settings.py; absent when the channel is off
+cipher, version  the encrypted secrets and the version of their key
 revision, commands, outbox
 """
 
@@ -26,85 +26,88 @@ INDEXES = [outbox_index()]
 
 
 class Told(NamedTuple):
-    """Who changed it, and when."""
+    """The author and time of a change."""
 
     by: str
     at: datetime
 
 
 class Sending:
-    """What the environment sets goes first."""
+    """The settings of all channels. The environment takes precedence over the database."""
 
-    def __init__(self, database: Db, own: NotificationSettings) -> None:
+    def __init__(self, database: Db, settings: NotificationSettings) -> None:
         self._rows = database[COLLECTION]
-        self._vault = Vault(own.keys)
-        self._own = own
+        self._vault = Vault(settings.keys)
+        self._own = settings
         self._outside: dict[Channel, Means | None] = {
-            EMAIL: own.mail,
-            SMS: own.sms,
-            GROUP: own.group,
+            EMAIL: settings.mail,
+            SMS: settings.sms,
+            GROUP: settings.group,
         }
 
     def outside(self, channel: Channel) -> Means | None:
-        """What the environment sets."""
+        """Return the channel's settings from the environment, if any."""
         return self._outside[channel]
 
     def chosen(self, channel: Channel) -> Document:
-        """The office's record, as it stands or as it begins."""
+        """Return the channel's stored record, or an empty one at revision 0."""
         return self._rows.find_one({"_id": channel.name}) or {"_id": channel.name, "revision": 0}
 
     def channels(self) -> set[Channel]:
-        """Those that are set up."""
-        chosen = {row["_id"] for row in self._rows.find({"said": {"$exists": True}}, {"_id": 1})}
-        return {one for one in CHANNELS if self._outside[one] or one.name in chosen}
+        """Return the configured channels."""
+        configured = {
+            row["_id"] for row in self._rows.find({"said": {"$exists": True}}, {"_id": 1})
+        }
+        return {
+            channel for channel in CHANNELS if self._outside[channel] or channel.name in configured
+        }
 
     def means(self, channel: Channel) -> Means | None:
-        """How this channel is reached now; None where it is not set up. Raises KeyMissing."""
-        if found := self._outside[channel]:
-            return found
+        """Return the channel's effective settings, or None if it is off. Raises KeyMissing."""
+        if env_config := self._outside[channel]:
+            return env_config
         record = self.chosen(channel)
         if "said" not in record:
             return None
-        known: dict[str, Any] = {**record["said"], **self.secrets(record)}
+        values: dict[str, Any] = {**record["said"], **self.secrets(record)}
         if channel is EMAIL:
-            return Mail(**known, timeout_seconds=self._own.mail_seconds)
+            return Mail(**values, timeout_seconds=self._own.mail_seconds)
         if channel is SMS:
-            return Sms(**known, address=self._own.sms_address)
-        return Group(**known, address=self._own.group_address)
+            return Sms(**values, address=self._own.sms_address)
+        return Group(**values, address=self._own.group_address)
 
     def secrets(self, record: Document) -> Secrets:
-        """Those of the office's record; none where it is off. Raises KeyMissing."""
+        """Decrypt a record's secrets; empty if the channel is off. Raises KeyMissing."""
         return self._vault.open(record, record["_id"]) if "said" in record else {}
 
-    def choose(self, before: Document, said: Document, secrets: Secrets, told: Told) -> None:
-        """Raises KeyMissing, and Changed when somebody was quicker."""
-        sealed = self._vault.seal(secrets, before["_id"])
-        codes = before["_id"] == EMAIL.name or bool(said.get("code_template"))
-        self._write(before, {"$set": {"said": said, **sealed}}, codes, told)
+    def choose(self, before: Document, config: Document, secrets: Secrets, stamp: Told) -> None:
+        """Save settings and secrets. Raises KeyMissing, or Changed on a concurrent edit."""
+        encrypted = self._vault.seal(secrets, before["_id"])
+        codes = before["_id"] == EMAIL.name or bool(config.get("code_template"))
+        self._write(before, {"$set": {"said": config, **encrypted}}, codes, stamp)
 
-    def leave(self, before: Document, told: Told) -> None:
-        """Send by it no more, and forget its secrets. Raises Changed."""
-        gone = dict.fromkeys(("said", "cipher", "version"), "")
-        self._write(before, {"$set": {}, "$unset": gone}, codes=False, told=told)
+    def leave(self, before: Document, stamp: Told) -> None:
+        """Turn the channel off and delete its secrets. Raises Changed."""
+        removed = dict.fromkeys(("said", "cipher", "version"), "")
+        self._write(before, {"$set": {}, "$unset": removed}, codes=False, stamp=stamp)
 
     def renew(self) -> int:
-        """Seal with the newest key what lies under another; returns how many records it did.
-        Raises KeyMissing."""
-        done = 0
+        """Re-encrypt records that use an older key and return their count. Raises KeyMissing."""
+        count = 0
         for row in self._rows.find({"version": {"$exists": True}}):
             if row["version"] != self._vault.version:
-                sealed = self._vault.seal(self.secrets(row), row["_id"])
-                same = {"_id": row["_id"], "cipher": row["cipher"]}
-                done += self._rows.update_one(same, {"$set": sealed}).modified_count
-        return done
+                encrypted = self._vault.seal(self.secrets(row), row["_id"])
+                unchanged = {"_id": row["_id"], "cipher": row["cipher"]}
+                count += self._rows.update_one(unchanged, {"$set": encrypted}).modified_count
+        return count
 
-    def _write(self, before: Document, change: Document, codes: bool, told: Told) -> None:
+    def _write(self, before: Document, change: Document, codes: bool, stamp: Told) -> None:
         name, revision = before["_id"], before["revision"] + 1
-        data = {"channel": name, "codes": codes, "by": told.by, "revision": revision}
+        data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
         change["$set"]["revision"] = revision
-        change["$push"] = {"outbox": fact(SendingChanged, name, data, at=told.at), **marking()}
-        same = {"_id": before["_id"], "revision": before["revision"]}
+        change["$push"] = {"outbox": fact(SendingChanged, name, data, at=stamp.at), **marking()}
+        unchanged = {"_id": before["_id"], "revision": before["revision"]}
         try:
-            self._rows.update_one(same, change, upsert=True)
+            self._rows.update_one(unchanged, change, upsert=True)
         except DuplicateKeyError:
             raise Changed from None
