@@ -1,8 +1,7 @@
-"""What registers hears, event → operation.
+"""Event handlers of the registers service.
 
-The story: volunteers says who somebody is and how the organisations stand, activities what is held
-and who was there, hours how many minutes count. Each leaves lines that can be counted; a correction
-comes as a later revision and changes its line.
+Events about volunteers, organisations, activities, attendance and hours become fact rows for the
+statistics. A correction arrives as a later revision and updates its row.
 """
 
 from collections.abc import Callable
@@ -21,22 +20,19 @@ from shared.storage import endings
 
 
 def handlers(context: Context) -> dict[str, Handler]:
-    """The handlers by their names in the catalogue.
-
-    All are idempotent by the keys and revisions of what they write.
-    """
-    copies = context.store.copies.kept
+    """Return the handlers by catalogue name. All are idempotent by key and revision."""
+    replicas = context.store.copies.kept
 
     def counting(operation: Callable[..., None]) -> Handler:
         return Handler(lambda batch: operation(batch.events, context=context), gathers=True)
 
     def unit(batch: Batch, what: str) -> None:
-        copies[f"{what}s"].keep(event["data"] for event in batch.events)
+        replicas[f"{what}s"].keep(event["data"] for event in batch.events)
         count_unit(batch.events, what, context=context)
 
     return {
         "registers.end_access": keeps(partial(endings.keep, context.store.database)),
-        "registers.keep_volunteer": keeps(copies["people"].keep),
+        "registers.keep_volunteer": keeps(replicas["people"].keep),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),
         "registers.keep_site": keeps(site.copy(context.store.database).keep),
         "registers.keep_team": Handler(partial(unit, what="team")),

@@ -1,4 +1,4 @@
-"""The main of the registers worker: hears what happened, and counts again what cases left."""
+"""Entry point of the registers worker: consume events, maintain fact rows, send reminders."""
 
 from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
 
@@ -19,7 +19,7 @@ from shared.storage.mongo import connect
 
 
 def build(general: Settings) -> Parts:
-    """Everything the worker runs, over one connection to the database."""
+    """Build the worker's handlers and jobs on one database connection."""
     context = Context.of(general, Store(connect(general)), settings.read())
     context.store.prepare()
     return Parts(
@@ -35,5 +35,5 @@ def build(general: Settings) -> Parts:
 
 
 if __name__ == "__main__":
-    os.nice(5)  # whoever waits for hours goes first
+    os.nice(5)  # crediting hours has priority
     run("registers", build, FORMAT)

@@ -22,7 +22,7 @@ _FOLDER = Path(__file__).parent
 def create(
     settings: Settings, *, clock: Clock | None = None, own: RegistersSettings | None = None
 ) -> Flask:
-    """The app on its own database. Tests pass a clock and the service's own settings."""
+    """Create the Flask app. Tests pass a clock and the service's settings."""
     context = Context.of(settings, Store(connect(settings)), own or read_own(), clock)
     app = create_app(
         settings,
@@ -36,7 +36,7 @@ def create(
 
 
 def __getattr__(name: str) -> Flask:
-    """``app`` is made when gunicorn asks for it, so that importing needs no environment."""
+    """Create ``app`` lazily, so that importing this module needs no environment variables."""
     if name != "app":
         raise AttributeError(name)
     return served(create(read("registers")), FORMAT)

@@ -1,5 +1,4 @@
-"""What lasts, kind by kind, and what its routes and pages are called: organisers choose an item of
-the plan, a project and a place for what they publish."""
+"""The case kinds of this service (plan items, projects, venues and others), by URL segment."""
 
 from services.registers.cases.applications import APPLICATIONS
 from services.registers.cases.calls import CALLS
@@ -18,4 +17,4 @@ KINDS = {
     "reported": REPORTED,
     "expenses": EXPENSES,
 }
-"""Under /api/v1/ and /desk/."""
+"""Each kind is served under /api/v1/<key> and /desk/<key>."""

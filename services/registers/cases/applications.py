@@ -1,4 +1,4 @@
-"""Applications 申报 for the money of a call: a panel judges them; by signing, a project begins."""
+"""Grant applications (申报) to a call for projects. Signing an approved one starts a project."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -35,9 +35,10 @@ def _calls(context: Context) -> Rows:
 
 
 def _settle(case: Case) -> None:
-    """Whether it may say so, now and by this person: steps change nothing of it. Raises
-    DaysTurned, what a budget is refused for, NoBudget, NoSuchCase, CallOver, OutsideCall, NotAsked,
-    Judged."""
+    """Validate a new or edited application and the caller's right to edit it; skip transitions.
+
+    Raises DaysTurned, budget errors, NoBudget, NoSuchCase, CallOver, OutsideCall, NotAsked, Judged.
+    """
     record = case.record
     if "title" not in case.typed:
         return
@@ -57,62 +58,64 @@ def _settle(case: Case) -> None:
 
 
 def _must_call(record: Record, by: Identity, context: Context) -> None:
-    """Who made the call decides. Raises OutOfScope."""
+    """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
     call = _calls(context).get(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
 
 
 def _begin_project(case: Case) -> None:
-    """It says what was applied for, and is in the hands of who applied. Of two that are signed at
-    once, the second counts the first. Raises MoreThanGiven."""
+    """Create the project from the signed application, owned by the applicant.
+
+    Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
+    """
     record, calls = case.record, _calls(case.context)
     call = calls.get(record["call_id"], case.session)
     granted = {"$set": {"granted": granted_with(call, record)}}
     calls.save(record["call_id"], granted, case.session)
-    said = {one.kept: record.get(one.kept, one.blank) for one in PROJECTS.asked}
-    said |= {"fund": call["fund"] or call["title"], "application_id": record["_id"]}
+    values = {field.kept: record.get(field.kept, field.blank) for field in PROJECTS.asked}
+    values |= {"fund": call["fund"] or call["title"], "application_id": record["_id"]}
     key = record["project_id"] = id_from("signed", record["_id"])
-    said["by"] = record["by"]
-    file_in(case.session, key, PROJECTS, said, by=case.by, context=case.context)
+    values["by"] = record["by"]
+    file_in(case.session, key, PROJECTS, values, by=case.by, context=case.context)
 
 
 def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
-    """Those that take applications today, of the organisations she works for and those above."""
+    """List the calls open today in the caller's organisations and their ancestors."""
     paths, today = by.paths("organiser"), context.today.isoformat()
-    units = {one["_id"] for one in context.store.copies.within(paths)}
-    units |= {key for path in paths for key in path.strip("/").split("/")}
+    organisation_ids = {organisation["_id"] for organisation in context.store.copies.within(paths)}
+    organisation_ids |= {key for path in paths for key in path.strip("/").split("/")}
     query = {
-        "organisation_id": {"$in": [*units]},
+        "organisation_id": {"$in": [*organisation_ids]},
         "status": "open",
         "starts": {"$lte": today},
         "apply_by": {"$gte": today},
     }
     return [
-        (one["_id"], t(f"{one['title']}（{last}截止）", f"{one['title']} (until {last})"))
-        for one in _calls(context).latest(query, None, 200)
-        for last in [on_day(one["apply_by"])]
+        (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
+        for call in _calls(context).latest(query, None, 200)
+        for last in [on_day(call["apply_by"])]
     ]
 
 
 def share_said(record: Record, call: Mapping[str, Any]) -> str:
-    """How much of its own the applicant brings, and whether that is what the call prefers."""
+    """Describe the applicant's own funding share and whether it earns priority."""
     share = own_share(record)
-    preferred = t("，符合优先条件", ", as preferred") if share >= call["share"] else ""
+    preferred = t("，符合优先条件", ", qualifies for priority") if share >= call["share"] else ""
     return t(f"自筹{share}%{preferred}", f"{share}% own funds{preferred}")
 
 
 def _more(record: Record, context: Context) -> list[Fact]:
-    """The call it answers, and the project it became."""
+    """Return detail rows for the call, the own funding share and the resulting project."""
     call, by = _calls(context).get(record["call_id"]), current()
-    opens = by.reaches("organiser", context.store.copies.path_of(call))
-    href = f"/desk/calls/{call['_id']}" if opens else ""
-    found = [
+    can_view = by.reaches("organiser", context.store.copies.path_of(call))
+    href = f"/desk/calls/{call['_id']}" if can_view else ""
+    details = [
         Fact(t("项目征集", "Call"), call["title"], href),
-        Fact(t("自筹比例", "Own share"), share_said(record, call)),
+        Fact(t("自筹比例", "Own funding share"), share_said(record, call)),
     ]
     if key := record.get("project_id"):
-        found.append(Fact(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))
-    return found
+        details.append(Fact(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))
+    return details
 
 
 _SAID = (
@@ -121,8 +124,8 @@ _SAID = (
 )  # fmt: skip
 _PANEL: dict[str, Any] = {"may": _must_call, "at": "judge"}
 _WHY_NOT = Field(
-    name="reason", zh="未入选原因", en="why it was not chosen", most=500,
-    hint=("未入选时必填。", "Needed if it was not chosen."),
+    name="reason", zh="未入选原因", en="reason for rejection", most=500,
+    hint=("未入选时必填。", "Required if you reject the application."),
 )  # fmt: skip
 APPLICATIONS = Kind(
     "application",
@@ -136,26 +139,26 @@ APPLICATIONS = Kind(
         Field(name="project_id", zh="项目", en="project", kind="id", asked=False, blank=None),
     ),
     states={
-        "applied": ("已申报", "Applied"),
-        "judged": ("评审通过", "Chosen"),
-        "refused": ("未入选", "Not chosen"),
+        "applied": ("已申报", "Submitted"),
+        "judged": ("评审通过", "Approved"),
+        "refused": ("未入选", "Rejected"),
         "signed": ("已签约", "Signed"),
         "void": ("已撤回", "Withdrawn"),
     },
     steps=(
-        Step("choose", "评审通过", "The panel chose it", to="judged", **_PANEL),
+        Step("choose", "评审通过", "Approve", to="judged", **_PANEL),
         Step(
-            "refuse", "未入选", "The panel did not choose it", to="refused", **_PANEL,
+            "refuse", "未入选", "Reject", to="refused", **_PANEL,
             asks=(_WHY_NOT,),
         ),
         Step(
-            "sign", "签约，项目开始", "Sign: the project begins", to="signed", since=("judged",),
+            "sign", "签约立项", "Sign and start project", to="signed", since=("judged",),
             never={}, may=_must_call, then=_begin_project,
             asks=(
                 Field(name="number", zh="协议编号", en="agreement number", needed=False, most=50),
             ),
         ),
-        Step("withdraw", "撤回", "Withdraw it", to="void", since=("applied", "judged"), **OWN),
+        Step("withdraw", "撤回", "Withdraw", to="void", since=("applied", "judged"), **OWN),
         reopening(since=("void",), to="applied"),
     ),
     then=_settle,

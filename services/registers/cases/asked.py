@@ -1,4 +1,4 @@
-"""What an office asks of each kind: without what it does not need, and with fields of its own."""
+"""Per-organisation form settings for each case kind: hidden fields and custom fields."""
 
 from collections.abc import Mapping, Sequence
 
@@ -11,23 +11,26 @@ from shared.storage.mongo import Document
 
 
 def asked_at(name: str, path: str, context: Context) -> OfficeForm:
-    """What the organisation at a path asks, of the kind in this collection."""
+    """Return the form that applies at ``path`` for the kind stored in collection ``name``."""
     return fitted(path, context.store.forms.of(name))
 
 
-def fitted(path: str, said: Mapping[str, Document]) -> OfficeForm:
-    """``said``: what each organisation says. What is left out the nearest one says, from itself up;
-    own fields are those of all above it, too."""
-    forms = [said[key] for key in path.strip("/").split("/") if key in said]
-    without = next((one["without"] for one in reversed(forms) if "without" in one), ())
-    own: dict[str, Field] = {}
-    for row in (row for one in forms for row in one.get("own", ())):
-        own.setdefault(row["name"], _field(row))
-    return OfficeForm(without, [*own.values()])
+def fitted(path: str, settings: Mapping[str, Document]) -> OfficeForm:
+    """Merge the form settings (by organisation id) along a path.
+
+    Hidden fields come from the nearest organisation that sets them; custom fields accumulate from
+    all ancestors.
+    """
+    forms = [settings[key] for key in path.strip("/").split("/") if key in settings]
+    without = next((form["without"] for form in reversed(forms) if "without" in form), ())
+    custom: dict[str, Field] = {}
+    for row in (row for form in forms for row in form.get("own", ())):
+        custom.setdefault(row["name"], _field(row))
+    return OfficeForm(without, [*custom.values()])
 
 
 def _field(row: Document) -> Field:
-    choices = {one: (one, one) for one in row["choices"]}
+    choices = {choice: (choice, choice) for choice in row["choices"]}
     return Field(
         name=row["name"], zh=row["name"], en=row["name"], kind=row["kind"], choices=choices,
         needed=False, blank=None, most=1_000_000_000 if row["kind"] == "measure" else 500,
@@ -38,18 +41,29 @@ def add_field(
     kind: Kind,
     home: Document,
     name: str,
-    of: str,
+    field_type: str,
     choices: Sequence[str],
     *,
     by: Identity,
     context: Context,
 ) -> None:
-    """Ask more in an organisation and below it. Raises OutOfScope, FieldThere, NothingToChoose,
-    TooManyFields."""
+    """Add a custom field for an organisation and its descendants.
+
+    Raises OutOfScope, FieldThere, NothingToChoose, TooManyFields.
+    """
     by.must_reach("coordinator", home["path"])
-    own = form_at(kind, home["path"], context).own
-    must_be_new(name, of, choices, {word for one in (*kind.fields, *own) for word in one.words})
-    if len(own) >= MOST:
+    custom = form_at(kind, home["path"], context).own
+    must_be_new(
+        name,
+        field_type,
+        choices,
+        {label for field in (*kind.fields, *custom) for label in field.words},
+    )
+    if len(custom) >= MOST:
         raise TooManyFields(most=MOST)
-    row = {"name": name, "kind": of, "choices": [*dict.fromkeys(choices)] if choices else []}
+    row = {
+        "name": name,
+        "kind": field_type,
+        "choices": [*dict.fromkeys(choices)] if choices else [],
+    }
     context.store.forms.add(home["_id"], kind.collection, row)

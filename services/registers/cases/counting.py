@@ -1,10 +1,10 @@
-"""What a case leaves to be counted, written with it."""
+"""Write a case's fact rows for the statistics."""
 
 from services.registers.domain.lines.cases import Lines
 from shared.cases import Case
 
 
 def count(case: Case, lines: Lines) -> None:
-    """In place of those it left before."""
+    """Replace the case's fact rows within its transaction."""
     store = case.context.store
     store.lines.put(store.lines.those(lines, case.session), lines, case.session)

@@ -1,4 +1,4 @@
-"""Money a project spends, with its receipt: it is counted. The accounts are the accountant's."""
+"""Project expenses with receipt numbers, recorded for statistics rather than accounting."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -18,8 +18,10 @@ from shared.storage.rows import Rows
 
 
 def _begin(case: Case) -> None:
-    """Raises NoSuchCase, OutOfScope, OutsideProject, NotSpentYet, NoSuchLine,
-    NoMoney."""
+    """Validate a new expense and assign it to its project's organisation.
+
+    Raises NoSuchCase, OutOfScope, OutsideProject, NotSpentYet, NoSuchLine, NoMoney.
+    """
     fen_of(case.record["yuan"])
     project = found(PROJECTS, case.record["project_id"], case.context, case.session)
     case.by.must_reach("organiser", project["organisation_path"])
@@ -29,31 +31,33 @@ def _begin(case: Case) -> None:
 
 
 def _under_way(by: Identity, context: Any) -> Iterable[Record]:
-    """Those under way, of the organisations she works for."""
-    units = [one["_id"] for one in context.store.copies.within(by.paths("organiser"))]
+    """List the active projects of the caller's organisations."""
+    organisation_ids = [
+        organisation["_id"] for organisation in context.store.copies.within(by.paths("organiser"))
+    ]
     rows = Rows(context.store.database, PROJECTS.collection, PROJECTS.missing)
-    query = {"organisation_id": {"$in": units}, "status": {"$in": ["open", "midway"]}}
+    query = {"organisation_id": {"$in": organisation_ids}, "status": {"$in": ["open", "midway"]}}
     return rows.latest(query, None, 200)
 
 
 def _projects(by: Identity, context: Any) -> list[tuple[str, str]]:
-    return [(one["_id"], one["title"]) for one in _under_way(by, context)]
+    return [(project["_id"], project["title"]) for project in _under_way(by, context)]
 
 
 def _lines(by: Identity, context: Any) -> list[tuple[str, str]]:
-    """Of the budgets of all these projects."""
-    names = {name: name for one in _under_way(by, context) for name in lines_of(one)}
+    """List the budget lines of the caller's active projects."""
+    names = {name: name for project in _under_way(by, context) for name in lines_of(project)}
     return [*names.items()]
 
 
 EXPENSES = Kind(
     "expense",
-    ("项目支出", "Money spent"),
+    ("项目支出", "Project expenses"),
     "expenses",
     fields=(
-        Field(name="reason", zh="用途", en="what for", least=1, most=100),
-        Field(name="yuan", zh="金额（元）", en="yuan", kind="measure", most=1_000_000_000),
-        Field(name="day", zh="日期", en="day", kind="date"),
+        Field(name="reason", zh="用途", en="purpose", least=1, most=100),
+        Field(name="yuan", zh="金额（元）", en="amount (yuan)", kind="measure", most=1_000_000_000),
+        Field(name="day", zh="日期", en="date", kind="date"),
         Field(name="project_id", zh="项目", en="project", kind="id", choose=_projects),
         Field(
             name="budget_line", zh="预算科目", en="budget line", needed=False, most=1000,
@@ -61,8 +65,8 @@ EXPENSES = Kind(
         ),
         Field(name="paper", zh="票据号", en="receipt number", needed=False, most=50),
     ),
-    states={"open": ("有效", "Counts"), "void": ("已作废", "Taken back")},
-    steps=(Step("take_back", "作废", "It is wrong", to="void", **OWN), reopening(since=("void",))),
+    states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
+    steps=(Step("take_back", "作废", "Void expense", to="void", **OWN), reopening(since=("void",))),
     begin=_begin,
     then=lambda case: count(case, of_expense(case.record)),
     files="organiser",

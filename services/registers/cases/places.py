@@ -1,4 +1,4 @@
-"""Places 阵地: women's and children's homes, service stations; activities are held there."""
+"""Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
 
 from services.registers.cases.counting import count
 from services.registers.cases.telling import ALIKE, HOME, OWN, reopening, tell
@@ -15,16 +15,16 @@ from shared.pages import t
 from shared.pages.words import on_day
 
 STANDARD = {
-    "sign": ("有标识牌", "a sign at the door"),
-    "room": ("有固定场所", "a room of its own"),
-    "equipped": ("有图书、玩具、桌椅", "books, toys and furniture"),
-    "posted": ("开放时间和负责人上墙", "hours and keeper on the wall"),
-    "rules": ("有管理制度", "rules of the house"),
-    "regular": ("定期开展活动", "regular activities"),
-    "filed": ("有活动档案", "a file of its activities"),
+    "sign": ("有标识牌", "has an entrance sign"),
+    "room": ("有固定场所", "has dedicated premises"),
+    "equipped": ("有图书、玩具、桌椅", "has books, toys and furniture"),
+    "posted": ("开放时间和负责人上墙", "displays opening hours and contact"),
+    "rules": ("有管理制度", "has management rules"),
+    "regular": ("定期开展活动", "holds regular activities"),
+    "filed": ("有活动档案", "keeps activity records"),
 }
-"""The points of the standard (建设标准) that most offices have. Others are own fields of an
-office that say yes or no."""
+"""The usual criteria of the venue standard (建设标准). Offices add others as custom yes/no fields.
+"""
 
 
 def position_of(place: Record) -> tuple[float, float]:
@@ -33,7 +33,7 @@ def position_of(place: Record) -> tuple[float, float]:
 
 
 def _settle(case: Case) -> None:
-    """Raises OutsideCountry."""
+    """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
     record, place = case.record, None
     if record["point"]:
         before = case.rows.find(record["_id"], case.session) or {}
@@ -47,7 +47,7 @@ def _settle(case: Case) -> None:
 
 
 def _date(case: Case) -> None:
-    """Since when it stands, and since when it is a model: figures ask."""
+    """Record when the venue opened, closed and became a model venue, for the statistics."""
     record, today = case.record, case.today.isoformat()
     record.setdefault("since", today)
     if record["status"] == "done":
@@ -59,31 +59,29 @@ def _date(case: Case) -> None:
 
 
 def _more(record: Record, context: Context) -> list[Fact]:
-    """What was held there this year and when the last, its public page, the sign at its door."""
+    """Return detail rows for this year's usage, the last activity, the public page and QR sign."""
     key, year = record["_id"], context.today.year
     last = context.store.lines.last_days([key]).get(key)
-    used = use_of([key], period_of(year), context=context)[key]
+    usage = use_of([key], period_of(year), context=context)[key]
     return [
         *(
-            Fact(t(f"{year}年{one.zh}", f"{one.en} in {year}".capitalize()), str(used[name]))
-            for name, one in USE.items()
+            Fact(t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), str(usage[name]))
+            for name, target in USE.items()
         ),
         Fact(
-            t("已安排到", "Arranged until")
+            t("已安排到", "Scheduled until")
             if last and last > context.today.isoformat()
             else t("最近一次活动", "Last activity"),
-            on_day(last) if last else t("还没有", "None yet"),
+            on_day(last) if last else t("暂无", "None yet"),
         ),
-        Fact(t("公开页面", "Public page"), t("查看", "Open it"), f"/places/{key}"),
-        Fact(
-            t("门口二维码", "Code at the door"), t("打印", "Print it"), f"/desk/places/{key}/door"
-        ),
+        Fact(t("公开页面", "Public page"), t("查看", "View page"), f"/places/{key}"),
+        Fact(t("门口二维码", "Entrance QR code"), t("打印", "Print"), f"/desk/places/{key}/door"),
     ]
 
 
 PLACES = Kind(
     "place",
-    ("阵地", "Places"),
+    ("阵地", "Venues"),
     "places",
     fields=(
         Field(name="title", zh="名称", en="name", least=1, most=100),
@@ -100,7 +98,7 @@ PLACES = Kind(
         Field(name="address", zh="地址", en="address", least=1, most=200),
         Field(
             name="rooms", zh="场地", en="rooms", needed=False, most=200,
-            hint=("例如：活动室60平方米、图书室。", "Such as: a hall of 60 m², a library."),
+            hint=("例如：活动室60平方米、图书室。", "For example, 60 m² hall, library."),
         ),
         Field(name="hours", zh="开放时间", en="opening hours", needed=False, most=100),
         Field(
@@ -108,7 +106,7 @@ PLACES = Kind(
         ),
         Field(
             name="point", zh="纬度和经度", en="latitude and longitude", needed=False, most=40,
-            hint=("例如 29.4501, 119.8902", "Such as 29.4501, 119.8902"),
+            hint=("例如 29.4501, 119.8902", "For example, 29.4501, 119.8902"),
         ),
         Field(
             name="map", zh="坐标来源", en="source of the coordinates", kind="choice", choices=MAPS,
@@ -116,7 +114,7 @@ PLACES = Kind(
             hint=("填写了坐标时必选。", "Required if you enter coordinates."),
         ),
         Field(
-            name="radius", zh="签到范围（米）", en="metres around for checking in", kind="number",
+            name="radius", zh="签到范围（米）", en="check-in radius (metres)", kind="number",
             least=20, most=2000, needed=False, blank=None,
         ),
         Field(
@@ -139,7 +137,7 @@ PLACES = Kind(
     ),
     states={"open": ("使用中", "In use"), "done": ("已停用", "No longer used")},
     steps=(
-        Step("leave", "停用", "Stop using it", to="done", **OWN),
+        Step("leave", "停用", "Mark as out of use", to="done", **OWN),
         reopening(since=("done",)),
     ),
     then=_settle,

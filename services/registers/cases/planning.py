@@ -1,4 +1,4 @@
-"""What is done with a plan as a whole: last year's is copied, an item is handed down."""
+"""Bulk work plan operations: copy last year's plan, assign an item to lower organisations."""
 
 from collections.abc import Sequence
 
@@ -24,7 +24,7 @@ from shared.storage.repeats import is_repeat
 
 
 def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context) -> list[Document]:
-    """Take over the items of the year before, each once; their new records.
+    """Copy the previous year's items that have not been copied yet and return the new records.
 
     Raises NoOrganisation, OutOfScope, NothingToCopy.
     """
@@ -34,30 +34,31 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
 
     def write(session: ClientSession) -> list[Document]:
         items = context.store.cases.plan(organisation_id, year - 1, session)
-        keys = {id_from("copied", one["_id"]): one for one in items}
-        there = {row["_id"]: row for row in rows.some([*keys], session)}
-        if again := [row for row in there.values() if is_repeat(row)]:
-            return again
-        new = {key: one for key, one in keys.items() if key not in there}
+        keys = {id_from("copied", item["_id"]): item for item in items}
+        existing = {row["_id"]: row for row in rows.some([*keys], session)}
+        if replayed := [row for row in existing.values() if is_repeat(row)]:
+            return replayed
+        new = {key: item for key, item in keys.items() if key not in existing}
         if not new:
             raise NothingToCopy(year=year - 1)
         return [
             file_in(
-                session, key, TASKS, {**_said(one, context), "year": year}, by=by, context=context
+                session, key, TASKS, {**_said(item, context), "year": year}, by=by, context=context
             )
-            for key, one in new.items()
+            for key, item in new.items()
         ]
 
-    done: list[Document] = context.store.transaction(write)
-    return done
+    created: list[Document] = context.store.transaction(write)
+    return created
 
 
 def hand_down(
     key: str, organisation_ids: Sequence[str], *, by: Identity, context: Context
 ) -> list[Document]:
-    """Give organisations below an item of their own, with their share of the targets, also again.
+    """Create a copy of the item, with a share of its targets, in each given lower organisation.
 
-    Raises NoSuchCase, OutOfScope, StepTaken, NobodyChosen, NoOrganisation, NotBelow, HandedDown.
+    An organisation that cancelled its copy can be assigned it again. Raises NoSuchCase, OutOfScope,
+    StepTaken, NobodyChosen, NoOrganisation, NotBelow, HandedDown.
     """
     if not organisation_ids:
         raise NobodyChosen(field="organisation_ids")
@@ -67,48 +68,58 @@ def hand_down(
         item = found(TASKS, key, context, session)
         path = place_of(TASKS, item, context)
         by.must_reach("coordinator", path)
-        again = context.store.cases.dropped_from(key, session)
+        cancellations = context.store.cases.dropped_from(key, session)
         keys = {
-            id_from("handed", key, one, *["again"] * again[one]): one for one in organisation_ids
+            id_from(
+                "handed", key, organisation_id, *["again"] * cancellations[organisation_id]
+            ): organisation_id
+            for organisation_id in organisation_ids
         }
-        if there := rows.some([*keys], session):
-            if all(is_repeat(row) for row in there):
-                return there
-            units = copies.organisations({keys[row["_id"]] for row in there}).values()
-            names = "、".join(one["name"] for one in units)
+        if existing := rows.some([*keys], session):
+            if all(is_repeat(row) for row in existing):
+                return existing
+            units = copies.organisations({keys[row["_id"]] for row in existing}).values()
+            names = "、".join(organisation["name"] for organisation in units)
             raise HandedDown(field="organisation_ids", names=names)
         if TASKS.state_of(item) != TASKS.first:
             raise TASKS.settled
-        for one in keys.values():
-            below = copies.known_organisation(one, "organisation_ids")["path"]
-            if below == path or not below.startswith(path):
+        for organisation_id in keys.values():
+            child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
+            if child_path == path or not child_path.startswith(path):
                 raise NotBelow(field="organisation_ids")
-        said = {**_said(item, context), **share_of(item, len(keys)), "unit": "", "owner_id": None}
-        said["above"] = [key, *item.get("above", ())]
+        values = {**_said(item, context), **share_of(item, len(keys)), "unit": "", "owner_id": None}
+        values["above"] = [key, *item.get("above", ())]
         return [
-            file_in(session, new, TASKS, {**said, "organisation_id": one}, by=by, context=context)
-            for new, one in keys.items()
+            file_in(
+                session,
+                new,
+                TASKS,
+                {**values, "organisation_id": organisation_id},
+                by=by,
+                context=context,
+            )
+            for new, organisation_id in keys.items()
         ]
 
-    done: list[Document] = context.store.transaction(write)
-    return done
+    created: list[Document] = context.store.transaction(write)
+    return created
 
 
 def below(item: Record, context: Context) -> list[tuple[str, str]]:
-    """Id and name of the organisations right below the item's own that do not have it yet."""
+    """Return (id, name) of the active child organisations not yet assigned this item."""
     path = place_of(TASKS, item, context)
-    given = {one["organisation_id"] for one in context.store.cases.handed_from(item["_id"])}
-    found = context.store.copies.within([path])
+    assigned = {copy["organisation_id"] for copy in context.store.cases.handed_from(item["_id"])}
+    organisations = context.store.copies.within([path])
     return [
-        (one["_id"], one["name"])
-        for one in found
-        if one["path"].count("/") == path.count("/") + 1
-        and one["status"] == "active"
-        and one["_id"] not in given
+        (organisation["_id"], organisation["name"])
+        for organisation in organisations
+        if organisation["path"].count("/") == path.count("/") + 1
+        and organisation["status"] == "active"
+        and organisation["_id"] not in assigned
     ]
 
 
 def _said(item: Record, context: Context) -> Document:
-    """What was typed about it, as it can be said today."""
+    """Return the item's field values, keeping only custom values that are still valid."""
     own = valid(TASKS, item.get("own", {}), place_of(TASKS, item, context), context)
-    return {**{one.kept: item.get(one.kept, one.blank) for one in TASKS.asked}, "own": own}
+    return {**{field.kept: item.get(field.kept, field.blank) for field in TASKS.asked}, "own": own}

@@ -15,7 +15,7 @@ from shared.web.problems import language
 
 
 def _settle(case: Case) -> None:
-    """Raises DaysTurned, and what a budget is refused for."""
+    """Validate dates and budget, then publish the change. Raises DaysTurned and budget errors."""
     must_be_in_order(case.record)
     if "budget" in case.typed:  # a transition must not fail on a budget stored earlier
         case.record["yuan"] = whole_of(case.record)
@@ -23,36 +23,39 @@ def _settle(case: Case) -> None:
 
 
 def _more(record: Record, context: Context) -> list[Fact]:
-    """What it came to, beside its budget, and where one goes from here."""
+    """Return detail rows for the project's results, budget usage and related links."""
     by = current()
-    opens = by.reaches("coordinator", record["organisation_path"])
+    can_view = by.reaches("coordinator", record["organisation_path"])
     numbers = numbers_of(record, by=by, context=context)
-    found = [
+    details = [
         Fact(
-            t(one.target.zh, one.target.en.capitalize()), exactly(one.value, "", language()),
-            one.lines if opens else "",
+            t(result.target.zh, result.target.en.capitalize()),
+            exactly(result.value, "", language()),
+            result.lines if can_view else "",
         )
-        for one in numbers
-    ]  # fmt: skip
+        for result in numbers
+    ]
     *_, given, spent = numbers
     if budget := record["yuan"]:
-        left = exactly(budget - given.value - spent.value, "", language())
-        found.append(Fact(t("预算余额（元）", "Left of the budget (yuan)"), left))
+        remaining = exactly(budget - given.value - spent.value, "", language())
+        details.append(Fact(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
     if error := budget_error(record):
-        found.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))
-    for one in shares_of(record, numbers, context):
-        used = exactly(one.used, "", language())
-        said = t(f"预算{one.planned}元，已用{used}元", f"{one.planned} yuan planned, {used} used")
-        found.append(Fact(one.name or t("其他", "Other"), said))
+        details.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))
+    for share in shares_of(record, numbers, context):
+        used = exactly(share.used, "", language())
+        text = t(
+            f"预算{share.planned}元，已用{used}元", f"{share.planned} yuan planned, {used} used"
+        )
+        details.append(Fact(share.name or t("其他", "Other"), text))
     key = record["_id"]
     spend, closing = f"/desk/expenses/new?project_id={key}", f"/desk/projects/{key}/closing.docx"
-    found.append(Fact(t("结项报告", "Closing report"), "Word", closing))
+    details.append(Fact(t("结项报告", "Closing report"), "Word", closing))
     if record["status"] in ("open", "midway"):
-        found.append(Fact(t("支出", "Money"), t("记一笔支出", "Record what was spent"), spend))
+        details.append(Fact(t("支出", "Expenses"), t("登记支出", "Record an expense"), spend))
     if key := record.get("application_id"):
         href = f"/desk/applications/{key}"
-        found.append(Fact(t("申报", "Application"), t("查看申报", "Open it"), href))
-    return found
+        details.append(Fact(t("申报", "Application"), t("查看申报", "View application"), href))
+    return details
 
 
 PROJECTS = Kind(
@@ -64,23 +67,42 @@ PROJECTS = Kind(
         HOME,
         Field(name="starts", zh="开始日期", en="first day", kind="date"),
         Field(
-            name="check_on", zh="中期检查日期", en="day of the midway check", kind="date",
-            needed=False, blank=None,
+            name="check_on",
+            zh="中期检查日期",
+            en="day of the midway check",
+            kind="date",
+            needed=False,
+            blank=None,
         ),
         Field(name="ends", zh="结项日期", en="day of closing", kind="date"),
         Field(
-            name="yuan", zh="预算（元）", en="budget (yuan)", kind="number", most=1_000_000_000,
-            needed=False, blank=None,
+            name="yuan",
+            zh="预算（元）",
+            en="budget (yuan)",
+            kind="number",
+            most=1_000_000_000,
+            needed=False,
+            blank=None,
         ),
         Field(
-            name="own_yuan", zh="其中自筹（元）", en="own funds in it (yuan)", kind="number",
-            most=1_000_000_000, needed=False, blank=None,
-            hint=("合作单位自己承担的部分。", "What the partner pays."),
+            name="own_yuan",
+            zh="其中自筹（元）",
+            en="own funds in it (yuan)",
+            kind="number",
+            most=1_000_000_000,
+            needed=False,
+            blank=None,
+            hint=("合作单位自己承担的部分。", "The part funded by the partner."),
         ),
         Field(
-            name="budget", zh="预算科目", en="budget lines", needed=False, most=1000,
+            name="budget",
+            zh="预算科目",
+            en="budget lines",
+            needed=False,
+            most=1000,
             hint=(
-                "每行一个科目和金额，例如：场地 3000。", "A name and yuan on each line: Hall 3000."
+                "每行一个科目和金额，例如：场地 3000。",
+                "Enter one item and amount per line, for example: Hall 3000.",
             ),
         ),
         Field(name="fund", zh="资金来源", en="where the money comes from", needed=False, most=100),
@@ -94,14 +116,14 @@ PROJECTS = Kind(
         "void": ("已取消", "Dropped"),
     },
     steps=(
-        Step("check", "通过中期检查", "The midway check is passed", to="midway", **OWN),
-        Step("close", "结项", "Close it", to="done", since=("open", "midway"), **OWN),
+        Step("check", "通过中期检查", "Pass mid-term review", to="midway", **OWN),
+        Step("close", "结项", "Close project", to="done", since=("open", "midway"), **OWN),
         dropping(),
         reopening(),
     ),
     then=_settle,
     more=_more,
     **ALIKE,
-)  # fmt: skip
-PROJECT_FIELDS = {one.name: one for one in PROJECTS.fields}
-"""By name, for what comes before a project: calls and applications say the same."""
+)
+PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}
+"""The project fields by name, reused by calls and applications."""

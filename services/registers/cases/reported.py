@@ -1,4 +1,4 @@
-"""Figures somebody reports that no record here can tell, with the paper they come from."""
+"""Manually reported figures that cannot be computed from records, with their source documents."""
 
 from typing import Any
 
@@ -12,7 +12,10 @@ from shared.cases import Field, Kind, Step
 
 
 def _readable(by: Identity) -> dict[str, Any]:
-    """How many asked a village for help points at them: its own coordinators read that."""
+    """Limit help-seeker figures to their author and that organisation's own coordinators.
+
+    A village's count could identify the people concerned.
+    """
     return {
         "$or": [
             {"fact": {"$nin": [*CLOSED]}},
@@ -22,40 +25,64 @@ def _readable(by: Identity) -> dict[str, Any]:
     }
 
 
-_WRONG = Step("take_back", "作废", "It is wrong", to="void", role="coordinator", never={})
+_WRONG = Step("take_back", "作废", "Void figure", to="void", role="coordinator", never={})
 
 
 REPORTED = Kind(
     "reported",
-    ("填报的数字", "Reported figures"),
+    ("数据填报", "Reported figures"),
     "reported",
     fields=(
         Field(name="organisation_id", zh="单位", en="organisation", kind="organisation"),
         Field(
-            name="fact", zh="是什么数字", en="what it is", kind="choice",
-            choices={name: (f"{one.zh}（{one.unit}）", one.en) for name, one in FACTS.items()},
+            name="fact",
+            zh="指标",
+            en="indicator",
+            kind="choice",
+            choices={
+                name: (f"{indicator.zh}（{indicator.unit}）", indicator.en)
+                for name, indicator in FACTS.items()
+            },
         ),
         Field(
-            name="number", zh="数字", en="number", kind="number", least=1, most=10**12,
+            name="number",
+            zh="数值",
+            en="value",
+            kind="number",
+            least=1,
+            most=10**12,
             unit="个|元",
         ),
         Field(
-            name="day", zh="截止日期", en="last day it is about", kind="date",
-            hint=("计入这一天所在的半年和全年。", "It counts in the year and half-year of it."),
+            name="day",
+            zh="截止日期",
+            en="period end date",
+            kind="date",
+            hint=(
+                "计入该日期所在的半年和全年。",
+                "The figure counts towards the half-year and year of this date.",
+            ),
         ),
         Field(
-            name="paper", zh="依据", en="paper it comes from", least=2, most=200,
-            hint=("例如：县卫健局2026年半年报表", "Such as: the health office's table of June"),
+            name="paper",
+            zh="依据",
+            en="source document",
+            least=2,
+            most=200,
+            hint=(
+                "例如：县卫健局2026年半年报表",
+                "For example, county health bureau report, June 2026",
+            ),
         ),
     ),
-    states={"open": ("有效", "Counts"), "void": ("已作废", "Taken back")},
+    states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
     steps=(_WRONG, reopening(since=("void",), role="coordinator")),
     then=lambda case: count(case, of_reported(case.record)),
     waits=False,
     form=asked_at,
     readable=_readable,
     about=(
-        "系统里能数出来的不用填。这里只填别的单位的数字，或系统启用以前的数字。",
-        "What the system counts is not asked for: only figures of others, or of before it began.",
+        "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。",
+        "Only enter figures from other bodies, or from before you used this system.",
     ),
-)  # fmt: skip
+)

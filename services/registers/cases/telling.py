@@ -1,4 +1,4 @@
-"""What the kinds of this service have in common: whose they are, and that the others are told."""
+"""Options, transitions and the change event shared by this service's case kinds."""
 
 from typing import Any
 
@@ -15,11 +15,11 @@ ALIKE: dict[str, Any] = {
     "form": asked_at,
 }
 OWN: dict[str, Any] = {"role": "organiser", "never": {}}
-"""Of steps that an organiser also takes about what she filed herself."""
+"""Options for transitions that organisers may also apply to cases they filed."""
 
 
-def tell(case: Case, kind: Kind, **more: Any) -> None:
-    """How it is now; whoever publishes an activity can choose what is open."""
+def tell(case: Case, kind: Kind, **extra: Any) -> None:
+    """Publish the case's current state, so that activities can be linked to open cases."""
     record = case.record
     record["revision"] = record.get("revision", 0) + 1
     state = kind.state_of(record)
@@ -32,18 +32,20 @@ def tell(case: Case, kind: Kind, **more: Any) -> None:
         organisation_path=record["organisation_path"],
         status=state if kind.ended(state) else "open",
         revision=record["revision"],
-        **{"year": None, "address": None, "place": None, **more},
+        **{"year": None, "address": None, "place": None, **extra},
     )
 
 
-def reopening(*, since: tuple[str, ...] = ("done", "void"), to: str = "open", **who: Any) -> Step:
-    """It was ended in error, or goes on after all."""
+def reopening(
+    *, since: tuple[str, ...] = ("done", "void"), to: str = "open", **options: Any
+) -> Step:
+    """Build the transition that reopens a finished or cancelled case."""
     return Step(
-        "reopen", "恢复", "Take it up again", to=to, since=since, mark="reopened", undo=True,
-        **{**OWN, **who},
+        "reopen", "恢复", "Restore", to=to, since=since, mark="reopened", undo=True,
+        **{**OWN, **options},
     )  # fmt: skip
 
 
 def dropping() -> Step:
-    """It does not take place, or was filed in error; it is kept."""
-    return Step("drop", "取消", "Drop it", to="void", **OWN)
+    """Build the transition that cancels a case without deleting it."""
+    return Step("drop", "取消", "Mark as cancelled", to="void", **OWN)

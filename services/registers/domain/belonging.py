@@ -1,8 +1,7 @@
-"""Figures of what activities belong to: items of the plan, projects, places, teams.
+"""Compute figures for the plan items, projects, venues and teams that activities are linked to.
 
-They are read for many ids at once, from sums of the lines that count for each id, one for each kind
-of line, and apart for those behind today: {_id: {what, ahead}, rows, people, minutes, fen, goods:
-[each line's], who: different people}.
+The input is each id's fact rows, summed by row type and by past or future: {_id: {what, ahead},
+rows, people, minutes, fen, goods: [one per row], who: distinct people}.
 """
 
 from collections import Counter
@@ -15,26 +14,26 @@ Sums = Mapping[str, Any]
 
 
 def is_of_belongings(figure: Figure) -> bool:
-    """Whether such sums answer it."""
+    """Check whether the figure can be computed from these per-id sums."""
     return figure.of.keys() == {"what", "ids"} and figure.when == "in"
 
 
 def number(figure: Figure, sums: Iterable[Sums]) -> int:
-    """What it comes to, of all that was gathered for its id."""
-    sums = [one for one in sums if one["_id"]["what"] == figure.of["what"]]
-    how, _, field = figure.take.partition(":")
-    if how == "different":
-        return len({who for one in sums for who in one["who"]})
-    name, _, word = field.partition(".")
-    if word:
-        return goods_of(sums)[word]
-    return sum(one[name or "rows"] for one in sums)
+    """Compute a figure's value from the sums for its id."""
+    sums = [group for group in sums if group["_id"]["what"] == figure.of["what"]]
+    aggregate, _, field = figure.take.partition(":")
+    if aggregate == "different":
+        return len({volunteer_id for group in sums for volunteer_id in group["who"]})
+    name, _, goods_name = field.partition(".")
+    if goods_name:
+        return goods_of(sums)[goods_name]
+    return sum(group[name or "rows"] for group in sums)
 
 
 def goods_of(sums: Iterable[Sums]) -> Counter[str]:
-    """What was handed out, and how much of it."""
-    found: Counter[str] = Counter()
-    for one in sums:
-        for goods in one["goods"]:
-            found.update(goods)
-    return found
+    """Total the goods distributed, by name."""
+    totals: Counter[str] = Counter()
+    for group in sums:
+        for goods in group["goods"]:
+            totals.update(goods)
+    return totals

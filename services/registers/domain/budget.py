@@ -1,4 +1,4 @@
-"""The budget of a project: its lines 科目, and the partner's own share of the money."""
+"""Project budget rules: budget lines (科目), the total and the partner's own funds."""
 
 import re
 from collections.abc import Mapping
@@ -10,38 +10,38 @@ from shared.refusal import Invalid
 
 
 class NoBudget(Invalid):
-    """Raised when somebody applies for money and does not say how much."""
+    """Raised when a grant application has no amount."""
 
     zh = "请填写预算，或在预算科目中写明金额。"
-    en = "Say how much the project costs, or write its budget lines."
+    en = "Enter the total budget or the budget lines."
 
 
 class LinesAboveBudget(Invalid):
-    """Raised when the lines come to more than the whole."""
+    """Raised when the budget lines exceed the total."""
 
     zh = "各科目合计{lines}元，超过预算{whole}元。"
-    en = "The lines come to {lines} yuan, more than the budget of {whole}."
+    en = "The budget lines add up to {lines} yuan, which is more than the budget of {whole} yuan."
 
 
 class OwnAboveBudget(Invalid):
-    """Raised when the partner would pay more than the whole."""
+    """Raised when the partner's own funds exceed the total."""
 
     zh = "自筹资金是预算的一部分，不能超过预算。"
-    en = "The own funds are a part of the budget and cannot be more than it."
+    en = "Own funds cannot be more than the total budget."
 
 
 class NoSuchLine(Invalid):
-    """Raised when money is spent on a line that the budget does not have."""
+    """Raised when an expense names an unknown budget line."""
 
     zh = "这个项目的预算里没有科目“{line}”，请改选或留空。"
-    en = "This project's budget has no line “{line}”. Choose another or none."
+    en = "This project's budget has no line “{line}”. Choose another or leave it blank."
 
 
 class NoMoney(Invalid):
-    """Raised when an amount is nothing, or smaller than a 分."""
+    """Raised when an amount is below 0.01 yuan or has more than two decimal places."""
 
     zh = "金额最少0.01元，最多两位小数，例如 128.50。"
-    en = "An amount is 0.01 yuan or more, with two decimals at most, such as 128.50."
+    en = "Enter at least 0.01 yuan, with up to two decimal places, like 128.50."
 
 
 MAX_YUAN = 1_000_000_000
@@ -52,7 +52,7 @@ _LEGACY_ITEM = re.compile(
 
 
 def fen_of(yuan: float) -> int:
-    """Raises NoMoney."""
+    """Convert yuan to fen (0.01 yuan). Raises NoMoney."""
     fen = round(yuan * 100)
     if fen < 1 or round(yuan, 6) != fen / 100:
         raise NoMoney(field="yuan")
@@ -86,19 +86,21 @@ def budget_error(project: Mapping[str, Any]) -> Invalid | None:
 
 
 def whole_of(project: Mapping[str, Any]) -> int | None:
-    """The budget; where only lines were given, their sum. Raises NoAmount, LinesAboveBudget,
-    TotalDiffers, OwnAboveBudget."""
-    whole: int | None = project.get("yuan")
+    """Return the total budget, defaulting to the sum of its lines.
+
+    Raises NoAmount, LinesAboveBudget, TotalDiffers, OwnAboveBudget.
+    """
+    total: int | None = project.get("yuan")
     if lines := sum(read_budget(project.get("budget") or "").values()):
-        whole = whole or min(lines, MAX_YUAN)
-        if lines > whole:
-            raise LinesAboveBudget(field="budget", lines=lines, whole=whole)
-    if (project.get("own_yuan") or 0) > (whole or 0):
+        total = total or min(lines, MAX_YUAN)
+        if lines > total:
+            raise LinesAboveBudget(field="budget", lines=lines, whole=total)
+    if (project.get("own_yuan") or 0) > (total or 0):
         raise OwnAboveBudget(field="own_yuan")
-    return whole
+    return total
 
 
 def must_have_line(project: Mapping[str, Any], line: str) -> None:
-    """Raises NoSuchLine."""
+    """Require the named budget line, if any, to exist. Raises NoSuchLine."""
     if line and line not in lines_of(project):
         raise NoSuchLine(field="budget_line", line=line)

@@ -1,4 +1,4 @@
-"""Read a typed or pasted budget. Every number must be an amount, or clearly part of a name."""
+"""Parse an entered or pasted budget. Every number must be an amount, or clearly part of a name."""
 
 import re
 from decimal import Decimal

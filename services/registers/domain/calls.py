@@ -1,4 +1,4 @@
-"""Calls for projects 项目征集: their days, and how much of its own an applicant brings."""
+"""Rules for calls for projects (项目征集): deadlines, grant limits and own funding share."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -8,76 +8,82 @@ from shared.refusal import Conflict, Forbidden, Invalid
 
 
 class CallTurned(Invalid):
-    """Raised when the days of a call are out of order."""
+    """Raised when a call's dates are out of order."""
 
-    zh = "日期先后不对：应为开始、申报截止、评审截止、签约截止。"
-    en = "The days are out of order: first the beginning, then applying, judging and signing."
+    zh = "日期顺序有误：应依次为开始、申报截止、评审截止、签约截止。"
+    en = "The dates must be in this order: start, application, review and signing deadlines."
 
 
 class OutsideCall(Invalid):
-    """Raised when somebody applies too early or too late."""
+    """Raised when an application is outside the application period."""
 
     zh = "申报时间为{first}至{last}，现在不能申报。需要延长的，请征集单位修改申报截止日期。"
-    en = "Applications are taken from {first} to {last}. Who made the call can change the last day."
+    en = (
+        "You can only apply from {first} to {last}. Ask the issuing organisation if you "
+        "need an extension."
+    )
 
 
 class CallOver(Conflict):
-    """Raised when somebody applies to a call that was ended or dropped."""
+    """Raised when applying to a call that has ended or was cancelled."""
 
     zh = "这次征集已经结束，不再接受申报。"
-    en = "This call is over and takes no more applications."
+    en = "This call has ended and is no longer accepting applications."
 
 
 class NotAsked(Invalid):
-    """Raised when an organisation applies that the call is not for."""
+    """Raised when the applicant is outside the issuing organisation's subtree."""
 
     zh = "只有征集单位及其下级组织可以申报。"
-    en = "This call is for the organisation that made it and for those below."
+    en = "Only the issuing organisation and those under it can apply."
 
 
 class Judged(Forbidden):
-    """Raised when an applicant would change what a panel has judged."""
+    """Raised when an applicant edits an application after its review."""
 
     zh = "评审通过后，只有征集单位可以修改申报内容。"
-    en = "What was chosen is changed only by the organisation that made the call."
+    en = "Only the issuing organisation can edit an approved application."
 
 
 class MoreThanGiven(Conflict):
-    """Raised when a call would pay more than it has."""
+    """Raised when a grant would exceed the call's total funding."""
 
-    zh = "已签约{signed}元，再签{more}元就超过资助总额{yuan}元。资助总额增加的，请先修改征集。"
-    en = "{signed} yuan are signed for, and {more} more exceed its {yuan}. Change the call first."
+    zh = "已签约{signed}元，再签{more}元将超过资助总额{yuan}元。如资助总额有增加，请先修改征集。"
+    en = (
+        "Grants of {signed} yuan have been signed. Another {more} yuan would exceed the "
+        "total funding of {yuan} yuan. Update the call first."
+    )
 
 
 LAST_DAYS = {"apply_by": 4, "judge_by": 2, "sign_by": 3}
-"""What has a last day, and how many days it takes where the office does not say."""
+"""Each deadline's default number of days after the previous date."""
 OWN_SHARE = 20
-"""Per cent of the budget; who brings that much is preferred."""
+"""The default own funding share, in per cent, that gives an applicant priority."""
 
 
 def last_days(call: Mapping[str, Any]) -> dict[str, str]:
-    """All of them: one that was left out follows the one before. Raises CallTurned."""
-    found, before = {}, call["starts"]
+    """Return all deadlines, deriving a missing one from the previous date. Raises CallTurned."""
+    deadlines, previous = {}, call["starts"]
     for name, days in LAST_DAYS.items():
-        found[name] = call[name] or _later(before, days)
-        if found[name] < before:
+        deadlines[name] = call[name] or _later(previous, days)
+        if deadlines[name] < previous:
             raise CallTurned(field=name)
-        before = found[name]
-    return found
+        previous = deadlines[name]
+    return deadlines
 
 
 def next_last_day(call: Mapping[str, Any], today: str) -> str:
-    """There must be one."""
+    """Return the first deadline on or after today. There must be one."""
     return min(str(call[name]) for name in LAST_DAYS if call[name] >= today)
 
 
 def takes_applications(call: Mapping[str, Any], today: str) -> bool:
-    """Whether it is open on this day."""
+    """Check whether the call accepts applications today."""
     return bool(call["status"] == "open" and call["starts"] <= today <= call["apply_by"])
 
 
 def must_take_applications(call: Mapping[str, Any], today: str) -> None:
-    """Raises CallOver, OutsideCall."""
+    """Require the call to be open for applications. Raises CallOver, OutsideCall."""
     if call["status"] != "open":
         raise CallOver(field="call_id")
     if not takes_applications(call, today):
@@ -85,20 +91,20 @@ def must_take_applications(call: Mapping[str, Any], today: str) -> None:
 
 
 def grant_of(application: Mapping[str, Any]) -> int:
-    """What the call would pay of the budget."""
+    """Return the grant requested: the budget minus own funds."""
     return (application["yuan"] or 0) - (application["own_yuan"] or 0)
 
 
-def granted_with(call: Mapping[str, Any], new: Mapping[str, Any]) -> int:
-    """What is signed for once this application is, too. Raises MoreThanGiven."""
-    there, more = call.get("granted", 0), grant_of(new)
-    if there + more > call["yuan"]:
-        raise MoreThanGiven(signed=there, more=more, yuan=call["yuan"])
-    return int(there + more)
+def granted_with(call: Mapping[str, Any], application: Mapping[str, Any]) -> int:
+    """Return the call's granted total including this application. Raises MoreThanGiven."""
+    granted, requested = call.get("granted", 0), grant_of(application)
+    if granted + requested > call["yuan"]:
+        raise MoreThanGiven(signed=granted, more=requested, yuan=call["yuan"])
+    return int(granted + requested)
 
 
 def own_share(project: Mapping[str, Any]) -> int:
-    """Whole per cent of its budget that the applicant pays."""
+    """Return own funds as a percentage of the budget, rounded down."""
     return int((project["own_yuan"] or 0) * 100 // (project["yuan"] or 1))
 
 

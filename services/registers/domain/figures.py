@@ -1,9 +1,9 @@
-"""A figure 指标: one question to the lines.
+"""Figures (指标): aggregate queries over the fact rows. A ``Figure`` has these fields:
 
-``take``  rows: how many lines · sum:<field> · different:<field>
-``of``    the fields of the lines it is about and their values
-``when``  in: on a day of the period · standing: on its last day
-``share`` of which of WHOLES it is a share, in per cent; "": it is none
+``take``  the aggregate: rows (count) · sum:<field> · different:<field> (distinct count)
+``of``    the field values that rows must match
+``when``  in: dated within the period · standing: valid on its last day
+``share`` the name of the denominator if the figure is a percentage, else ""
 """
 
 from collections.abc import Mapping
@@ -13,19 +13,20 @@ from typing import Any, NamedTuple
 
 SUMS = ("people", "minutes", "fen")
 AHEAD = ("session", "course")
-"""Their lines are there before they are held: figures end today."""
+"""Row types that exist before they take place, so their figures must stop at today."""
 _IN_SUMS, _LAST_OF_HALVES = {"what", "kind"}, ("06-30", "12-31")
 
 
 class Period(NamedTuple):
-    """Two local days and all between them."""
+    """An inclusive range of local ISO dates."""
 
     first: str
     last: str
 
     def until(self, today: str) -> "Period":
-        """What is published lies ahead: it has its line already. Nothing is in a period that has
-        not begun: it ends before it begins."""
+        """Cut the period off at today, to exclude scheduled activities. A future period becomes
+        empty.
+        """
         return Period(self.first, min(today, self.last))
 
     @property
@@ -44,13 +45,13 @@ class Figure:
     when: str = "in"
     share: str = ""
 
-    def natural(self, found: float) -> float:
-        """As people say it: hours of minutes, yuan of 分."""
+    def natural(self, value: float) -> float:
+        """Convert a raw value to display units: minutes to hours, fen to yuan."""
         if self.share:
-            return round(found, 2)
+            return round(value, 2)
         if self.take == "sum:minutes":
-            return round(found / 60, 1)
-        return found / 100 if self.take == "sum:fen" else found
+            return round(value / 60, 1)
+        return value / 100 if self.take == "sum:fen" else value
 
 
 def _reported(*kinds: str) -> Figure:
@@ -58,11 +59,11 @@ def _reported(*kinds: str) -> Figure:
 
 
 WHOLES = {"help": _reported("visits", "calls"), "units": _reported("units")}
-"""What a figure can be a share of."""
+"""The denominators of percentage figures."""
 
 
 def period_of(year: int, half: int | None = None) -> Period:
-    """A year, or its first or second half."""
+    """Return a year's period, or that of its first or second half."""
     first, last = {None: (1, 12), 1: (1, 6), 2: (7, 12)}[half]
     return Period(f"{year}-{first:02}-01", f"{year}-{last:02}-{30 if last == 6 else 31}")
 
@@ -70,20 +71,20 @@ def period_of(year: int, half: int | None = None) -> Period:
 def filter_of(
     figure: Figure, period: Period, path: str, belongings: Mapping[str, list[str]]
 ) -> dict[str, Any]:
-    """Which lines a figure is about, as MongoDB asks: for the figure and for its list.
+    """Build the MongoDB filter for a figure's fact rows.
 
-    ``belongings``: to each of its ids all ids whose lines count for it.
+    ``belongings`` maps each of the figure's ids to all ids whose rows count towards it.
     """
-    of = {name: _one_of(value) for name, value in figure.of.items()}
-    if "ids" in of:
-        of["ids"] = {"$in": sorted({one for some in belongings.values() for one in some})}
+    conditions = {name: _one_of(value) for name, value in figure.of.items()}
+    if "ids" in conditions:
+        conditions["ids"] = {"$in": sorted({key for keys in belongings.values() for key in keys})}
     if (field := figure.take.removeprefix("sum:")) in SUMS:
-        of[field] = {"$gt": 0}  # what adds nothing needs no line in the list
+        conditions[field] = {"$gt": 0}  # do not list rows that add nothing
     when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
     if figure.when == "standing":
         when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
-    # "0" follows "/": the range holds all that begins with the path.
-    return {**of, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}
+    # "0" sorts directly after "/", so this range is a prefix match.
+    return {**conditions, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}
 
 
 def _one_of(value: Any) -> Any:
@@ -91,8 +92,10 @@ def _one_of(value: Any) -> Any:
 
 
 def summed(figure: Figure, period: Period) -> str | None:
-    """Which sums answer a figure without its lines: those of months, of people by half-year, or
-    none. Both have the lines' own fields, ``day`` being the first of their month or half-year."""
+    """Return the rollup that can answer a figure: "months", "halves" or None.
+
+    Rollups use the fact rows' field names; ``day`` is the first day of the month or half-year.
+    """
     if figure.when != "in" or not figure.of.keys() <= _IN_SUMS or figure.of["what"] in AHEAD:
         return None
     if figure.take == "different:who":

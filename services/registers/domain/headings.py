@@ -1,4 +1,4 @@
-"""An office's own headings, held against the columns of a register."""
+"""Match the headings of an uploaded spreadsheet to a register's columns."""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
@@ -7,15 +7,16 @@ from shared.refusal import Invalid
 
 
 class NoHeadings(Invalid):
-    """Raised when a file has no heading that a register knows."""
+    """Raised when none of a file's headings matches a column."""
 
-    zh = "表头里没有认得的列。请上传带表头的 Excel 文件，例如有“日期”“活动名称”。"
-    en = "No heading in this file is known. Please upload one with headings such as day and title."
+    zh = "未能识别表头。请上传带表头的 Excel 文件，例如含“日期”“活动名称”等列。"
+    en = "No headings were recognised. Upload a file with headings such as Day and Activity."
 
 
 class Column(NamedTuple):
-    """``also``: other headings offices give it. ``source``: of numbers, whether people were
-    checked_in, or counted by somebody."""
+    """A register column. ``also`` lists synonyms for its heading; ``source`` says whether its
+    numbers come from check-ins ("checked_in") or a manual count ("counted").
+    """
 
     name: str
     zh: str
@@ -27,14 +28,18 @@ class Column(NamedTuple):
 def matched(
     titles: Iterable[str], columns: Sequence[Column], fold: Callable[[str], str]
 ) -> list[dict[str, str]]:
-    """Each title with the column it means, "" where none does; a column is taken once. ``fold``
-    leaves out of a title what makes no difference."""
-    known = {
-        fold(word): one.name for one in reversed(columns) for word in (*one.also, one.en, one.zh)
+    """Pair each title with its column, or "" if it has none. Each column is used once.
+
+    ``fold`` normalises a title for comparison.
+    """
+    by_heading = {
+        fold(heading): column.name
+        for column in reversed(columns)
+        for heading in (*column.also, column.en, column.zh)
     }
-    found: list[dict[str, str]] = []
+    matches: list[dict[str, str]] = []
     for title in titles:
-        column = known.get(fold(title), "")
-        taken = column in {one["column"] for one in found}
-        found.append({"head": title, "column": "" if taken else column})
-    return found
+        column = by_heading.get(fold(title), "")
+        is_used = column in {match["column"] for match in matches}
+        matches.append({"head": title, "column": "" if is_used else column})
+    return matches

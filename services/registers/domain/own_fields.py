@@ -1,4 +1,4 @@
-"""Fields that an office adds to a kind of what it records."""
+"""Types, limits and validation of the custom fields that an office adds to a form."""
 
 from collections.abc import Collection, Sequence
 
@@ -8,40 +8,41 @@ from shared.refusal import Invalid
 TYPES: dict[str, Words] = {
     "prose": ("文字", "text"),
     "measure": ("数字", "number"),
-    "date": ("日期", "day"),
+    "date": ("日期", "date"),
     "yes": ("是或否", "yes or no"),
-    "choice": ("从选项中选一个", "one of several"),
+    "choice": ("单选", "single choice"),
 }
-"""By the kind of field (shared/fields.py)."""
+"""Labels by field type (shared/fields.py)."""
 MOST = 30
-"""Own fields of one form, with those of the organisations above."""
+"""The maximum number of custom fields per form, including inherited ones."""
 
 
 class FieldThere(Invalid):
-    """Raised when something of the name is asked already."""
+    """Raised when a field with this name already exists."""
 
-    zh = "已经有“{name}”，请换一个名称。"
-    en = "“{name}” is asked already. Please choose another name."
+    zh = "“{name}”已存在，请换一个名称。"
+    en = "A field called “{name}” already exists. Choose another name."
 
 
 class TooManyFields(Invalid):
-    """Raised when a form would have more fields than anybody fills in."""
+    """Raised when a form already has the maximum number of custom fields."""
 
-    zh = "自己增加的内容最多{most}项。"
-    en = "A form has at most {most} fields of its own."
+    zh = "自定义字段最多{most}项。"
+    en = "A form can have up to {most} custom fields."
 
 
 class NothingToChoose(Invalid):
-    """Raised when one of several is to be chosen, and there are no two."""
+    """Raised when a choice field has fewer than two options."""
 
-    zh = "请至少写两个选项，每行一个。"
-    en = "Please give two or more to choose from, one a line."
+    zh = "请至少填写两个选项，每行一个。"
+    en = "Enter at least two options, one per line."
 
 
-def must_be_new(name: str, kind: str, choices: Sequence[str], there: Collection[str]) -> None:
-    """``there``: the names of what is asked, in both languages. Raises FieldThere,
-    NothingToChoose."""
-    if name.casefold() in {one.casefold() for one in there}:
+def must_be_new(
+    name: str, kind: str, choices: Sequence[str], existing_labels: Collection[str]
+) -> None:
+    """Validate a new field against the existing labels. Raises FieldThere, NothingToChoose."""
+    if name.casefold() in {label.casefold() for label in existing_labels}:
         raise FieldThere(field="name", name=name)
     if kind == "choice" and len(set(choices)) < 2:
         raise NothingToChoose(field="choices")

@@ -1,4 +1,4 @@
-"""Places 阵地: where they lie."""
+"""Parse the coordinates of a venue (阵地)."""
 
 import re
 
@@ -6,25 +6,27 @@ from shared.refusal import Invalid
 
 
 class OutsideCountry(Invalid):
-    """Raised when a point is none, or lies outside the country."""
+    """Raised when coordinates are malformed or outside China."""
 
     zh = "请填写中国境内的纬度和经度，例如 29.4501, 119.8902。"
-    en = "Please give latitude and longitude within China, such as 29.4501, 119.8902."
+    en = "Enter a latitude and longitude within China, like 29.4501, 119.8902."
 
 
 _LATITUDES, _LONGITUDES = (3.0, 54.0), (73.0, 136.0)
 _DEGREES = re.compile(r"\s*(\d{1,3}(?:\.\d{1,9})?)\s*[,，;\s]\s*(\d{1,3}(?:\.\d{1,9})?)\s*")
 
 
-def point_of(typed: str) -> tuple[float, float]:
-    """Latitude and longitude, in whichever order a map gives them: within the country no latitude
-    is a longitude. Raises OutsideCountry."""
-    if found := _DEGREES.fullmatch(typed):
-        latitude, longitude = sorted(float(one) for one in found.groups())
+def point_of(text: str) -> tuple[float, float]:
+    """Parse latitude and longitude in either order; their ranges do not overlap in China.
+
+    Raises OutsideCountry.
+    """
+    if match := _DEGREES.fullmatch(text):
+        latitude, longitude = sorted(float(degrees) for degrees in match.groups())
         if _within(latitude, _LATITUDES) and _within(longitude, _LONGITUDES):
             return latitude, longitude
     raise OutsideCountry(field="point")
 
 
-def _within(degrees: float, ends: tuple[float, float]) -> bool:
-    return ends[0] <= degrees <= ends[1]
+def _within(degrees: float, bounds: tuple[float, float]) -> bool:
+    return bounds[0] <= degrees <= bounds[1]

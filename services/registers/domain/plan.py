@@ -1,4 +1,4 @@
-"""The plan of a year 工作计划: items with their months and targets, and how far they are."""
+"""Rules for the annual work plan (工作计划): months, targets, progress and assessment."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
@@ -14,39 +14,39 @@ class MonthsTurned(Invalid):
     """Raised when an item would end before it begins."""
 
     zh = "完成月份早于开始月份。"
-    en = "The last month is before the first one."
+    en = "The end month cannot be before the start month."
 
 
 class HandedDown(Conflict):
-    """Raised when an organisation has its own item of this one already."""
+    """Raised when the item is already assigned to an organisation."""
 
-    zh = "已下达给{names}；同一项工作对每个单位只下达一次。"
-    en = "{names} got this item already; each organisation gets it once."
+    zh = "已下达给{names}；同一工作事项对每个组织只能下达一次。"
+    en = "This item is already assigned to {names}."
 
 
 class NobodyChosen(Invalid):
-    """Raised when an item would be handed down to no organisation."""
+    """Raised when an assignment names no organisation."""
 
-    zh = "请至少选择一个单位。"
-    en = "Please choose at least one organisation."
+    zh = "请至少选择一个组织。"
+    en = "Select at least one organisation."
 
 
 class NotBelow(Invalid):
-    """Raised when an item would be handed to an organisation that is not below its own."""
+    """Raised when an assignee is not a descendant of the item's organisation."""
 
     zh = "只能下达给下级组织。"
-    en = "An item is handed down to organisations below one's own only."
+    en = "You can only assign an item to lower organisations."
 
 
 class NothingToCopy(Conflict):
-    """Raised when the year before has no items, or all of them are in the plan already."""
+    """Raised when the previous year has no items left to copy."""
 
     zh = "{year}年的计划里没有可复制的工作，或已全部复制。"
-    en = "The plan of {year} has nothing to copy, or all of it is here already."
+    en = "The {year} plan has no items left to copy."
 
 
 class Target(NamedTuple):
-    """What is promised a number of, and the figure that tells how far it is."""
+    """A type of numeric target, with its labels and the aggregate that measures it."""
 
     zh: str
     en: str
@@ -55,7 +55,7 @@ class Target(NamedTuple):
     what: str
 
     def figure(self, key: str) -> Figure:
-        """Of what belongs to the item."""
+        """Return the figure that measures this target for the given id."""
         return Figure(self.take, {"what": self.what, "ids": key})
 
 
@@ -69,9 +69,12 @@ TARGETS = {
 
 
 class Progress(NamedTuple):
-    """A target, a key of TARGETS, and how far it is: until today, and with what is arranged.
-    ``behind``: how much less than its months so far would have brought; ``lines``: where the list
-    of it is."""
+    """Progress towards one of TARGETS.
+
+    ``wanted`` is the goal, ``reached`` the value so far, and ``arranged`` includes scheduled
+    activities. ``behind`` is the shortfall against the pro-rata goal; ``lines`` is the URL of the
+    underlying rows.
+    """
 
     name: str
     wanted: int
@@ -82,36 +85,35 @@ class Progress(NamedTuple):
 
 
 def in_order(chapter: str) -> str:
-    """What chapters are sorted by: 二 comes before 三, which it does not among letters."""
+    """Return a sort key that orders Chinese numerals by value (二 before 三)."""
     return chapter.translate(_COUNTING)
 
 
 def must_follow(first_month: int, last_month: int) -> None:
-    """Raises MonthsTurned."""
+    """Require the end month not to precede the start month. Raises MonthsTurned."""
     if last_month < first_month:
         raise MonthsTurned(field="last_month")
 
 
 def last_day(item: Mapping[str, Any]) -> date:
-    """The last day of its last month."""
+    """Return the last day of the item's end month."""
     year, month = item["year"], item["last_month"]
     return date(year + month // 12, month % 12 + 1, 1) - timedelta(days=1)
 
 
-def due_by(item: Mapping[str, Any], wanted: int, today: date) -> int:
-    """What a target comes to by now, if each day of its months brings as much as the others."""
+def due_by(item: Mapping[str, Any], goal: int, today: date) -> int:
+    """Return the pro-rata part of a goal that is due by today."""
     first = date(item["year"], item["first_month"], 1)
-    whole = (last_day(item) - first).days + 1
-    return wanted * min(max((today - first).days, 0), whole) // whole
+    total_days = (last_day(item) - first).days + 1
+    return goal * min(max((today - first).days, 0), total_days) // total_days
 
 
 def share_of(item: Mapping[str, Any], among: int) -> dict[str, int | None]:
-    """The targets of each of so many organisations, so that together they reach the whole."""
+    """Divide the item's targets between ``among`` organisations, rounding up."""
     return {name: item[name] and -(-item[name] // among) for name in TARGETS}
 
 
 def points(weight: int, progress: Iterable[Progress]) -> float:
-    """What the assessment proposes: the weight by the share reached, no target counting more than
-    whole. People decide."""
-    shares = [min(1.0, one.reached / one.wanted) for one in progress]
+    """Suggest assessment points: weight × mean completion, with each target capped at 100%."""
+    shares = [min(1.0, target.reached / target.wanted) for target in progress]
     return round(weight * sum(shares) / len(shares), 1) if shares else 0.0

@@ -1,4 +1,4 @@
-"""Projects: their days, and what is told of them."""
+"""Date rules and result figures for projects."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -8,46 +8,46 @@ from shared.refusal import Invalid
 
 
 class DaysTurned(Invalid):
-    """Raised when a project would end before it begins, or be checked outside its days."""
+    """Raised when a project's start, review and end dates are out of order."""
 
-    zh = "日期先后不对：应为开始、中期检查、结项。"
-    en = "The days are out of order: first the beginning, then the midway check, then the closing."
+    zh = "日期顺序有误：应依次为开始、中期检查、结项。"
+    en = "The dates must be in this order: start, mid-term review, closing."
 
 
 class OutsideProject(Invalid):
-    """Raised when money would be spent on a day that is not the project's."""
+    """Raised when an expense is dated outside the project period."""
 
     zh = "日期不在项目期内（{starts}至{ends}）。"
-    en = "This day is not the project's: it goes from {starts} to {ends}."
+    en = "The date must be within the project period, {starts} to {ends}."
 
 
 class NotSpentYet(Invalid):
-    """Raised when money would be spent on a day that lies ahead."""
+    """Raised when an expense is dated in the future."""
 
-    zh = "日期在今天之后。请在支出以后再登记。"
-    en = "This day lies ahead. Record money once it is spent."
+    zh = "日期不能晚于今天，请在支出发生后登记。"
+    en = "The date must be today or in the past."
 
 
 FIGURES = (
     Target("活动场次", "sessions held", "场", "rows", "session"),
     Target("受益人次", "people reached", "人次", "sum:people", "session"),
     Target("参与志愿者", "volunteers", "人", "different:who", "presence"),
-    Target("服务时长", "hours of service", "小时", "sum:minutes", "presence"),
-    Target("发放款物", "given (yuan)", "元", "sum:fen", "session"),
-    Target("项目支出", "spent (yuan)", "元", "sum:fen", "spent"),
+    Target("服务时长", "hours volunteered", "小时", "sum:minutes", "presence"),
+    Target("发放款物", "aid distributed (yuan)", "元", "sum:fen", "session"),
+    Target("项目支出", "expenses (yuan)", "元", "sum:fen", "spent"),
 )
-"""What a project came to. The last two are money."""
+"""A project's result figures. The last two are money."""
 
 
 def must_be_in_order(project: Mapping[str, Any]) -> None:
-    """Raises DaysTurned."""
+    """Require the project's dates to be in order. Raises DaysTurned."""
     days = [project[name] for name in ("starts", "check_on", "ends") if project[name]]
     if days != sorted(days):
         raise DaysTurned(field="ends")
 
 
 def must_be_spent(project: Mapping[str, Any], day: str, today: str) -> None:
-    """Raises OutsideProject, NotSpentYet."""
+    """Require a project date that is not in the future. Raises OutsideProject, NotSpentYet."""
     if not project["starts"] <= day <= project["ends"]:
         raise OutsideProject(field="day", starts=project["starts"], ends=project["ends"])
     if day > today:

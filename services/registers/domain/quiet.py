@@ -1,23 +1,23 @@
-"""Where nothing happens though something was meant to: who is reminded, and when."""
+"""Timing of reminders about plan items, projects, calls for projects and unused venues."""
 
 from datetime import date, timedelta
 
 AHEAD = timedelta(days=21)
-"""So long before its last month ends an item without activities is named to its owner."""
+"""Notice given before a plan item with no activities is due."""
 MILESTONE = timedelta(days=7)
-"""So long before the midway check or the closing of a project its owner is reminded."""
+"""Notice given before a project's mid-term review or closing date."""
 DEADLINE = timedelta(days=1)
-"""So long before the next last day of a call who made it is reminded."""
+"""Notice given before a call's next deadline."""
 IDLE = timedelta(days=60)
-"""After so long without activities a place is named to its keeper."""
+"""Time without activities after which a venue's manager is reminded."""
 
 
 def ending(today: date) -> list[tuple[int, int]]:
-    """Year and month of those months that end within the next three weeks."""
+    """Return (year, month) of the months that end within the next three weeks."""
     days = (today + timedelta(days=number) for number in range(AHEAD.days + 1))
     return [(day.year, day.month) for day in days if (day + timedelta(days=1)).day == 1]
 
 
 def is_idle(last: str, today: date) -> bool:
-    """``last``: the day something was held there, or is arranged; else when it was recorded."""
+    """Check whether a venue is idle; ``last`` is its latest activity or creation date."""
     return date.fromisoformat(last) <= today - IDLE

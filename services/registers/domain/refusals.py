@@ -1,52 +1,52 @@
-"""What the registers refuse."""
+"""Domain errors of the registers service."""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class NoOrganisation(NotFound):
-    """Raised where there is no such organisation, or the reader has none of her own."""
+    """Raised when the organisation does not exist, or the caller has none."""
 
-    zh = "没有这个组织。"
-    en = "There is no such organisation."
+    zh = "未找到该组织。"
+    en = "This organisation could not be found."
 
 
 class OnlyTheDesk(Forbidden):
-    """Raised where lines are about people in trouble."""
+    """Raised when the caller may not list rows about help seekers."""
 
     zh = "这些记录涉及求助人，只有经办人可以查看。"
-    en = "These records are about people who asked for help; only who helps them reads them."
+    en = "These records are about help seekers. Only the staff handling them can view them."
 
 
 class PeriodTurned(Invalid):
     """Raised when a period ends before it begins."""
 
     zh = "结束日期早于开始日期。"
-    en = "The last day is before the first one."
+    en = "The end date cannot be before the start date."
 
 
 class ReportSent(Conflict):
-    """Raised where a report that was sent would change, or one is taken back that was not."""
+    """Raised when editing a submitted report, or withdrawing one that is not submitted."""
 
-    zh = "总结报送后不能修改，请先撤回；未报送的不用撤回。"
-    en = "A report that was sent is taken back before it is changed; others need not be."
+    zh = "总结报送后不能修改，请先撤回；未报送的无需撤回。"
+    en = "Withdraw a submitted report before editing it. A draft does not need to be withdrawn."
 
 
 class NoSuchSentence(NotFound):
-    """Raised where a report has no sentence of that name."""
+    """Raised when a report has no sentence with that name."""
 
-    zh = "总结里没有这句话。"
-    en = "The report has no such sentence."
+    zh = "总结中未找到该句。"
+    en = "This sentence is not in the report."
 
 
 class NoSuchYear(NotFound):
-    """Raised where an address names no year a report could be about."""
+    """Raised when the year in a report URL is invalid."""
 
-    zh = "没有这一年的总结。年份请写四位数字，例如2026。"
-    en = "There is no report of that year. Write it with four digits, as in 2026."
+    zh = "未找到该年度的总结。年份应为四位数字，例如2026。"
+    en = "There is no report for that year. Enter a four-digit year, like 2026."
 
 
 class NoSuchFigure(NotFound):
-    """Raised where the address of a figure's page says nothing that can be counted."""
+    """Raised when a figure page's query parameters are invalid."""
 
-    zh = "这个数字的地址不完整，请从工作总结里点开。"
-    en = "This address names no figure. Open it from the work report."
+    zh = "链接不完整，请从工作总结中点击数字查看。"
+    en = "This link is incomplete. Open the figure from the work report."

@@ -1,7 +1,7 @@
-"""Figures that no record here can tell: other people's, or of before. They are typed once, with the
-paper they come from, and marked so on every sheet.
+"""Indicators that are entered by hand, because they come from other bodies or predate the system.
 
-A word for what is reported, its unit, and whether it is about people in trouble.
+Each has labels, a unit and a ``closed`` flag that marks confidential figures about help seekers.
+Reports mark their values as "reported".
 """
 
 from typing import NamedTuple
@@ -15,21 +15,21 @@ class Fact(NamedTuple):
 
 
 FACTS = {
-    "visits": Fact("来信来访", "people who wrote or came for help", "人次", closed=True),
-    "calls": Fact("来电", "calls for help", "人次", closed=True),
+    "visits": Fact("来信来访", "help requests by letter or in person", "人次", closed=True),
+    "calls": Fact("来电", "help requests by phone", "人次", closed=True),
     "legal_aid": Fact("法律援助", "people given legal aid", "人", closed=True),
-    "handled": Fact("已处理的来信来访和来电", "requests for help dealt with", "件", closed=True),
-    "consoled": Fact("慰问", "people visited with a gift", "人次"),
-    "consolation_money": Fact("慰问金", "money given with it", "元"),
+    "handled": Fact("已处理的来信来访和来电", "help requests handled", "件", closed=True),
+    "consoled": Fact("慰问", "people who received support visits", "人次"),
+    "consolation_money": Fact("慰问金", "aid given on support visits", "元"),
     "parcels": Fact("母亲邮包", "parcels for mothers", "个"),
     "children_visits": Fact("儿童慰问与结对活动", "visits and pairings for children", "次"),
-    "children_money": Fact("儿童赠物折款", "worth of gifts for children", "元"),
+    "children_money": Fact("儿童赠物折款", "value of gifts for children", "元"),
     "children": Fact("受益儿童", "children helped", "人"),
-    "posts_county": Fact("县级巾帼文明岗", "model posts of the county", "个"),
-    "posts_city": Fact("市级巾帼文明岗", "model posts of the city", "个"),
-    "posts_province": Fact("省级巾帼文明岗", "model posts of the province", "个"),
-    "units": Fact("两新组织（现有）", "enterprises and associations there are", "个"),
+    "posts_county": Fact("县级巾帼文明岗", "women's model workplaces (county)", "个"),
+    "posts_city": Fact("市级巾帼文明岗", "women's model workplaces (city)", "个"),
+    "posts_province": Fact("省级巾帼文明岗", "women's model workplaces (province)", "个"),
+    "units": Fact("两新组织（现有）", "private enterprises and social organisations (total)", "个"),
     "screened": Fact("两癌普查", "women screened for cancer", "人次"),
     "loans": Fact("小额贷款", "small loans", "元"),
 }
-CLOSED = frozenset(name for name, fact in FACTS.items() if fact.closed)
+CLOSED = frozenset(name for name, indicator in FACTS.items() if indicator.closed)

@@ -1,10 +1,10 @@
-"""Few are somebody: "one case of violence in this village in May" names a woman."""
+"""Privacy rules for statistics: a small count in one village could identify a help seeker."""
 
 from services.registers.domain.figures import WHOLES, Figure
 from services.registers.domain.reported import CLOSED as REPORTED_CLOSED
 
 CLOSED = ("request", "incident")
-"""Whose lines are nobody's to list who does not deal with them."""
+"""Row types that only the staff handling them may list."""
 _FROM_TOWN_UPWARD = ("city", "county", "town")
 
 
@@ -17,7 +17,6 @@ def is_closed(figure: Figure) -> bool:
     return what in CLOSED or (what == "reported" and bool(kinds & {None, *REPORTED_CLOSED}))
 
 
-def points_at_somebody(people: float, level: str, fewest: int) -> bool:
-    """Whether so many people in trouble of an organisation can be told apart by who does not belong
-    to it."""
-    return level not in _FROM_TOWN_UPWARD and 0 < people < fewest
+def points_at_somebody(people: float, level: str, threshold: int) -> bool:
+    """Check whether a count is small and local enough to identify people to an outsider."""
+    return level not in _FROM_TOWN_UPWARD and 0 < people < threshold

@@ -1,4 +1,4 @@
-"""The HTTP API of the registers: route → schema → operation or view → answer."""
+"""The HTTP API of the registers service."""
 
 from flask_smorest import Blueprint
 
@@ -10,9 +10,14 @@ from shared.cases.routes import routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """All routes of this service."""
-    written = reports.blueprint(context)
-    add_changes(written, context)
-    kinds = (routes(kind, context, path) for path, kind in KINDS.items())
-    own = (asked, figures, plan, registers)
-    return [*(one.blueprint(context) for one in own), plan.years(context), written, *kinds]
+    """Build the service's API blueprints."""
+    report_routes = reports.blueprint(context)
+    add_changes(report_routes, context)
+    case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
+    modules = (asked, figures, plan, registers)
+    return [
+        *(module.blueprint(context) for module in modules),
+        plan.years(context),
+        report_routes,
+        *case_routes,
+    ]

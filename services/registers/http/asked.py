@@ -1,4 +1,4 @@
-"""What an office asks about places, projects and the like, for programs: /api/v1/forms."""
+"""API for an organisation's hidden and custom form fields (/api/v1/forms)."""
 
 from typing import Any
 
@@ -15,11 +15,13 @@ from shared.web.schemas import Id, Input
 
 
 class FormArgs(Input):
-    organisation_id = Id(load_default=None, metadata={"description": "Left out: your own."})
+    organisation_id = Id(
+        load_default=None, metadata={"description": ("Defaults to your organisation.")}
+    )
 
 
 class OwnFieldAnswer(Schema):
-    """``choices``: what can be said, where ``kind`` is "choice"."""
+    """A custom field; ``choices`` lists the options when ``kind`` is "choice"."""
 
     name = fields.String(required=True)
     kind = fields.String(required=True)
@@ -27,14 +29,14 @@ class OwnFieldAnswer(Schema):
 
 
 class FormAnswer(Schema):
-    """``without``: fields that are not asked for; ``own``: what a record's ``own`` says."""
+    """Form settings: ``without`` lists hidden fields and ``own`` custom fields."""
 
     without = fields.List(fields.String(), required=True)
     own = fields.List(fields.Nested(OwnFieldAnswer()), required=True)
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The route over its dependencies."""
+    """Build the form settings route."""
     routes = Blueprint("forms", __name__, url_prefix="/api/v1/forms")
 
     @routes.get("/<string:name>")
@@ -42,12 +44,14 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(FormArgs(), location="query")
     @routes.response(200, FormAnswer())
     def get_form(args: dict[str, Any], name: str) -> dict[str, Any]:
-        """What an organisation asks; ``name``: places, projects, tasks and so on, as in the address
-        where one is filed."""
+        """Get an organisation's form settings.
+
+        ``name`` is the record type's URL segment, such as places, projects or tasks.
+        """
         if name not in KINDS:
             raise NoSuchCase
-        by, asked = current(), args["organisation_id"]
-        home = organisation_of(asked, by, context=context, role="organiser")
-        return form_at(KINDS[name], home["path"], context)._asdict()
+        by, organisation_id = current(), args["organisation_id"]
+        organisation = organisation_of(organisation_id, by, context=context, role="organiser")
+        return form_at(KINDS[name], organisation["path"], context)._asdict()
 
     return routes

@@ -1,4 +1,4 @@
-"""/api/v1/figures: a figure, and the lines it is made of."""
+"""API for a statistical figure and its underlying fact rows (/api/v1/figures)."""
 
 import re
 from datetime import date
@@ -23,22 +23,24 @@ TAKES = ("rows", *(f"sum:{name}" for name in SUMS), "different:who")
 
 
 def _must_be_a_take(take: str) -> None:
-    """Of goods each word has its own sum."""
+    """Accept a standard aggregate, or the sum of one type of goods."""
     if take not in TAKES and not re.fullmatch(r"sum:goods[.].{1,50}", take):
         raise ValidationError(f"Must be one of: {', '.join(TAKES)}, sum:goods.<word>.")
 
 
 class FigureArgs(CursorArgs):
-    """What is counted, of whom and when; days are local, both inclusive."""
+    """The figure, organisation and period to query. Dates are local and inclusive."""
 
-    organisation_id = Id(load_default=None, metadata={"description": "Left out: your own."})
+    organisation_id = Id(
+        load_default=None, metadata={"description": ("Defaults to your organisation.")}
+    )
     first = fields.Date(required=True, validate=_SOMETIME)
     last = fields.Date(required=True, validate=_SOMETIME)
     take = fields.String(load_default="rows", validate=_must_be_a_take)
     when = fields.String(
         load_default="in",
         validate=validate.OneOf(("in", "standing")),
-        metadata={"description": "standing: what there is on the last day."},
+        metadata={"description": "standing: count what exists on the last day."},
     )
     what = fields.String(required=True, validate=validate.OneOf(WHATS))
     kind = Text(max=50)
@@ -46,13 +48,13 @@ class FigureArgs(CursorArgs):
     share = fields.String(
         load_default="",
         validate=validate.OneOf(("", *WHOLES)),
-        metadata={"description": "Of which whole it is a share, in per cent."},
+        metadata={"description": "Return a percentage of this total."},
     )
-    ids = Id(metadata={"description": "An activity, a team, or what activities belong to."})
+    ids = Id(metadata={"description": "An activity, team, plan item, project or venue."})
 
 
 class LineAnswer(Schema):
-    """One thing that was counted."""
+    """One row counted in a figure."""
 
     id = fields.String(required=True)
     what = fields.String(required=True)
@@ -72,7 +74,7 @@ class LineAnswer(Schema):
 
 
 class FigureAnswer(Schema):
-    """``value`` as it stands in a report: hours of minutes, yuan of 分."""
+    """A figure with a page of its rows. ``value`` gives time in hours and money in yuan."""
 
     value = fields.Float(required=True)
     items = fields.List(fields.Nested(LineAnswer()), required=True)
@@ -88,7 +90,7 @@ class FigureAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The route over its dependencies."""
+    """Build the figures route."""
     routes = Blueprint("figures", __name__, url_prefix="/api/v1/figures")
 
     @routes.get("")
@@ -96,21 +98,21 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(FigureArgs(), location="query")
     @routes.response(200, FigureAnswer())
     def figure(args: Plain) -> Plain:
-        """A figure with its lines, the latest first."""
-        wanted, about = figure_of(args, current(), context)
-        return about.page(wanted, args["cursor"], args["limit"])
+        """Get a figure and its underlying rows, newest first."""
+        definition, scope = figure_of(args, current(), context)
+        return scope.page(definition, args["cursor"], args["limit"])
 
     return routes
 
 
 def figure_of(args: Plain, by: Identity, context: Context) -> tuple[Figure, Asked]:
-    """What a query means. Raises PeriodTurned, NoOrganisation, OutOfScope."""
+    """Return the figure and its scope. Raises PeriodTurned, NoOrganisation, OutOfScope."""
     if args["last"] < args["first"]:
         raise PeriodTurned(field="last")
     organisation = organisation_of(args["organisation_id"], by, context=context)
-    of: Plain = {name: args[name] for name in ("what", "kind", "level", "ids") if name in args}
+    filters: Plain = {name: args[name] for name in ("what", "kind", "level", "ids") if name in args}
     period = Period(args["first"].isoformat(), args["last"].isoformat())
     if args["what"] in AHEAD:
         period = period.until(context.today.isoformat())
-    wanted = Figure(args["take"], of, args["when"], args["share"])
-    return wanted, Asked(organisation, period, by, context)
+    definition = Figure(args["take"], filters, args["when"], args["share"])
+    return definition, Asked(organisation, period, by, context)

@@ -1,5 +1,4 @@
-"""/api/v1/plans: a year's plan with its progress; /api/v1/tasks: what is done with a plan as a
-whole, beside what is done with one item."""
+"""API to read a work plan (/api/v1/plans) and to copy or assign its items (/api/v1/tasks)."""
 
 from typing import Any
 
@@ -18,7 +17,7 @@ from shared.web.schemas import Id, Input, WholeNumber
 class CopiedPlan(Input):
     organisation_id = Id(required=True)
     year = WholeNumber(
-        required=True, min=2001, max=2100, metadata={"description": "The one before is copied."}
+        required=True, min=2001, max=2100, metadata={"description": "The year to copy into."}
     )
 
 
@@ -38,12 +37,15 @@ class MadeItems(Schema):
 
 
 class PlanArgs(Input):
-    organisation_id = Id(load_default=None, metadata={"description": "Left out: your own."})
+    organisation_id = Id(
+        load_default=None, metadata={"description": ("Defaults to your organisation.")}
+    )
 
 
 class TargetAnswer(Schema):
-    """``reached`` until today, ``arranged`` with what lies ahead; ``behind``: how much less it is
-    than the months so far would have brought."""
+    """Progress towards a target. ``reached`` is the value so far, ``arranged`` includes scheduled
+    activities, and ``behind`` is the shortfall against the pro-rata target.
+    """
 
     name = fields.String(required=True, validate=validate.OneOf(TARGETS))
     wanted = fields.Integer(required=True)
@@ -51,7 +53,7 @@ class TargetAnswer(Schema):
     arranged = fields.Integer(required=True)
     behind = fields.Integer(required=True)
     lines = fields.String(
-        required=True, metadata={"description": "Where the list it was made of is."}
+        required=True, metadata={"description": "The URL of the underlying rows."}
     )
 
 
@@ -63,7 +65,7 @@ class PlannedItem(MadeItem):
     weight = fields.Integer(required=True, allow_none=True)
     points = fields.Float(
         required=True,
-        metadata={"description": "Proposed for the assessment: the weight by the share reached."},
+        metadata={"description": "Suggested assessment points: weight × completion rate."},
     )
     status = fields.String(required=True)
     targets = fields.List(fields.Nested(TargetAnswer()), required=True)
@@ -74,7 +76,7 @@ class PlanAnswer(Schema):
 
 
 def years(context: Context) -> Blueprint:
-    """The route to a plan."""
+    """Build the route that reads a year's plan."""
     routes = Blueprint("years", __name__, url_prefix="/api/v1/plans")
 
     @routes.get("/<int(min=2000, max=2100):year>")
@@ -82,17 +84,17 @@ def years(context: Context) -> Blueprint:
     @routes.arguments(PlanArgs(), location="query")
     @routes.response(200, PlanAnswer())
     def get_plan(args: dict[str, Any], year: int) -> dict[str, Any]:
-        """An organisation's items of a year, each target beside what was done."""
+        """Get a year's work plan with progress towards each target."""
         by = current()
         home = organisation_of(args["organisation_id"], by, context=context, role="organiser")
-        found = plan_of(home, year, by=by, context=context)
+        items = plan_of(home, year, by=by, context=context)
         return {
             "items": [
                 {
                     **item, "unit": item["unit"] or home["name"], "targets": progress,
                     "points": points(item["weight"] or 0, progress),
                 }
-                for item, progress in found
+                for item, progress in items
             ]
         }  # fmt: skip
 
@@ -100,7 +102,7 @@ def years(context: Context) -> Blueprint:
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes over their dependencies."""
+    """Build the routes that copy and assign plan items."""
     routes = Blueprint("plans", __name__, url_prefix="/api/v1/tasks")
 
     @routes.post("/copies")
@@ -108,7 +110,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(CopiedPlan())
     @routes.response(201, MadeItems())
     def post_copies(body: dict[str, Any]) -> dict[str, Any]:
-        """Take over the items of the year before, each once."""
+        """Copy the previous year's plan items, skipping those already copied."""
         return {"items": copy_plan(**body, by=current(), context=context)}
 
     @routes.post("/<string:key>/hand-down")
@@ -116,8 +118,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(HandedTo())
     @routes.response(201, MadeItems())
     def post_hand_down(body: dict[str, Any], key: str) -> dict[str, Any]:
-        """Give organisations below an item of their own, with their share of the targets."""
-        made = hand_down(key, body["organisation_ids"], by=current(), context=context)
-        return {"items": made}
+        """Assign a plan item to lower organisations, splitting its targets."""
+        created = hand_down(key, body["organisation_ids"], by=current(), context=context)
+        return {"items": created}
 
     return routes

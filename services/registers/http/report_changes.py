@@ -1,4 +1,4 @@
-"""What somebody does to a report: reword, leave out, add, send, take back."""
+"""API to edit, submit and withdraw a work report."""
 
 from collections.abc import Callable
 from typing import Any
@@ -25,50 +25,53 @@ _LANGUAGES = ("zh", "en")
 
 
 class SentenceInput(Input):
-    """Numbers that say what a figure says stay figures. An empty text: the usual words again, and
-    one that was added is gone."""
+    """An edit to a sentence. Numbers that match a figure stay linked to it. Empty text restores a
+    generated sentence or deletes an added one.
+    """
 
     name = fields.String(
         load_default=None,
         allow_none=True,
         validate=validate.Length(max=60),
-        metadata={"description": "As the report calls it; left out: a new one."},
+        metadata={"description": "The sentence's name. Omit it to add a sentence."},
     )
     text = Prose(load_default="", min=0, max=LONGEST)
-    rounded = YesNo(load_default=False, metadata={"description": "Large numbers as 1300多."})
-    left = YesNo(load_default=False, metadata={"description": "Leave it out of the report."})
+    rounded = YesNo(
+        load_default=False, metadata={"description": ("Round large numbers, as in 1300多.")}
+    )
+    left = YesNo(load_default=False, metadata={"description": "Exclude it from the report."})
 
 
-def reword(report: Report, typed: Plain, context: Context) -> None:
-    """Raises NoSuchSentence, ReportSent."""
-    name = typed["name"] or None
-    pieces = report.pieces(name, typed["text"], rounded=typed["rounded"])
-    message = Reword(name, language(), pieces, left=typed["left"])
+def reword(report: Report, data: Plain, context: Context) -> None:
+    """Apply an edit to one sentence. Raises NoSuchSentence, ReportSent."""
+    name = data["name"] or None
+    pieces = report.pieces(name, data["text"], rounded=data["rounded"])
+    message = Reword(name, language(), pieces, left=data["left"])
     reword_sentence(_which(report), message, context=context)
 
 
 def send(report: Report, context: Context) -> None:
-    """With what it says now, in both languages, and its tables. Raises ReportSent."""
-    said = {one: [row for row in report.told(one) if not row["left"]] for one in _LANGUAGES}
-    send_report(_which(report), {"sentences": said, **spread_of(report)}, context=context)
+    """Submit a snapshot of the tables and text in both languages. Raises ReportSent."""
+    sentences = {code: [row for row in report.told(code) if not row["left"]] for code in _LANGUAGES}
+    send_report(_which(report), {"sentences": sentences, **spread_of(report)}, context=context)
 
 
 def take_back(report: Report, context: Context) -> None:
-    """Raises ReportSent."""
+    """Withdraw the submitted report. Raises ReportSent."""
     take_back_report(_which(report), context=context)
 
 
 def add_changes(routes: Blueprint, context: Context) -> None:
-    """The commands beside the report itself; each answers how it reads then."""
+    """Add the edit, submit and withdraw routes. Each returns the updated report."""
 
     def requested() -> Report:
         args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
         return report_of(year, args["half"], args["organisation_id"], context)
 
     def after(year: str, args: Plain, change: Callable[[Report], None]) -> Tagged:
-        which = (year, args["half"], args["organisation_id"], context)
-        change(report_of(*which))
-        report = report_of(*which)
+        report_args = (year, args["half"], args["organisation_id"], context)
+        change(report_of(*report_args))
+        report = report_of(*report_args)
         return told(report), etag(report.made)
 
     @routes.post("/<string:year>/sentences")
@@ -78,7 +81,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @routes.response(200, ReportAnswer())
     @if_match(lambda _: requested().made, key=lambda: requested().key)
     def post_sentence(args: Plain, body: Plain, year: str) -> Tagged:
-        """Reword a sentence, leave it out, or add one."""
+        """Edit, exclude or add a sentence."""
         return after(year, args, lambda report: reword(report, body, context))
 
     @routes.post("/<string:year>/send")
@@ -86,7 +89,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
     def post_send(args: Plain, year: str) -> Tagged:
-        """From now on it keeps what it says, and the organisations above read it."""
+        """Submit the report to parent organisations and freeze its content."""
         return after(year, args, lambda report: send(report, context))
 
     @routes.post("/<string:year>/take-back")
@@ -94,7 +97,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
     def post_take_back(args: Plain, year: str) -> Tagged:
-        """It follows the records again, and can be changed."""
+        """Withdraw a submitted report so that it can be edited."""
         return after(year, args, lambda report: take_back(report, context))
 
 

@@ -1,4 +1,4 @@
-"""/api/v1/reports: the work report of a year, for programs and as a file."""
+"""API for the work report as JSON, Word or Excel (/api/v1/reports)."""
 
 from typing import Any
 
@@ -21,9 +21,11 @@ _YEARS = range(2000, 2100)
 
 
 class WhichArgs(Input):
-    organisation_id = Id(load_default=None, metadata={"description": "Left out: your own."})
+    organisation_id = Id(
+        load_default=None, metadata={"description": ("Defaults to your organisation.")}
+    )
     half = QueryNumber(
-        load_default=None, min=1, max=2, metadata={"description": "Left out: the whole year."}
+        load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
     )
 
 
@@ -32,7 +34,7 @@ class ReportArgs(WhichArgs):
 
 
 class FigureOfSentence(Schema):
-    """``value`` is null where so few people are meant that the reader could tell who."""
+    """A figure in a sentence. ``value`` is null if it is small enough to identify people."""
 
     value = fields.Float(required=True, allow_none=True)
     unit = fields.String(required=True)
@@ -41,11 +43,11 @@ class FigureOfSentence(Schema):
         validate=validate.OneOf(("checked_in", "counted", "reported", "recorded")),
     )
     lines = fields.String(
-        required=True, metadata={"description": "Where the list it was made of is."}
+        required=True, metadata={"description": "The URL of the underlying rows."}
     )
     now = fields.Float(
         allow_none=True,
-        metadata={"description": "Of a report that was sent: what it comes to today."},
+        metadata={"description": "The current value, for a submitted report."},
     )
 
 
@@ -65,7 +67,7 @@ class ReportAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes over their dependencies."""
+    """Build the work report route."""
     routes = Blueprint("reports", __name__, url_prefix="/api/v1/reports")
 
     @routes.get("/<string:year>")
@@ -74,7 +76,7 @@ def blueprint(context: Context) -> Blueprint:
     @sends(routes, *(kind.mime for kind in FILES.values()))
     @routes.response(200, ReportAnswer())
     def get_report(args: Plain, year: str) -> Tagged | Response:
-        """What an organisation did in a year or half of one, in sentences; as Word or Excel."""
+        """Get the annual or half-year work report as JSON, Word or Excel."""
         report = report_of(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
             return as_file(report, args["format"])
@@ -84,7 +86,7 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def report_of(year: str, half: int | None, organisation_id: str | None, context: Context) -> Report:
-    """Raises NoSuchYear, NoOrganisation, OutOfScope."""
+    """Load a report for the caller. Raises NoSuchYear, NoOrganisation, OutOfScope."""
     if not (year.isascii() and year.isdigit() and int(year) in _YEARS):
         raise NoSuchYear
     organisation = organisation_of(organisation_id, current(), context=context)
@@ -92,17 +94,17 @@ def report_of(year: str, half: int | None, organisation_id: str | None, context:
 
 
 def as_file(report: Report, kind: str) -> Response:
-    """In the reader's language; kept by nobody on the way."""
-    answer = Response(FILES[kind].write(report, language()), mimetype=FILES[kind].mime)
+    """Return the report as an uncacheable download in the caller's language."""
+    response = Response(FILES[kind].write(report, language()), mimetype=FILES[kind].mime)
     half = f"-{report.half}" if report.half else ""
     name = f"report-{report.year}{half}.{kind}"
-    answer.headers["Content-Disposition"] = f'attachment; filename="{name}"'
-    answer.headers["Cache-Control"] = "no-store"
-    return answer
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
+    response.headers["Cache-Control"] = "no-store"
+    return response
 
 
 def told(report: Report) -> Plain:
-    """The report as programs read it."""
+    """Serialise the report for the API."""
     names = [*FigureOfSentence().fields]
     sent = report.made["sent"]
     return {
@@ -113,13 +115,13 @@ def told(report: Report) -> Plain:
         "sent_at": sent and sent["at"],
         "sentences": [
             {
-                "name": one["name"],
-                "text": one["text"],
+                "name": sentence["name"],
+                "text": sentence["text"],
                 "figures": [
                     {name: figure[name] for name in names if name in figure}
-                    for figure in one["figures"]
+                    for figure in sentence["figures"]
                 ],
             }
-            for one in report.said(language())
+            for sentence in report.said(language())
         ],
     }

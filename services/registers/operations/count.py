@@ -1,7 +1,7 @@
-"""What all counting has in common: read the lines, let the domain rewrite them, write them back.
+"""Apply a batch of events to the fact rows: read, rewrite, save.
 
-One transaction a batch, one after the other: presences and minutes arrive together, on the same
-lines and the same sums. Of two workers the later one runs again on what the earlier one wrote.
+Each batch is one transaction. Batches run one at a time, because attendance and hours events arrive
+together and touch the same rows and rollups. If two workers conflict, the later one retries.
 """
 
 from collections.abc import Callable, Iterable
@@ -18,16 +18,16 @@ _TURN = Lock()
 
 
 def count(events: Iterable[tuple[str, Event]], rewrite: Rewrite, *, context: Context) -> None:
-    """``events`` with the id of the line each is about."""
-    named = list(events)
+    """Apply ``rewrite`` to each (row id, event) pair and save the rows."""
+    keyed_events = list(events)
 
     def work(session: ClientSession) -> None:
-        before = context.store.lines.those({key for key, _ in named}, session)
+        before = context.store.lines.those({key for key, _ in keyed_events}, session)
         after: dict[str, Line | None] = {}
-        for key, event in named:
+        for key, event in keyed_events:
             after[key] = {**rewrite(after.get(key, before.get(key)), event), "_id": key}
         context.store.lines.put(before, after, session)
 
-    if named:
+    if keyed_events:
         with _TURN:
             context.store.transaction(work)

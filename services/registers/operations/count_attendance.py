@@ -1,4 +1,4 @@
-"""Count who was there."""
+"""Update the fact rows from attendance events."""
 
 from collections.abc import Sequence
 
@@ -10,10 +10,12 @@ from shared.ids import id_from
 
 
 def count_attendance(events: Sequence[Event], *, context: Context) -> None:
-    """A presence a person and shift, a learner a person and course. Whose role gives nothing is
-    not counted."""
-    found = [(_line_of(event), event) for event in events if _gives(event) in LEAVES]
-    count(found, lambda line, event: attended(line, event, context.zone), context=context)
+    """Count one row per volunteer and shift, or per learner and course.
+
+    Roles that earn neither service nor training hours are skipped.
+    """
+    keyed_events = [(_line_of(event), event) for event in events if _gives(event) in LEAVES]
+    count(keyed_events, lambda line, event: attended(line, event, context.zone), context=context)
 
 
 def _gives(event: Event) -> str:
@@ -22,5 +24,5 @@ def _gives(event: Event) -> str:
 
 def _line_of(event: Event) -> str:
     data = event["data"]
-    where = data["activity_id"] if _gives(event) == "training" else data["shift_id"]
-    return id_from(where, data["volunteer_id"])
+    parent_id = data["activity_id"] if _gives(event) == "training" else data["shift_id"]
+    return id_from(parent_id, data["volunteer_id"])

@@ -1,4 +1,4 @@
-"""Write the lines that cases leave, where they are missing: nobody tells of them again."""
+"""Rebuild the fact rows of reported figures, venues and expenses from their cases."""
 
 from pymongo.client_session import ClientSession
 
@@ -11,7 +11,7 @@ _LEFT_BY = {REPORTED: of_reported, PLACES: of_place, EXPENSES: of_expense}
 
 
 def count_cases(*, context: Context) -> None:
-    """All of them, some at a time; what is there already stays."""
+    """Rewrite all case fact rows in batches; correct rows are unchanged."""
     for collection in _LEFT_BY:
         last: str | None = ""
         while last is not None:
@@ -19,7 +19,7 @@ def count_cases(*, context: Context) -> None:
 
 
 def _count_some(collection: str, after: str, context: Context) -> str | None:
-    """The id of the last one; None: there are no more."""
+    """Process one batch and return its last id, or None when finished."""
     store = context.store
 
     def work(session: ClientSession) -> str | None:

@@ -1,4 +1,4 @@
-"""Count honours."""
+"""Update the fact rows from honour events."""
 
 from collections.abc import Sequence
 
@@ -11,7 +11,10 @@ from shared.messaging.outcomes import Hold
 
 
 def count_honour(events: Sequence[Event], *, context: Context) -> None:
-    """Raises Hold where an older event doesn't say whose she is, and she is not known yet."""
+    """Store and count honours.
+
+    Raises Hold if an older event has no organisation path and its volunteer is not replicated yet.
+    """
     context.store.honours.keep(event["data"] for event in events)
     people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
 
@@ -22,4 +25,4 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
             raise Hold(f"volunteer {data['volunteer_id']} is not known yet")
         return honoured(line, event, path or people[data["volunteer_id"]]["organisation_path"])
 
-    count([(one["data"]["honour_id"], one) for one in events], rewrite, context=context)
+    count([(event["data"]["honour_id"], event) for event in events], rewrite, context=context)

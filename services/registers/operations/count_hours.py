@@ -1,4 +1,4 @@
-"""Keep with each presence the minutes that were credited for it."""
+"""Add credited minutes to the attendance fact rows."""
 
 from collections.abc import Sequence
 
@@ -10,6 +10,9 @@ from shared.ids import id_from
 
 
 def count_hours(events: Sequence[Event], *, context: Context) -> None:
-    """A back-entry is heard of here alone, and is a presence too."""
-    found = [(id_from(one["data"]["shift_id"], one["data"]["volunteer_id"]), one) for one in events]
-    count(found, lambda line, event: credited(line, event, context.zone), context=context)
+    """Apply hours events. A back-entry has no attendance event, so this creates its row."""
+    keyed_events = [
+        (id_from(event["data"]["shift_id"], event["data"]["volunteer_id"]), event)
+        for event in events
+    ]
+    count(keyed_events, lambda line, event: credited(line, event, context.zone), context=context)

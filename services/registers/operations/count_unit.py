@@ -1,4 +1,4 @@
-"""Count organisations and teams, from the day they were founded until they ended."""
+"""Update the fact rows from organisation and team events."""
 
 from collections.abc import Sequence
 
@@ -9,6 +9,8 @@ from shared.contracts.envelope import Event
 
 
 def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
-    """``what``: "organisation" or "team"."""
-    found = [(one["data"][f"{what}_id"], one) for one in events]
-    count(found, lambda line, event: founded(line, event, what, context.zone), context=context)
+    """Apply change events; ``what`` is "organisation" or "team"."""
+    keyed_events = [(event["data"][f"{what}_id"], event) for event in events]
+    count(
+        keyed_events, lambda line, event: founded(line, event, what, context.zone), context=context
+    )

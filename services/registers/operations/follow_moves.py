@@ -1,4 +1,4 @@
-"""Bring lines, cases and reports to where their organisations stand now."""
+"""Update the paths of fact rows, cases and reports after an organisation moves in the tree."""
 
 from pymongo.client_session import ClientSession
 
@@ -9,14 +9,14 @@ _BATCH = 500
 
 
 def follow_moves(*, context: Context) -> int:
-    """Returns how many changed. Bears being cut off: it compares with the tree as it is now."""
+    """Update outdated paths and return the number of changed records. Safe to interrupt."""
     store, changed = context.store, 0
     for path in store.moves.strayed(lines.COLLECTION):
-        while some := _bring_some(path, context):
-            changed += some
+        while moved := _bring_some(path, context):
+            changed += moved
     for name in (*cases.OUTBOXES, reports.COLLECTION):
-        for path, now in store.moves.strayed(name).items():
-            changed += store.moves.bring(name, path, now)
+        for path, new_path in store.moves.strayed(name).items():
+            changed += store.moves.bring(name, path, new_path)
     return changed
 
 
@@ -24,7 +24,7 @@ def _bring_some(path: str, context: Context) -> int:
     lines = context.store.lines
 
     def work(session: ClientSession) -> int:
-        found = lines.at(path, _BATCH, session)
-        return lines.put(found, found, session)
+        rows = lines.at(path, _BATCH, session)
+        return lines.put(rows, rows, session)
 
     return context.store.transaction(work)

@@ -1,6 +1,7 @@
-"""Remind people, once, of what lies quiet: an item of the plan that ends soon and has no activity,
-a project or a call for projects whose next day is near, a place where nothing was held for long.
-Each gets one message for all of hers."""
+"""Send one-off reminders about unscheduled plan items, approaching deadlines and unused venues.
+
+Each recipient gets one message per type and deadline, covering all their records.
+"""
 
 from collections import defaultdict
 
@@ -16,11 +17,11 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import Fact, fact
 
 Found = dict[tuple[str, str], list[tuple[Document, str]]]
-"""By who is reminded, and of which day: the records, each with what it remembers of it."""
+"""(record, date to store as ``reminded``) pairs by (recipient, deadline)."""
 
 
 def remind_of_quiet(*, context: Context) -> int:
-    """Returns how many were reminded. Running it again reminds nobody twice."""
+    """Publish due reminders and return their count. Rerunning sends no duplicates."""
     at, tasks, places = context.clock(), _tasks(context), _places(context)
     projects, calls = _projects(context), _calls(context)
     for kind, event, due in (
@@ -28,68 +29,68 @@ def remind_of_quiet(*, context: Context) -> int:
         (PROJECTS, ProjectsDue, projects),
         (CALLS, CallsDue, calls),
     ):
-        for (who, day), found in due.items():
-            told = {"volunteer_id": who, "titles": _titles(found), "last_day": day}
-            _remind(kind, found, fact(event, found[0][0]["_id"], told, at=at), context)
-    for (who, _), found in places.items():
-        idle = {"volunteer_id": who, "titles": _titles(found), "days": IDLE.days}
-        _remind(PLACES, found, fact(PlacesUnused, found[0][0]["_id"], idle, at=at), context)
+        for (recipient_id, day), records in due.items():
+            data = {"volunteer_id": recipient_id, "titles": _titles(records), "last_day": day}
+            _remind(kind, records, fact(event, records[0][0]["_id"], data, at=at), context)
+    for (recipient_id, _), records in places.items():
+        idle = {"volunteer_id": recipient_id, "titles": _titles(records), "days": IDLE.days}
+        _remind(PLACES, records, fact(PlacesUnused, records[0][0]["_id"], idle, at=at), context)
     return len(tasks) + len(projects) + len(calls) + len(places)
 
 
 def _tasks(context: Context) -> Found:
-    found: Found = defaultdict(list)
+    records: Found = defaultdict(list)
     for year, month in ending(context.today):
         items = context.store.cases.ending(year, month)
-        handed = context.store.cases.handed_down([item["_id"] for item in items])
+        assigned = context.store.cases.handed_down([item["_id"] for item in items])
         for item in items:
-            if not context.store.lines.last_days([item["_id"], *handed.get(item["_id"], ())]):
+            if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
                 day = last_day(item).isoformat()
-                found[item["owner_id"], day].append((item, day))
-    return found
+                records[item["owner_id"], day].append((item, day))
+    return records
 
 
 def _projects(context: Context) -> Found:
-    """Those whose midway check or closing is near."""
-    today, found = context.today, defaultdict(list)
+    """Find projects whose mid-term review or closing date is near."""
+    today, records = context.today, defaultdict(list)
     for project, day in context.store.cases.due_projects(
         today.isoformat(), (today + MILESTONE).isoformat()
     ):
-        found[project["by"], day].append((project, day))
-    return found
+        records[project["by"], day].append((project, day))
+    return records
 
 
 def _calls(context: Context) -> Found:
-    today, found = context.today, defaultdict(list)
+    today, records = context.today, defaultdict(list)
     for call in context.store.cases.open_calls(today.isoformat()):
         day = next_last_day(call, today.isoformat())
         if day <= (today + DEADLINE).isoformat() and (call.get("reminded") or "") < day:
-            found[call["by"], day].append((call, day))
-    return found
+            records[call["by"], day].append((call, day))
+    return records
 
 
 def _places(context: Context) -> Found:
-    found: Found = defaultdict(list)
+    records: Found = defaultdict(list)
     places = context.store.cases.kept_places()
-    held = context.store.lines.last_days(one["_id"] for one in places)
+    last_used = context.store.lines.last_days(place["_id"] for place in places)
     for place in places:
         recorded = place["at"].astimezone(context.zone).date().isoformat()
-        last = held.get(place["_id"], recorded)
+        last = last_used.get(place["_id"], recorded)
         if is_idle(last, context.today) and place.get("reminded") != last:
-            found[place["keeper_id"], ""].append((place, last))
-    return found
+            records[place["keeper_id"], ""].append((place, last))
+    return records
 
 
-def _titles(found: list[tuple[Document, str]]) -> list[str]:
-    return [record["title"] for record, _ in found]
+def _titles(records: list[tuple[Document, str]]) -> list[str]:
+    return [record["title"] for record, _ in records]
 
 
 def _remind(
-    collection: str, found: list[tuple[Document, str]], told: Fact, context: Context
+    collection: str, records: list[tuple[Document, str]], event: Fact, context: Context
 ) -> None:
-    marks = {record["_id"]: mark for record, mark in found}
+    dates = {record["_id"]: day for record, day in records}
 
     def work(session: ClientSession) -> None:
-        context.store.cases.remind(collection, marks, told, session)
+        context.store.cases.remind(collection, dates, event, session)
 
     context.store.transaction(work)

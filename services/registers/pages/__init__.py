@@ -1,4 +1,4 @@
-"""The pages of the registers: one file a subject, thin: form → schema → operation or view."""
+"""HTML pages of the registers service, one module per topic."""
 
 from services.registers.cases import KINDS
 from services.registers.context import Context
@@ -19,7 +19,7 @@ from shared.pages import Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
-    """All pages of this service."""
+    """Build the service's page blueprints."""
     kinds = [
         pages(
             kind,

@@ -1,4 +1,4 @@
-"""What an office asks of a kind: coordinators tick fields and add their own, organisers read."""
+"""The form fields page, where coordinators hide or add fields. Read-only for organisers."""
 
 from flask import Response, request
 from marshmallow import fields, validate
@@ -22,43 +22,45 @@ class NewField(Input):
     choices = fields.List(Prose(max=50), load_default=list, validate=validate.Length(max=50))
 
 
-TITLE = Both("登记内容", "What is asked")
+TITLE = Both("登记内容", "Form fields")
 _REMOVED = (
-    "不再询问，已填的内容保留。要恢复，再增加同名的一项即可。",
-    "It is no longer asked; what was said stays. To ask again, add it by the same name.",
+    "字段已移除，已填内容保留。如需恢复，请添加同名字段。",
+    "Field removed. Existing values are kept. To restore it, add a field with the same name.",
 )
 
 
 def pages(path: str, kind: Kind, context: Context) -> Pages:
-    """``path``: of the kind's own pages under /desk."""
+    """Build the form fields route for the kind served at /desk/<path>."""
     routes = Pages(f"asked_{path}", __name__, url_prefix=f"/desk/{path}")
-    optional = [one for one in kind.asked if not (one.needed or one.filled or one.qualifies)]
+    optional = [
+        field for field in kind.asked if not (field.needed or field.filled or field.qualifies)
+    ]
 
     @routes.route("/asked", methods=["GET", "POST"])
     @allow("organiser")
     def asked() -> Response:
         home, by = home_of(context), current()
         lock_for_edit(f"{home['_id']}/{path}")
-        here = form_at(kind, home["path"], context)
-        left = [one.name for one in optional if one.name in here.without]
+        office_form = form_at(kind, home["path"], context)
+        hidden = [field.name for field in optional if field.name in office_form.without]
         ticked = EditForm(
-            {"fields": [one.name for one in optional if one.name not in left]}, "fields"
+            {"fields": [field.name for field in optional if field.name not in hidden]}, "fields"
         )
         added, removed = Form(name="own"), Form(name="remove")
         href = f"/desk/{path}/asked?organisation_id={home['_id']}"
         if request.method == "POST":
             by.must_reach("coordinator", home["path"])
         if ticked.sent:
-            gone = [one.name for one in optional if one.name not in ticked.list("fields")]
+            unticked = [field.name for field in optional if field.name not in ticked.list("fields")]
             forms = context.store.forms
-            if ticked.attempt(lambda: forms.leave_out(home["_id"], kind.collection, gone)):
-                return done(href, "已保存。", "It is saved.")
+            if ticked.attempt(lambda: forms.leave_out(home["_id"], kind.collection, unticked)):
+                return done(href, "已保存。", "Changes saved.")
         if removed.sent:
             context.store.forms.remove(home["_id"], kind.collection, removed.value("name"))
             return done(href, *_REMOVED)
         if added.sent and added.attempt(lambda: _add(added, kind, home, context)):
-            return done(href, "已增加。", "It is added.")
-        own = context.store.forms.of(kind.collection).get(home["_id"], {}).get("own", ())
+            return done(href, "已添加。", "Field added.")
+        custom = context.store.forms.of(kind.collection).get(home["_id"], {}).get("own", ())
         return show(
             "registers/asked.html",
             title=str(TITLE),
@@ -70,17 +72,17 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
             form=Form({"organisation_id": home["_id"]}),
             units=context.store.copies.choices(by.paths("organiser")),
             may_change=by.reaches("coordinator", home["path"]),
-            optional=[(one.name, t(*one.words)) for one in optional],
-            types=[(key, t(*said)) for key, said in TYPES.items()],
-            own=[(one, t(*TYPES[one.kind])) for one in here.own],
-            mine={one["name"] for one in own},
+            optional=[(field.name, t(*field.words)) for field in optional],
+            types=[(key, t(*labels)) for key, labels in TYPES.items()],
+            own=[(field, t(*TYPES[field.kind])) for field in office_form.own],
+            mine={field["name"] for field in custom},
         )
 
     return routes
 
 
 def _add(form: Form, kind: Kind, home: Document, context: Context) -> None:
-    typed = form.load(NewField())
+    data = form.load(NewField())
     add_field(
-        kind, home, typed["name"], typed["kind"], typed["choices"], by=current(), context=context
+        kind, home, data["name"], data["kind"], data["choices"], by=current(), context=context
     )

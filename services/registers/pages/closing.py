@@ -24,13 +24,13 @@ _CAME = (
     ("开展活动{}场", "{} session[s]"),
     ("受益{}人次", "{} [person|people] reached"),
     ("参与志愿者{}人", "{} volunteer[s]"),
-    ("服务{}小时", "{} hour[s] of service"),
+    ("服务{}小时", "{} hour[s] volunteered"),
 )
-"""What it came to, in the order of its figures; money has sentences of its own."""
+"""Clauses for the project's figures, in order. Money has separate sentences."""
 
 
 def pages(context: Context) -> Pages:
-    """One file a project; before it is closed it says how things stand."""
+    """Build the download route. For an open project, the report shows progress so far."""
     routes = Pages("closing", __name__, url_prefix="/desk/projects")
 
     @routes.get("/<string:key>/closing.docx")
@@ -39,22 +39,26 @@ def pages(context: Context) -> Pages:
         by = current()
         project = reading.one(PROJECTS, key, by=by, context=context)
         numbers = numbers_of(project, by=by, context=context)
-        held = sessions_of(project, by=by, context=context)
+        sessions = sessions_of(project, by=by, context=context)
         names = Names(PROJECTS, [project], context)
-        facts = [
-            (t(*one.words), cell_of(one, project.get(one.kept), names)) for one in PROJECTS.fields
+        details = [
+            (t(*field.words), cell_of(field, project.get(field.kept), names))
+            for field in PROJECTS.fields
         ]
         tables = [
             Table(
-                t("项目情况", "The project"),
-                [t("事项", "What"), t("内容", "How it is")],
-                [[label, cell] for label, cell in facts if cell not in (None, "")],
+                t("项目情况", "Project details"),
+                [t("事项", "Item"), t("内容", "Details")],
+                [[label, cell] for label, cell in details if cell not in (None, "")],
             ),
             *_budget(shares_of(project, numbers, context)),
             Table(
                 t("活动一览", "Activities"),
-                [t("日期", "Day"), t("活动", "Activity"), t("受益人次", "People reached")],
-                [[one["day"], one.get("title", ""), one.get("people", 0)] for one in held],
+                [t("日期", "Date"), t("活动", "Activity"), t("受益人次", "People reached")],
+                [
+                    [session["day"], session.get("title", ""), session.get("people", 0)]
+                    for session in sessions
+                ],
             ),
         ]
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
@@ -64,15 +68,15 @@ def pages(context: Context) -> Pages:
 
 
 def _budget(shares: list[Share]) -> list[Table]:
-    """What was planned and used, line by line, where the budget has lines."""
-    planned, used = sum(one.planned for one in shares), sum(one.used for one in shares)
-    heads = [t("科目", "Line"), t("预算（元）", "Planned (yuan)")]
-    heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Left (yuan)")]
+    """Return the table of planned and used amounts, if the budget has lines."""
+    planned, used = sum(share.planned for share in shares), sum(share.used for share in shares)
+    heads = [t("科目", "Budget line"), t("预算（元）", "Planned (yuan)")]
+    heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Remaining (yuan)")]
     rows: list[list[Cell]] = [
-        [one.name or t("其他", "Other"), one.planned, one.used, one.planned - one.used]
-        for one in [*shares, Share(t("合计", "Together"), planned, used)]
+        [share.name or t("其他", "Other"), share.planned, share.used, share.planned - share.used]
+        for share in [*shares, Share(t("合计", "Total"), planned, used)]
     ]
-    return [Table(t("预算执行情况", "The budget"), heads, rows)] if shares else []
+    return [Table(t("预算执行情况", "Budget usage"), heads, rows)] if shares else []
 
 
 def _number(value: float) -> str:
@@ -80,42 +84,47 @@ def _number(value: float) -> str:
 
 
 def _whole_day(day: str) -> str:
-    """As a paper says it that is read years later."""
-    found = date.fromisoformat(day)
-    return t(f"{found.year}年{found.month}月{found.day}日", f"{found.day} {found:%B %Y}")
+    """Format a date in full, including the year."""
+    parsed = date.fromisoformat(day)
+    return t(f"{parsed.year}年{parsed.month}月{parsed.day}日", f"{parsed.day} {parsed:%B %Y}")
 
 
 def _sentences(project: Record, numbers: list[Number]) -> list[str]:
-    """When, what for, what it came to, and the money beside the budget."""
+    """Write the paragraphs on the project's dates, purpose, results and spending."""
     first, last = (_whole_day(project[name]) for name in ("starts", "ends"))
-    *done, given, spent = numbers
-    said = [
-        t(zh, agree(en, one.value)).format(_number(one.value))
-        for one, (zh, en) in zip(done, _CAME, strict=True)
-        if one.value
+    *results, given, spent = numbers
+    clauses = [
+        t(zh, agree(en, result.value)).format(_number(result.value))
+        for result, (zh, en) in zip(results, _CAME, strict=True)
+        if result.value
     ]
     runs = "ran" if project["status"] == "done" else "runs"
-    found = [
+    sentences = [
         t(f"项目自{first}至{last}。", f"The project {runs} from {first} to {last}."),
         project["purpose"],
-        t("，", ", ").join(said) + t("。", ".") if said else "",
+        t("，", ", ").join(clauses) + t("。", ".") if clauses else "",
         *_money(given.value, spent.value, project["yuan"]),
     ]
-    return [one for one in found if one]
+    return [sentence for sentence in sentences if sentence]
 
 
 def _money(given: float, spent: float, budget: int | None) -> list[str]:
-    """What was given and spent, and what that leaves."""
-    money, found = given + spent, []
-    gifts, costs, whole = map(_number, (given, spent, money))
+    """Write the sentences on aid, expenses and the remaining budget."""
+    money, sentences = given + spent, []
+    gifts, costs, total = map(_number, (given, spent, money))
     if given:
-        zh = f"发放款物{gifts}元，支出{costs}元，合计{whole}元。"
-        found.append(t(zh, f"Given: {gifts} yuan; spent: {costs}; together {whole}."))
+        zh = f"发放款物{gifts}元，支出{costs}元，合计{total}元。"
+        sentences.append(
+            t(zh, f"Aid distributed: {gifts} yuan; expenses: {costs} yuan; total: {total} yuan.")
+        )
     elif spent:
-        found.append(t(f"支出{costs}元。", f"Spent: {costs} yuan."))
+        sentences.append(t(f"支出{costs}元。", f"Expenses: {costs} yuan."))
     if budget:
-        over = t("超支", "over by") if money > budget else t("结余", "left")
+        over = t("超支", "overspend") if money > budget else t("结余", "remaining")
         planned, rest = _number(budget), _number(abs(budget - money))
-        zh, en = f"预算{planned}元，{over}{rest}元。", f"Budget: {planned} yuan; {over} {rest}."
-        found.append(t(zh, en))
-    return found
+        zh, en = (
+            f"预算{planned}元，{over}{rest}元。",
+            f"Budget: {planned} yuan; {over}: {rest} yuan.",
+        )
+        sentences.append(t(zh, en))
+    return sentences

@@ -1,4 +1,4 @@
-"""/desk/figures: a figure opened, with the lines it is made of."""
+"""The drill-down page that lists the rows behind a figure (/desk/figures)."""
 
 from typing import Any
 
@@ -21,9 +21,9 @@ WHATS = {
     "honour": Both("荣誉", "Honours"),
     "team": Both("服务队", "Teams"),
     "organisation": Both("组织", "Organisations"),
-    "reported": Both("填报", "Reported"),
-    "place": Both("阵地", "Places"),
-    "spent": Both("项目支出", "Spent"),
+    "reported": Both("填报", "Reported figures"),
+    "place": Both("阵地", "Venues"),
+    "spent": Both("项目支出", "Project expenses"),
 }
 _PLACES = {
     "honour": "/office/records/honours/{id}",
@@ -33,11 +33,11 @@ _PLACES = {
     "team": "/office/teams/{id}",
     "organisation": "/office/organisations/{id}",
 }
-"""Where a line's record is; that of others is their activity."""
+"""The URL of each row type's source record. Other types link to their activity."""
 
 
 def pages(context: Context) -> Pages:
-    """The list behind a number."""
+    """Build the drill-down route."""
     routes = Pages("figures", __name__, url_prefix="/desk/figures")
 
     @routes.get("")
@@ -47,14 +47,14 @@ def pages(context: Context) -> Pages:
             args: dict[str, Any] = FigureArgs().load(filled(FigureArgs(), request.args))
         except ValidationError:
             raise NoSuchFigure from None
-        wanted, about = figure_of(args, current(), context)
-        found = about.page(wanted, args["cursor"], args["limit"])
+        definition, scope = figure_of(args, current(), context)
+        page = scope.page(definition, args["cursor"], args["limit"])
         return show(
-            "registers/figure.html", title=str(WHATS[args["what"]]), value=plain(found["value"]),
-            first=args["first"], last=args["last"], organisation=about.organisation["name"],
-            items=[{**one, "href": _href(one)} for one in found["items"]],
-            withheld=found["withheld"],
-            next_cursor=found["next_cursor"], back=("/desk/report", t("工作总结", "Work report")),
+            "registers/figure.html", title=str(WHATS[args["what"]]), value=plain(page["value"]),
+            first=args["first"], last=args["last"], organisation=scope.organisation["name"],
+            items=[{**row, "href": _href(row)} for row in page["items"]],
+            withheld=page["withheld"],
+            next_cursor=page["next_cursor"], back=("/desk/report", t("工作总结", "Work report")),
         )  # fmt: skip
 
     return routes

@@ -1,5 +1,4 @@
-"""/registers/parts/office: for the office's start page, the report that is to be handed in and how
-many applications are to be judged."""
+"""The office home page fragment that shows the work report due and applications to review."""
 
 from flask import Response
 
@@ -13,7 +12,7 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """Two lines at most."""
+    """Build the fragment's route."""
     routes = Pages("office_part", __name__, url_prefix="/registers/parts")
 
     @routes.get("/office")
@@ -24,8 +23,11 @@ def pages(context: Context) -> Pages:
         home = organisation_of(None, by, context=context)
         if due and context.store.reports.get(home, due.year, due.half)["sent"]:
             due = None
-        units = [one["_id"] for one in context.store.copies.within(by.paths("coordinator"))]
-        to_judge = context.store.cases.to_judge(units, by.volunteer_id)
+        organisation_ids = [
+            organisation["_id"]
+            for organisation in context.store.copies.within(by.paths("coordinator"))
+        ]
+        to_judge = context.store.cases.to_judge(organisation_ids, by.volunteer_id)
         if not (due or to_judge):
             return nothing()
         href = due and address_of(home["_id"], due.year, due.half)

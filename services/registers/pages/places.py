@@ -1,4 +1,4 @@
-"""Places for everybody: where they are, when they open, what is on; and the sign at the door."""
+"""Public venue pages (address, opening hours, activities) and the printable entrance sign."""
 
 from datetime import datetime
 from typing import Any
@@ -20,59 +20,70 @@ _MOST = 500
 
 
 def public(context: Context) -> Pages:
-    """What a passer-by sees who scans the sign."""
+    """Build the public venue list and detail routes."""
     routes = Pages("public_places", __name__, url_prefix="/places")
 
     @routes.get("")
     @allow("public")
     def places() -> Response:
-        some = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MOST)
+        venues = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MOST)
         return show(
-            "registers/places.html", title=t("阵地", "Places"), types=_types(),
-            places=sorted(some, key=lambda one: (one["organisation_path"], one["title"])),
-        )  # fmt: skip
+            "registers/places.html",
+            title=t("阵地", "Venues"),
+            types=_types(),
+            places=sorted(venues, key=lambda venue: (venue["organisation_path"], venue["title"])),
+        )
 
     @routes.get("/<string:key>")
     @allow("public")
     def place(key: str) -> Response:
-        one = found(PLACES, key, context)
+        venue = found(PLACES, key, context)
         return show(
-            "registers/place.html", title=one["title"], place=one, types=_types(),
-            point=position_of(one) if one["point"] else None, on=_on(one, context),
-            back=("/places", t("阵地", "Places")),
-        )  # fmt: skip
+            "registers/place.html",
+            title=venue["title"],
+            place=venue,
+            types=_types(),
+            point=position_of(venue) if venue["point"] else None,
+            on=_on(venue, context),
+            back=("/places", t("阵地", "Venues")),
+        )
 
     return routes
 
 
 def door(context: Context) -> Pages:
-    """The sign to print: its code leads to the place's public page, and checks nobody in."""
+    """Build the entrance sign route. Its QR code opens the public page; it is not for check-in."""
     routes = Pages("door", __name__, url_prefix="/desk/places")
 
     @routes.get("/<string:key>/door")
     @allow("organiser")
     def sign(key: str) -> Response:
-        one = reading.one(PLACES, key, by=current(), context=context)
+        venue = reading.one(PLACES, key, by=current(), context=context)
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(
-            "registers/door.html", title=one["title"], place=one, code=code.svg_data_uri(scale=10),
-            back=(f"/desk/places/{key}", one["title"]),
-        )  # fmt: skip
+            "registers/door.html",
+            title=venue["title"],
+            place=venue,
+            code=code.svg_data_uri(scale=10),
+            back=(f"/desk/places/{key}", venue["title"]),
+        )
 
     return routes
 
 
 def _types() -> dict[str, str]:
-    [field] = [one for one in PLACES.fields if one.name == "type"]
-    return {key: t(*said) for key, said in field.choices.items()}
+    [field] = [candidate for candidate in PLACES.fields if candidate.name == "type"]
+    return {key: t(*labels) for key, labels in field.choices.items()}
 
 
 def _on(place: Record, context: Context) -> list[dict[str, Any]]:
-    """What is on there now, and what comes."""
+    """List the venue's current and upcoming activities."""
     now = context.clock()
-    some = []
-    for one in context.store.activities.on_at(place["_id"], now):
-        shift = next_shift(one, instant(now))
+    activities = []
+    for activity in context.store.activities.on_at(place["_id"], now):
+        shift = next_shift(activity, instant(now))
         start, end = (datetime.fromisoformat(shift[name]) for name in ("start", "end"))
-        some.append({"id": one["_id"], "title": one["title"], "start": start, "end": end})
-    return [{**one, "now": one["start"] <= now} for one in some]
+        activities.append(
+            {"id": activity["_id"], "title": activity["title"], "start": start, "end": end}
+        )
+    return [{**activity, "now": activity["start"] <= now} for activity in activities]

@@ -1,4 +1,4 @@
-"""The plan of a year: what is to be done, how far it is, and the sheets made of it."""
+"""Work plan pages: items and progress, assignment, and the printable plan and assessment tables."""
 
 from datetime import date
 from itertools import groupby
@@ -28,7 +28,7 @@ _ENDS = ("first_month", "last_month")
 
 
 class Line(NamedTuple):
-    """An item as the page and the sheets show it."""
+    """A plan item's view model for the page and the tables."""
 
     item: Document
     progress: list[Progress]
@@ -37,7 +37,7 @@ class Line(NamedTuple):
 
 
 def pages(context: Context) -> Pages:
-    """The plan, copying it, and its two sheets."""
+    """Build the work plan routes."""
     routes = Pages("plan", __name__, url_prefix=HREF)
 
     @routes.get("")
@@ -54,18 +54,18 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def table(year: int) -> Response:
         home, lines = home_of(context), _lines(context, year)
-        found = _with_own(_table(lines, year, home["name"]), lines, home, context)
-        return sheet(found, f"plan-{year}", _back(year))
+        plan_table = _with_own(_table(lines, year, home["name"]), lines, home, context)
+        return sheet(plan_table, f"plan-{year}", _back(year))
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")
     def assessment(year: int) -> Response:
-        found = _assessment(_lines(context, year), year, home_of(context)["name"])
+        scores = _assessment(_lines(context, year), year, home_of(context)["name"])
         about = t(
-            "“建议得分”按完成比例算出，由人评定。",
-            "The proposed points follow from what was reached; people decide.",
+            "“建议得分”按完成比例计算，仅供评定参考。",
+            "Proposed points are based on completion rates and are for guidance only.",
         )
-        return sheet(found, f"assessment-{year}", _back(year), about=about)
+        return sheet(scores, f"assessment-{year}", _back(year), about=about)
 
     @routes.route("/items/<string:key>/hand-down", methods=["GET", "POST"])
     @allow("coordinator")
@@ -78,16 +78,16 @@ def pages(context: Context) -> Pages:
 def _hand_down(context: Context, key: str) -> Response:
     by, form = current(), Form()
     item = reading.one(TASKS, key, by=by, context=context)
-    chosen = form.list("organisation_ids")
-    if form.sent and form.attempt(lambda: hand_down(key, chosen, by=by, context=context)):
-        many = len(form.result)
+    selected = form.list("organisation_ids")
+    if form.sent and form.attempt(lambda: hand_down(key, selected, by=by, context=context)):
+        count = len(form.result)
         return done(
             f"/desk/tasks/{key}",
-            f"已下达给{many}个单位。",
-            agree(f"Handed down to {many} organisation[s].", many),
+            f"已下达给{count}个组织。",
+            agree(f"Assigned to {count} organisation[s].", count),
         )
     return show(
-        "registers/hand_down.html", title=t("下达工作", "Hand an item down"), form=form,
+        "registers/hand_down.html", title=t("下达工作", "Assign plan item"), form=form,
         status=form.status, item=item, below=below(item, context),
         back=(f"/desk/tasks/{key}", item["title"]),
     )  # fmt: skip
@@ -95,52 +95,52 @@ def _hand_down(context: Context, key: str) -> Response:
 
 def _plan(context: Context, year: int) -> Response:
     by, home = current(), home_of(context)
-    where = home["_id"]
-    form = Form({"organisation_id": where})
-    if form.sent and form.attempt(lambda: copy_plan(where, year, by=by, context=context)):
-        many = len(form.result)
+    organisation_id = home["_id"]
+    form = Form({"organisation_id": organisation_id})
+    if form.sent and form.attempt(lambda: copy_plan(organisation_id, year, by=by, context=context)):
+        count = len(form.result)
         return done(
-            _address(year, where),
-            f"已复制{many}项工作。",
-            agree(f"{many} item[s] [is|are] copied.", many),
+            _address(year, organisation_id),
+            f"已复制{count}项工作。",
+            agree(f"{count} item[s] copied.", count),
         )
     return show(
-        "registers/plan.html", title=t(f"{year}年工作计划", f"Plan of {year}"), year=year,
-        form=form, status=form.status, where=where, targets=TARGETS,
+        "registers/plan.html", title=t(f"{year}年工作计划", f"Work plan {year}"), year=year,
+        form=form, status=form.status, where=organisation_id, targets=TARGETS,
         units=context.store.copies.choices(by.paths("organiser")),
         chapters=_chapters(_lines(context, year)), may_copy=by.reaches("coordinator", home["path"]),
     )  # fmt: skip
 
 
-def _address(year: int, where: str) -> str:
-    return f"{HREF}/{year}?organisation_id={where}"
+def _address(year: int, organisation_id: str) -> str:
+    return f"{HREF}/{year}?organisation_id={organisation_id}"
 
 
 def _back(year: int) -> Back:
-    where = request.args.get("organisation_id", "")
-    return Back(_address(year, where), t(f"{year}年工作计划", f"Plan of {year}"))
+    organisation_id = request.args.get("organisation_id", "")
+    return Back(_address(year, organisation_id), t(f"{year}年工作计划", f"Work plan {year}"))
 
 
 def _lines(context: Context, year: int) -> list[Line]:
-    """By chapter and month."""
+    """Return the plan's rows, sorted by section and month."""
     home, by = home_of(context), current()
-    found = [
+    rows = [
         Line(
             item, progress, item["unit"] or home["name"],
             t(f"{item['first_month']}月至{item['last_month']}月", _months(item)),
         )
         for item, progress in plan_of(home, year, by=by, context=context)
     ]  # fmt: skip
-    return sorted(found, key=lambda one: in_order(one.item["chapter"]))
+    return sorted(rows, key=lambda row: in_order(row.item["chapter"]))
 
 
 def _chapters(lines: list[Line]) -> list[tuple[str, list[Line]]]:
-    """The lines of each."""
-    return [(name, [*some]) for name, some in groupby(lines, lambda one: one.item["chapter"])]
+    """Group the rows by section."""
+    return [(name, [*rows]) for name, rows in groupby(lines, lambda row: row.item["chapter"])]
 
 
 def _months(item: Document) -> str:
-    """March to November."""
+    """Format the item's months in English, like "March to November"."""
     first, last = (f"{date(item['year'], item[name], 1):%B}" for name in _ENDS)
     return first if first == last else f"{first} to {last}"
 
@@ -162,14 +162,14 @@ def _table(lines: list[Line], year: int, name: str) -> Table:
 
 
 def _with_own(table: Table, lines: list[Line], home: Document, context: Context) -> Table:
-    """With what the office asks besides about its items."""
-    own, names = form_at(TASKS, home["path"], context).own, Names(TASKS, (), context)
+    """Append the organisation's custom fields as columns."""
+    custom, names = form_at(TASKS, home["path"], context).own, Names(TASKS, (), context)
     cells = (
-        [cell_of(one, line.item.get("own", {}).get(one.name), names) for one in own]
+        [cell_of(field, line.item.get("own", {}).get(field.name), names) for field in custom]
         for line in lines
     )
-    rows = [[*row, *more] for row, more in zip(table.rows, cells, strict=True)]
-    return table._replace(heads=[*table.heads, *(one.name for one in own)], rows=rows)
+    rows = [[*row, *extra] for row, extra in zip(table.rows, cells, strict=True)]
+    return table._replace(heads=[*table.heads, *(field.name for field in custom)], rows=rows)
 
 
 def _assessment(lines: list[Line], year: int, name: str) -> Table:
@@ -191,10 +191,10 @@ def _assessment(lines: list[Line], year: int, name: str) -> Table:
     return Table(t(f"{name}{year}年目标管理考核表", f"{name}: assessment of {year}"), heads, rows)
 
 
-def _said(line: Line, what: str) -> str:
-    """40场，10000人次."""
-    found = []
-    for one in line.progress:
-        target, number = TARGETS[one.name], getattr(one, what)
-        found.append(t(f"{number}{target.unit}", f"{target.en}: {number}"))
-    return t("，", ", ").join(found)
+def _said(line: Line, attribute: str) -> str:
+    """Format an item's goals or reached values, like 40场，10000人次."""
+    parts = []
+    for progress in line.progress:
+        target, number = TARGETS[progress.name], getattr(progress, attribute)
+        parts.append(t(f"{number}{target.unit}", f"{target.en}: {number}"))
+    return t("，", ", ").join(parts)

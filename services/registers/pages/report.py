@@ -1,4 +1,4 @@
-"""/desk/report: the work report, as a coordinator reads, rewords, sends and downloads it."""
+"""Work report routes (/desk/report): view, edit, submit and download."""
 
 from datetime import date
 
@@ -23,7 +23,7 @@ class DueArgs(WhichArgs):
 
 
 def pages(context: Context) -> Pages:
-    """The report of a year, and the way to the one that is due."""
+    """Build the report routes, including the redirect to the current report."""
     routes = Pages("report", __name__, url_prefix="/desk/report")
 
     @routes.get("")
@@ -33,36 +33,37 @@ def pages(context: Context) -> Pages:
         year, half = due_of(context.today)
         if args["year"]:
             year, half = args["year"], args["half"]
-        where = organisation_of(args["organisation_id"], current(), context=context)
-        return redirect(address_of(where["_id"], year, half), 303)  # type: ignore[return-value]
+        organisation = organisation_of(args["organisation_id"], current(), context=context)
+        return redirect(address_of(organisation["_id"], year, half), 303)  # type: ignore[return-value]
 
     @routes.get("/<string:year>")
     @allow("coordinator")
     def report(year: str) -> Response:
         args = asked(ReportArgs())
-        found = report_of(year, args["half"], args["organisation_id"], context)
+        work_report = report_of(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
-            return as_file(found, args["format"])
-        return shown(found, Form(), context)
+            return as_file(work_report, args["format"])
+        return shown(work_report, Form(), context)
 
     @routes.post("/<string:year>")
     @allow("coordinator")
     def write(year: str) -> Response:
         args = asked(ReportArgs())
-        found = report_of(year, args["half"], args["organisation_id"], context)
-        lock_for_edit(found.key)
-        form = _submitted_form(found)
-        if form.attempt(lambda: _write(form, found, context)):
-            here = address_of(found.organisation["_id"], found.year, found.half)
-            return done(here, "已保存。", "It is saved.")
-        return shown(found, form, context)
+        work_report = report_of(year, args["half"], args["organisation_id"], context)
+        lock_for_edit(work_report.key)
+        form = _submitted_form(work_report)
+        if form.attempt(lambda: _write(form, work_report, context)):
+            url = address_of(work_report.organisation["_id"], work_report.year, work_report.half)
+            return done(url, "已保存。", "Changes saved.")
+        return shown(work_report, form, context)
 
     return routes
 
 
 def due_of(today: date) -> tuple[int, int | None]:
-    """Which report an office writes now: in January that of the past year, in summer that of the
-    first half."""
+    """Return the default (year, half): last year until February, the first half until August, then
+    this year.
+    """
     if today.month <= 2:
         return today.year - 1, None
     return today.year, 1 if today.month <= 8 else None
@@ -77,7 +78,7 @@ def _submitted_form(report: Report) -> Form:
 
 
 def _write(form: Form, report: Report, context: Context) -> None:
-    """What one of the page's forms asks for."""
+    """Submit, withdraw or edit the report, according to the posted form."""
     if form.name == "send":
         send(report, context)
     elif form.name == "take_back":

@@ -1,4 +1,4 @@
-"""What the page of a report shows."""
+"""Render the work report page."""
 
 from calendar import month_name
 from typing import Any
@@ -22,28 +22,40 @@ _YEARS = 8
 
 
 def address_of(organisation_id: str, year: int, half: int | None) -> str:
-    """The page of a report."""
-    more = f"&half={half}" if half else ""
-    return f"/desk/report/{year}?organisation_id={organisation_id}{more}"
+    """Return the URL of a report's page."""
+    half_param = f"&half={half}" if half else ""
+    return f"/desk/report/{year}?organisation_id={organisation_id}{half_param}"
 
 
 def shown(report: Report, form: Form, context: Context) -> Response:
-    """The whole page; ``form``: the one that was sent."""
-    spoken, sent = language(), report.made["sent"]
-    told = report.said(spoken) if sent else report.told(spoken)
+    """Render the page; ``form`` is the submitted form, if any."""
+    locale, sent = language(), report.made["sent"]
+    sentences = report.said(locale) if sent else report.told(locale)
     return show(
-        "registers/report.html", title=title_of(report, spoken), status=form.status, form=form,
-        **_choices(report, context), sent=sent, own=report.own, longest=LONGEST, plain=plain,
-        year=report.year, sentence_form=sentence_form, submitted=form.submitted.get("name"),
-        compared=report.compared, earlier=t(*(EARLIER if report.over else WHOLE_EARLIER)),
+        "registers/report.html",
+        title=title_of(report, locale),
+        status=form.status,
+        form=form,
+        **_choices(report, context),
+        sent=sent,
+        own=report.own,
+        longest=LONGEST,
+        plain=plain,
+        year=report.year,
+        sentence_form=sentence_form,
+        submitted=form.submitted.get("name"),
+        compared=report.compared,
+        earlier=t(*(EARLIER if report.over else WHOLE_EARLIER)),
         here=address_of(report.organisation["_id"], report.year, report.half),
-        sentences=[_sentence(one, report.before, spoken) for one in told if not one.get("left")],
-        left=[one for one in told if one.get("left")],
-        months=[{**one, "name": _month(one["name"])} for one in by_month(report)],
+        sentences=[
+            _sentence(row, report.before, locale) for row in sentences if not row.get("left")
+        ],
+        left=[row for row in sentences if row.get("left")],
+        months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
         organisations=by_unit(report),
-        columns=[(name, t(*words)) for name, words in COLUMNS.items()],
+        columns=[(name, t(*labels)) for name, labels in COLUMNS.items()],
         below=_below(report, context),
-    )  # fmt: skip
+    )
 
 
 def sentence_form(sentence: Plain, *, sent: bool = False) -> EditForm:
@@ -55,37 +67,37 @@ def _month(number: str) -> str:
 
 
 def _choices(report: Report, context: Context) -> Plain:
-    """Which other reports can be chosen."""
-    here = {"organisation_id": report.organisation["_id"], "year": report.year}
+    """Return the options of the organisation, year and period filters."""
+    selected = {"organisation_id": report.organisation["_id"], "year": report.year}
     years = range(context.today.year, context.today.year - _YEARS, -1)
-    halves = [("", t("全年", "The year")), (1, t("上半年", "First half"))]
+    halves = [("", t("全年", "Whole year")), (1, t("上半年", "First half"))]
     return {
-        "filter": Form({**here, "half": report.half or ""}),
+        "filter": Form({**selected, "half": report.half or ""}),
         "units": context.store.copies.choices(current().paths("coordinator")),
         "years": [(year, str(year)) for year in years],
         "halves": [*halves, (2, t("下半年", "Second half"))],
     }
 
 
-def _sentence(one: Plain, before: dict[str, Number], spoken: str) -> Plain:
-    """With the list of each figure as a page, and what it was a year before."""
+def _sentence(sentence: Plain, before: dict[str, Number], locale: str) -> Plain:
+    """Add each figure's drill-down link, source label and previous-year value to a sentence."""
     figures = {
         figure["name"]: {
             **figure,
             "unit": fitting(figure["unit"], figure["value"]),
             "href": page_of(figure["lines"]),
             "before": before[figure["name"]].value if figure["name"] in before else None,
-            "said": SOURCES[figure["source"]][1 if spoken == "en" else 0],
+            "said": SOURCES[figure["source"]][1 if locale == "en" else 0],
         }
-        for figure in one["figures"]
+        for figure in sentence["figures"]
     }
-    pieces = [{**piece, "figure": figures.get(piece["figure"])} for piece in one["pieces"]]
-    return {**one, "pieces": pieces, "figures": [*figures.values()]}
+    pieces = [{**piece, "figure": figures.get(piece["figure"])} for piece in sentence["pieces"]]
+    return {**sentence, "pieces": pieces, "figures": [*figures.values()]}
 
 
 def _below(report: Report, context: Context) -> list[tuple[str, str]]:
-    """Name and address of what the organisations below have sent."""
+    """Return (organisation name, URL) for each report submitted by a lower organisation."""
     path, year, half = report.organisation["path"], report.year, report.half
-    ids = [one["organisation_id"] for one in context.store.reports.sent_below(path, year, half)]
+    ids = [row["organisation_id"] for row in context.store.reports.sent_below(path, year, half)]
     names = context.store.copies.organisations(ids)
     return [(names[key]["name"], address_of(key, year, half)) for key in ids if key in names]

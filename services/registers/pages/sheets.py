@@ -1,4 +1,4 @@
-"""A table as people want it: on the page, printed, in Excel, in Word."""
+"""Serve a table as a printable page, an Excel file or a Word file."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -14,26 +14,25 @@ _WRITE: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sh
 
 
 class Back(NamedTuple):
-    """The way back from a sheet."""
+    """A page's back link."""
 
     href: str
     label: str
 
 
 def sheet(
-    table: Table, name: str, back: Back, template: str = "registers/sheet.html", **more: Any
+    table: Table, name: str, back: Back, template: str = "registers/sheet.html", **extra: Any
 ) -> Response:
-    """The page of a table, or the file that ``format`` in the address asks for; ``name``: what the
-    file is called."""
+    """Render the table, or download it as ``name`` if the ``format`` parameter is set."""
     kind = request.args.get("format", "")
     if kind not in _WRITE:
-        return show(template, title=table.title, table=table, back=back, **more)
+        return show(template, title=table.title, table=table, back=back, **extra)
     return download(_WRITE[kind](table), name, kind)
 
 
-def download(made: bytes, name: str, kind: str) -> Response:
-    """A file, kept by nobody on the way."""
-    answer = Response(made, mimetype=FILES[kind].mime)
-    answer.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
-    answer.headers["Cache-Control"] = "no-store"
-    return answer
+def download(content: bytes, name: str, kind: str) -> Response:
+    """Return an uncacheable file download."""
+    response = Response(content, mimetype=FILES[kind].mime)
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
+    response.headers["Cache-Control"] = "no-store"
+    return response

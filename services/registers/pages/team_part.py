@@ -1,4 +1,4 @@
-"""/registers/parts/teams/<id>: what a team did this year, for its page."""
+"""The page fragment with a team's statistics for this year."""
 
 from flask import Response
 
@@ -17,23 +17,23 @@ _SHOWN = FIGURES[:4]
 
 
 def pages(context: Context) -> Pages:
-    """A piece of the page on which the volunteers service shows the team's members."""
+    """Build the route of the fragment, which the volunteers service embeds in the team page."""
     routes = Pages("team_part", __name__, url_prefix="/registers/parts")
 
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
     def team(team_id: str) -> Response:
-        by, found = current(), context.store.copies.teams([team_id]).get(team_id)
-        if found is None or not by.reaches("coordinator", found["organisation_path"]):
-            raise OutOfScope  # a piece then is empty
-        everywhere = {"path": "/", "level": ""}  # a team also helps at what others hold
+        by, record = current(), context.store.copies.teams([team_id]).get(team_id)
+        if record is None or not by.reaches("coordinator", record["organisation_path"]):
+            raise OutOfScope  # the fragment then renders empty
+        everywhere = {"path": "/", "level": ""}  # include other organisations' activities
         period = period_of(context.today.year).until(context.today.isoformat())
-        asked = Asked(everywhere, period, by, context)
-        numbers = asked.naturals({one: one.figure(team_id) for one in _SHOWN})
-        said = [
-            (t(one.zh, one.en.capitalize()), exactly(number or 0, "", language()))
-            for one, number in numbers.items()
+        scope = Asked(everywhere, period, by, context)
+        numbers = scope.naturals({target: target.figure(team_id) for target in _SHOWN})
+        rows = [
+            (t(target.zh, target.en.capitalize()), exactly(number or 0, "", language()))
+            for target, number in numbers.items()
         ]
-        return fragment("registers/parts/team.html", numbers=said, year=context.today.year)
+        return fragment("registers/parts/team.html", numbers=rows, year=context.today.year)
 
     return routes

@@ -1,4 +1,4 @@
-"""Which organisation a page of the office is about."""
+"""Determine which organisation an office page shows."""
 
 from flask import request
 
@@ -9,12 +9,12 @@ from shared.web import current
 
 
 def home_of(context: Context) -> Document:
-    """The copy of the one asked for, where she works for it; else of the highest of hers.
+    """Return the requested organisation if it is in the caller's scope, else their highest one.
 
     Raises NoOrganisation.
     """
-    mine = context.store.copies.within(current().paths("organiser"))
-    if not mine:
+    in_scope = context.store.copies.within(current().paths("organiser"))
+    if not in_scope:
         raise NoOrganisation
-    wanted = [one for one in mine if one["_id"] == request.args.get("organisation_id")]
-    return min(wanted or mine, key=lambda one: (one["path"].count("/"), one["path"]))
+    requested = [row for row in in_scope if row["_id"] == request.args.get("organisation_id")]
+    return min(requested or in_scope, key=lambda row: (row["path"].count("/"), row["path"]))

@@ -1,4 +1,4 @@
-/* Printing a sheet; the browser's own menu does it too. */
+/* Show and enable the print button. */
 (function () {
   "use strict";
   var print = document.getElementById("print");

@@ -1,12 +1,11 @@
-/* What was changed in a form of the class "kept" and not saved is saved before another form is sent:
-   the page that follows would show it as it was. */
+/* Save edited forms of class "kept" before another form is submitted, so no edits are lost. */
 (function () {
   "use strict";
   if (!window.fetch || !window.FormData || !window.Promise) { return; }
   function changed(form) {
-    return [].some.call(form.elements, function (one) {
-      return one.type === "checkbox" ? one.checked !== one.defaultChecked
-        : one.type === "textarea" && one.value !== one.defaultValue;
+    return [].some.call(form.elements, function (field) {
+      return field.type === "checkbox" ? field.checked !== field.defaultChecked
+        : field.type === "textarea" && field.value !== field.defaultValue;
     });
   }
   function save(form) {
@@ -26,8 +25,8 @@
   }
   document.addEventListener("submit", function (event) {
     var form = event.target, button = event.submitter, name = document.createElement("input");
-    var others = [].filter.call(document.querySelectorAll("form.kept"), function (one) {
-      return one !== form && changed(one);
+    var others = [].filter.call(document.querySelectorAll("form.kept"), function (other) {
+      return other !== form && changed(other);
     });
     if (!others.length) { return; }
     function send(allSaved) {
@@ -39,8 +38,8 @@
       form.submit();
     }
     event.preventDefault();
-    others.reduce(function (before, one) {
-      return before.then(function (saved) { return saved && save(one); });
+    others.reduce(function (before, other) {
+      return before.then(function (saved) { return saved && save(other); });
     }, Promise.resolve(true)).then(send, send);
   });
 }());

@@ -1,4 +1,4 @@
-"""The only files that know this service's collections; one file for each group of them."""
+"""MongoDB access for the registers service, one module per group of collections."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -20,7 +20,7 @@ from services.registers.store.reports import Reports
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
-Found = TypeVar("Found")
+Result = TypeVar("Result")
 
 OUTBOXES = cases.OUTBOXES
 
@@ -42,9 +42,9 @@ class Store:
         self.reports = Reports(database)
 
     def prepare(self) -> None:
-        """Bring the database to this release's format. Repeatable."""
+        """Migrate the database to the current format. Idempotent."""
         migrate(self.database, FORMAT)
 
-    def transaction(self, work: Callable[[ClientSession], Found]) -> Found:
-        """All writes of ``work`` or none; see shared.storage.mongo.transaction."""
+    def transaction(self, work: Callable[[ClientSession], Result]) -> Result:
+        """Run ``work`` in a transaction; see shared.storage.mongo.transaction."""
         return transaction(self.database, work)

@@ -1,7 +1,7 @@
-"""The collection ``activities``: our copy of what activities tells, as far as figures need it.
+"""The ``activities`` collection: a replica of the activity fields that statistics need.
 
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
-belongings: what its figures count for besides itself (items of the plan, projects, a place, teams)
+belongings: ids of the linked plan items, projects, venue and teams
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -20,8 +20,8 @@ _KEPT = ("title", "status", "shifts", "revision")
 
 
 def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:
-    """The first one that is not over; there must be one."""
-    return min((one for one in activity["shifts"] if one["end"] > moment), key=_start)
+    """Return the earliest shift that has not ended. There must be one."""
+    return min((shift for shift in activity["shifts"] if shift["end"] > moment), key=_start)
 
 
 def _start(shift: Mapping[str, Any]) -> str:
@@ -29,7 +29,7 @@ def _start(shift: Mapping[str, Any]) -> str:
 
 
 class Activities:
-    """Each method is one round trip."""
+    """The activity replica. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -37,13 +37,13 @@ class Activities:
     def those(
         self, keys: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
-        found = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
-        return {row["_id"]: row for row in found}
+        rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
+        return {row["_id"]: row for row in rows}
 
     def put(
         self, states: Iterable[tuple[Mapping[str, Any], list[str]]], session: ClientSession
     ) -> None:
-        """Keep states with their belongings, whatever is here."""
+        """Store activities with their linked ids, overwriting any existing revision."""
         writes = []
         for state, belongings in states:
             row = {"_id": state["activity_id"], **{name: state[name] for name in _KEPT}}
@@ -52,20 +52,20 @@ class Activities:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
     def on_at(self, place_id: str, now: datetime) -> list[Document]:
-        """Published ones at a place that are on now or ahead, the next one first."""
+        """List a venue's current and upcoming published activities, soonest first."""
         moment = instant(now)
         query = {
             "belongings": place_id,
             "status": "published",
             "shifts.end": {"$gt": moment},
         }
-        found = self._rows.find(query, limit=50)
-        return sorted(found, key=lambda one: next_shift(one, moment)["start"])
+        rows = self._rows.find(query, limit=50)
+        return sorted(rows, key=lambda activity: next_shift(activity, moment)["start"])
 
     def belonging(self, keys: Sequence[str]) -> dict[str, list[str]]:
-        """To each plan item, project, place or team the ids of those that count for it."""
-        found: dict[str, list[str]] = {}
+        """Map each plan item, project, venue or team id to its activities' ids."""
+        activity_ids: dict[str, list[str]] = {}
         for row in self._rows.find({"belongings": {"$in": keys}}, {"belongings": 1}):
             for key in row["belongings"]:
-                found.setdefault(key, []).append(row["_id"])
-        return found
+                activity_ids.setdefault(key, []).append(row["_id"])
+        return activity_ids

@@ -1,4 +1,4 @@
-"""Our copies of what volunteers tells.
+"""Replicas of the volunteers service's people, organisations and teams.
 
 people         _id = volunteer_id, number, name, organisation_id, organisation_path, status,
                revision
@@ -15,12 +15,12 @@ from shared.storage.mongo import Db
 _PERSON = ("number", "name", "organisation_id", "organisation_path", "status")
 INDEXES = {
     **copies.INDEXES,
-    "people": [IndexModel([(one, ASCENDING)], name=one) for one in ("number", "name")],
+    "people": [IndexModel([(field, ASCENDING)], name=field) for field in ("number", "name")],
 }
 
 
 class Copies(copies.Copies):
-    """Those of all services."""
+    """The shared replicas, with the volunteer fields that this service needs."""
 
     missing = NoOrganisation
 

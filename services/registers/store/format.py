@@ -1,6 +1,6 @@
-"""The format of this service's database: its indexes, and the steps from earlier formats.
+"""Indexes and migrations of the registers database.
 
-CONTRIBUTING.md says how a step is added.
+See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.registers.store import activities, cases, copies, forms, layouts, lines, reports

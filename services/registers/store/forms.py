@@ -1,8 +1,8 @@
-"""The collection ``forms``: what offices ask about places, projects and the like.
+"""The ``forms`` collection: each organisation's hidden and custom fields per case kind.
 
-_id = made of organisation and kind; organisation_id, kind: the name of its collection,
-without [names of fields it does not ask; missing: as the organisation above says],
-own [{name, kind: of shared.fields, choices [text]}]: asked in it and below
+_id = derived from organisation and kind; organisation_id, kind: its collection name,
+without [hidden field names; inherited from the parent organisation if absent],
+own [{name, kind: a shared.fields type, choices [text]}]: custom fields, also for descendants
 """
 
 from collections.abc import Iterable, Mapping
@@ -19,28 +19,28 @@ INDEXES: Indexes = {COLLECTION: [IndexModel([("kind", ASCENDING)], name="kind")]
 
 
 class Forms:
-    """Each method is one round trip."""
+    """Form settings. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def of(self, kind: str) -> dict[str, Document]:
-        """By the organisation that says so."""
+        """Return a kind's form settings by organisation id."""
         return {row["organisation_id"]: row for row in self._rows.find({"kind": kind})}
 
     def leave_out(self, organisation_id: str, kind: str, names: Iterable[str]) -> None:
-        """It holds for the organisation and all below it that say nothing of their own."""
+        """Set the hidden fields for the organisation and descendants that do not override them."""
         self._change(organisation_id, kind, {"$set": {"without": [*names]}})
 
     def add(self, organisation_id: str, kind: str, field: Mapping[str, Any]) -> None:
-        """A field of its own."""
+        """Add a custom field."""
         self._change(organisation_id, kind, {"$push": {"own": dict(field)}})
 
     def remove(self, organisation_id: str, kind: str, name: str) -> None:
-        """One that is gone is gone."""
+        """Remove a custom field, if it exists."""
         self._change(organisation_id, kind, {"$pull": {"own": {"name": name}}})
 
     def _change(self, organisation_id: str, kind: str, change: Mapping[str, Any]) -> None:
         key = id_from("form", organisation_id, kind)
-        whose = {"organisation_id": organisation_id, "kind": kind}
-        self._rows.update_one({"_id": key}, {**change, "$setOnInsert": whose}, upsert=True)
+        owner = {"organisation_id": organisation_id, "kind": kind}
+        self._rows.update_one({"_id": key}, {**change, "$setOnInsert": owner}, upsert=True)

@@ -1,6 +1,6 @@
-"""The collection ``honours``: what the lines of honours don't say, as registers name it.
+"""The ``honours`` collection: text for the honours register, which fact rows do not hold.
 
-_id = honour_id, title, unit (who gave it)
+_id = honour_id, title, unit (the awarding body)
 """
 
 from collections.abc import Iterable, Mapping
@@ -11,18 +11,20 @@ from shared.storage.mongo import Db, Document
 
 
 class Honours:
-    """Each method is one round trip."""
+    """Honour titles and awarding bodies. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database["honours"]
 
     def keep(self, awarded: Iterable[Mapping[str, str]]) -> None:
-        """Their data, as events tell it: it never changes."""
+        """Store the honours from event data. These fields never change."""
         writes = [
             ReplaceOne(
-                {"_id": one["honour_id"]}, {"title": one["title"], "unit": one["unit"]}, upsert=True
+                {"_id": honour["honour_id"]},
+                {"title": honour["title"], "unit": honour["unit"]},
+                upsert=True,
             )
-            for one in awarded
+            for honour in awarded
         ]
         if writes:
             self._rows.bulk_write(writes, ordered=False)

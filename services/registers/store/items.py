@@ -1,7 +1,4 @@
-"""What activities belong to, as reports tell of it: items of the plan and projects.
-
-They are cases of their own (collections ``tasks`` and ``projects``); here only titles are read.
-"""
+"""Read the titles of plan items and projects for the work report."""
 
 from collections.abc import Iterable
 
@@ -12,20 +9,20 @@ from shared.storage.mongo import Db, Document
 
 
 class Items:
-    """Each method is one round trip: _id and title of an organisation's own ones."""
+    """Queries for the _id and title of an organisation's own plan items and projects."""
 
     def __init__(self, database: Db) -> None:
         self._tasks, self._projects = database["tasks"], database["projects"]
 
     def planned(self, organisation_id: str, year: int) -> Iterable[Document]:
-        """Items of the plan of a year, as it goes through the months."""
+        """List a year's plan items by start month."""
         query = {"organisation_id": organisation_id, "year": year, "status": {"$ne": "void"}}
         return self._tasks.find(query, {"title": 1}).sort(
             [("first_month", ASCENDING), ("_id", ASCENDING)]
         )
 
     def projects(self, organisation_id: str, period: Period) -> Iterable[Document]:
-        """Projects that were under way at some time of the period."""
+        """List the projects that overlap the period."""
         query = {
             "organisation_id": organisation_id,
             "status": {"$ne": "void"},

@@ -1,7 +1,7 @@
-"""The collection ``layouts``: registers with an office's own columns.
+"""The ``layouts`` collection: custom column layouts for registers.
 
-_id = made of organisation, register and name; organisation_id, register, name,
-heads [{head: as the office calls a column, column: of the register, "" where none matches}]
+_id = derived from organisation, register and name; organisation_id, register, name,
+heads [{head: the custom heading, column: the register's column, or "" if none matches}]
 """
 
 from collections.abc import Iterable, Sequence
@@ -16,13 +16,13 @@ INDEXES = {COLLECTION: [IndexModel([("organisation_id", ASCENDING)], name="organ
 
 
 class Layouts:
-    """Each method is one round trip."""
+    """Custom layouts. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def of(self, organisation_ids: Iterable[str]) -> list[Document]:
-        """Those of any of these organisations, by name."""
+        """List these organisations' layouts, sorted by name."""
         query = {"organisation_id": {"$in": [*organisation_ids]}}
         return list(self._rows.find(query).sort("name", ASCENDING))
 
@@ -32,7 +32,7 @@ class Layouts:
     def save(
         self, organisation_id: str, register: str, name: str, heads: Sequence[Document]
     ) -> Document:
-        """What had the name before is replaced."""
+        """Save a layout, replacing any with the same name."""
         key = id_from("layout", organisation_id, register, name)
         layout: Document = {"_id": key, "organisation_id": organisation_id, "register": register}
         layout |= {"name": name, "heads": list(heads)}
@@ -40,5 +40,5 @@ class Layouts:
         return layout
 
     def delete(self, key: str) -> None:
-        """One that is gone is gone."""
+        """Delete a layout, if it exists."""
         self._rows.delete_one({"_id": key})

@@ -1,12 +1,12 @@
-"""The collection ``lines`` (domain/lines), and what is summed of it as it is written:
+"""The fact rows (collection ``lines``, see domain/lines) and the rollups written with them.
 
-months  _id = what|kind|path|day; what, kind, path, day (the first of a month), rows, people,
-        minutes, fen: their sums
-halves  _id = what|path|day|who; what, path, day (the first of a half-year), who, rows: who was
-        there at all
+months  _id = what|kind|path|day; what, kind, path, day (first of the month), and the sums
+        rows, people, minutes, fen
+halves  _id = what|path|day|who; what, path, day (first of the half-year), who, rows;
+        used to count distinct people
 
-A year of a county has 184,000 presences, but 10,000 sums of months. Of what is AHEAD there are few,
-and it is asked by the day.
+A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions and courses are
+few and are queried by day, so they have no rollups.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,7 +25,7 @@ from shared.storage.mongo import Db, Document
 
 COLLECTION = "lines"
 _NO_ROOM = 292
-"""MongoDB's code for a query that would need the disk."""
+"""MongoDB's error code for a query that exceeds the memory limit."""
 _NEWEST = [("day", DESCENDING), ("_id", DESCENDING)]
 _ASKED = [(name, ASCENDING) for name in ("what", "day", "path")]
 INDEXES = {
@@ -33,8 +33,8 @@ INDEXES = {
         IndexModel([("ids", ASCENDING), *_NEWEST], name="ids"),
         IndexModel([("what", ASCENDING), *_NEWEST], name="newest"),
         IndexModel([("path", ASCENDING)], name="path"),
-        # Figures are read in these alone: sums of what is AHEAD, different people of a kind, and
-        # what is held for an item of the plan or a project.
+        # Covering indexes for session and course sums, distinct people by kind, and the sessions of
+        # a plan item or project.
         IndexModel([*_ASKED, ("people", ASCENDING), ("fen", ASCENDING)], name="day"),
         IndexModel(
             [(name, ASCENDING) for name in ("what", "kind", "day", "path", "who")], name="kind"
@@ -59,32 +59,34 @@ def only_readable(match: Document, own_paths: list[str]) -> Document:
 
 
 class Lines:
-    """What is written within a transaction, and the two questions to it."""
+    """Transactional writes and aggregate queries for fact rows."""
 
     def __init__(self, database: Db) -> None:
-        self._of = {name: database[name] for name in (COLLECTION, MONTHS, HALVES)}
+        self._collections = {name: database[name] for name in (COLLECTION, MONTHS, HALVES)}
         self._moves = Moves(database)
 
     def those(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
-        """Lines as they stand, by id."""
-        found = self._of[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
-        return {line["_id"]: line for line in found}
+        """Return the stored rows by id."""
+        rows = self._collections[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
+        return {line["_id"]: line for line in rows}
 
-    def at(self, path: str, most: int, session: ClientSession) -> dict[str, Line]:
-        """Some of those that count for an organisation itself, by id."""
-        found = self._of[COLLECTION].find({"path": path}, limit=most, session=session)
-        return {line["_id"]: line for line in found}
+    def at(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:
+        """Return a batch of the rows at exactly this path, by id."""
+        rows = self._collections[COLLECTION].find({"path": path}, limit=limit, session=session)
+        return {line["_id"]: line for line in rows}
 
     def put(
         self, before: Mapping[str, Line], after: Mapping[str, Line | None], session: ClientSession
     ) -> int:
-        """Write what differs, None: the line is gone; and bring the sums along. Returns how many
-        differ: a line also does whose organisation has moved."""
-        placed = self._moves.placed(after, session)
-        changed = {key: new for key, new in placed.items() if new != before.get(key)}
+        """Write changed rows (None deletes) and update the rollups.
+
+        Returns the number changed, including rows whose organisation has moved.
+        """
+        relocated = self._moves.placed(after, session)
+        changed = {key: new for key, new in relocated.items() if new != before.get(key)}
         if not changed:
             return 0
-        self._of[COLLECTION].bulk_write(
+        self._collections[COLLECTION].bulk_write(
             [
                 DeleteOne({"_id": key}) if new is None else ReplaceOne({"_id": key}, new, True)
                 for key, new in changed.items()
@@ -92,92 +94,99 @@ class Lines:
             ordered=False,
             session=session,
         )
-        for name, some in sums_of((before.get(key) for key in changed), changed.values()).items():
-            self._bring(name, some, session)
+        for name, deltas in sums_of((before.get(key) for key in changed), changed.values()).items():
+            self._bring(name, deltas, session)
         return len(changed)
 
     def _bring(self, name: str, sums: Mapping[str, Document], session: ClientSession) -> None:
         writes = [
-            UpdateOne({"_id": key}, {"$inc": one["sums"], "$setOnInsert": one["of"]}, upsert=True)
-            for key, one in sorted(sums.items())
-            if any(one["sums"].values())
+            UpdateOne(
+                {"_id": key}, {"$inc": delta["sums"], "$setOnInsert": delta["of"]}, upsert=True
+            )
+            for key, delta in sorted(sums.items())
+            if any(delta["sums"].values())
         ]
         if writes:
-            self._of[name].bulk_write(writes, session=session)
+            self._collections[name].bulk_write(writes, session=session)
             empty = {"_id": {"$in": [*sums]}, "rows": 0}
-            self._of[name].delete_many(empty, session=session)
+            self._collections[name].delete_many(empty, session=session)
 
     def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
-        """The number; ``sums``: where domain.figures.summed says it can be read."""
-        how, _, field = figure.take.partition(":")
-        rows: Any = value_of(field) if how == "sum" else "$rows" if sums else 1
-        steps: list[Document] = [{"$match": match}]
-        if how == "different":
-            steps += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]
+        """Compute a figure, from the rollup collection ``sums`` if one is given."""
+        aggregate, _, field = figure.take.partition(":")
+        rows: Any = value_of(field) if aggregate == "sum" else "$rows" if sums else 1
+        pipeline: list[Document] = [{"$match": match}]
+        if aggregate == "different":
+            pipeline += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]
         else:
-            steps += [{"$group": {"_id": None, "n": {"$sum": rows}}}]
-        found = next(iter(self._grouped(sums or COLLECTION, steps)), {"n": 0})
-        return int(found["n"])
+            pipeline += [{"$group": {"_id": None, "n": {"$sum": rows}}}]
+        result = next(iter(self._grouped(sums or COLLECTION, pipeline)), {"n": 0})
+        return int(result["n"])
 
     def belonging(
-        self, wanted: Mapping[str, Document], today: str, *, also: Iterable[str] = ()
+        self, filters: Mapping[str, Document], today: str, *, also: Iterable[str] = ()
     ) -> dict[str, list[Document]]:
-        """To each key the sums of the lines that match, as domain.belonging has them, in one round
-        trip; ``also``: goods, who."""
+        """Sum the rows matching each key's filter, in one round trip.
+
+        ``also`` adds the optional aggregates "goods" and "who".
+        """
         kinds = {"what": "$what", "ahead": {"$gt": ["$day", today]}}
-        more = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
+        optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
         sums: Document = {name: {"$sum": f"${name}"} for name in SUMS}
-        sums |= {name: more[name] for name in also} | {"rows": {"$sum": 1}}
-        found: dict[str, list[Document]] = {key: [] for key in wanted}
+        sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
+        results: dict[str, list[Document]] = {key: [] for key in filters}
         first, *rest = [
             [
                 {"$match": match},
                 {"$group": {"_id": kinds, **sums}},
                 {"$set": {"key": {"$literal": key}}},
             ]
-            for key, match in wanted.items()
+            for key, match in filters.items()
         ]
-        steps = [{"$unionWith": {"coll": COLLECTION, "pipeline": one}} for one in rest]
-        for row in self._grouped(COLLECTION, [*first, *steps]):
-            found[row["key"]].append(row)
-        return found
+        pipeline = [{"$unionWith": {"coll": COLLECTION, "pipeline": branch}} for branch in rest]
+        for row in self._grouped(COLLECTION, [*first, *pipeline]):
+            results[row["key"]].append(row)
+        return results
 
-    def _grouped(self, name: str, steps: list[Document]) -> list[Document]:
-        """In memory, where there is room: MongoDB 8 else writes groups of a few thousand rows to
-        the disk, which takes eight times as long."""
+    def _grouped(self, name: str, pipeline: list[Document]) -> list[Document]:
+        """Aggregate in memory where possible.
+
+        Otherwise MongoDB 8 spills groups of a few thousand rows to disk, which is eight times
+        slower.
+        """
         try:
-            return list(self._of[name].aggregate(steps, allowDiskUse=False))
+            return list(self._collections[name].aggregate(pipeline, allowDiskUse=False))
         except OperationFailure as error:
             if error.code != _NO_ROOM:
                 raise
-            return list(self._of[name].aggregate(steps, allowDiskUse=True))
+            return list(self._collections[name].aggregate(pipeline, allowDiskUse=True))
 
     def last_days(self, keys: Iterable[str]) -> dict[str, str]:
-        """The last day on which something is held of what belongs to each id; none: not at all."""
-        wanted = {"ids": {"$in": [*keys]}}
-        steps: list[Document] = [
-            {"$match": {**wanted, "what": {"$in": ["session", "course"]}}},
+        """Return the latest session or course date for each linked id that has one."""
+        id_filter = {"ids": {"$in": [*keys]}}
+        pipeline: list[Document] = [
+            {"$match": {**id_filter, "what": {"$in": ["session", "course"]}}},
             {"$unwind": "$ids"},
-            {"$match": wanted},
+            {"$match": id_filter},
             {"$group": {"_id": "$ids", "day": {"$max": "$day"}}},
         ]
-        return {row["_id"]: row["day"] for row in self._grouped(COLLECTION, steps)}
+        return {row["_id"]: row["day"] for row in self._grouped(COLLECTION, pipeline)}
 
     def held(self, keys: Iterable[str], first: str, last: str) -> dict[str, dict[str, int]]:
-        """The sessions of what belongs to each id between two days, and the people they reached."""
-        wanted = {"ids": {"$in": [*keys]}}
+        """Return the sessions and people reached in a date range for each linked id."""
+        id_filter = {"ids": {"$in": [*keys]}}
         sums = {"sessions": {"$sum": 1}, "people": {"$sum": "$people"}}
-        steps: list[Document] = [
-            {"$match": {**wanted, "what": "session", "day": {"$gte": first, "$lte": last}}},
+        pipeline: list[Document] = [
+            {"$match": {**id_filter, "what": "session", "day": {"$gte": first, "$lte": last}}},
             {"$unwind": "$ids"},
-            {"$match": wanted},
+            {"$match": id_filter},
             {"$group": {"_id": "$ids", **sums}},
         ]
-        return {row.pop("_id"): row for row in self._grouped(COLLECTION, steps)}
+        return {row.pop("_id"): row for row in self._grouped(COLLECTION, pipeline)}
 
     def came(self, what: str, activity_ids: Iterable[str]) -> dict[tuple[str, str], int]:
-        """How many came, by activity and day; ``what``: presence or learner."""
-        steps: list[Document] = [
+        """Count attendances by (activity, day); ``what`` is "presence" or "learner"."""
+        pipeline: list[Document] = [
             {"$match": {"ids": {"$in": [*activity_ids]}, "what": what}},
             {
                 "$group": {
@@ -186,22 +195,24 @@ class Lines:
                 }
             },
         ]
-        found = self._grouped(COLLECTION, steps)
-        return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in found}
+        rows = self._grouped(COLLECTION, pipeline)
+        return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
 
     def spread(self, match: Document, over: str, *, summed: bool) -> list[Document]:
-        """Sums by month or by ``path``, as ``over`` says; ``summed``: of whole months."""
+        """Sum rows by month or path (``over``); ``summed`` reads the monthly rollup."""
         by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
         sums: Document = {name: {"$sum": f"${name}"} for name in SUMS}
         group = {"_id": by, "rows": {"$sum": "$rows" if summed else 1}, **sums}
-        steps: list[Document] = [{"$match": match}, {"$group": group}]
-        found = self._grouped(MONTHS if summed else COLLECTION, steps)
-        return [{over: row.pop("_id"), **row} for row in found]
+        pipeline: list[Document] = [{"$match": match}, {"$group": group}]
+        rows = self._grouped(MONTHS if summed else COLLECTION, pipeline)
+        return [{over: row.pop("_id"), **row} for row in rows]
 
-    def page(self, match: Document, after: tuple[str, str] | None, most: int) -> list[Line]:
-        """The lines of a figure, the latest first; ``after``: day and id of the last one had."""
+    def page(self, match: Document, after: tuple[str, str] | None, limit: int) -> list[Line]:
+        """Return matching rows, newest first, following the (day, id) in ``after``."""
         if after:
             day, key = after
             earlier = [{"day": {"$lt": day}}, {"day": day, "_id": {"$lt": key}}]
             match = {"$and": [match, {"$or": earlier}]}
-        return list(self._of[COLLECTION].find(match, {"parts": 0}, limit=most).sort(_NEWEST))
+        return list(
+            self._collections[COLLECTION].find(match, {"parts": 0}, limit=limit).sort(_NEWEST)
+        )

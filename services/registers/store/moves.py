@@ -1,5 +1,4 @@
-"""Organisations move in the tree: what was counted or recorded for one belongs where it stands now,
-as in the hour bank."""
+"""Keep stored paths current when an organisation moves in the tree, as the hours service does."""
 
 from collections.abc import Iterable, Mapping
 
@@ -9,41 +8,43 @@ from services.registers.domain.lines import Line, home_of
 from shared.storage.mongo import Db
 
 FIELDS = {"lines": "path"}
-"""Where the path stands; in all other collections it is organisation_path."""
+"""The path field by collection; the default is organisation_path."""
 
 
 class Moves:
-    """Each method is one round trip, or two."""
+    """Queries and updates for outdated organisation paths."""
 
     def __init__(self, database: Db) -> None:
         self._database = database
 
     def now(self, paths: Iterable[str], session: ClientSession | None = None) -> dict[str, str]:
-        """To each path that of its organisation as it stands now; of who is not known the same."""
-        homes = {path: home_of(path) for path in paths}
-        wanted = {"_id": {"$in": [*set(homes.values())]}}
-        found = self._database["organisations"].find(wanted, {"path": 1}, session=session)
-        known = {row["_id"]: str(row["path"]) for row in found if "path" in row}
-        return {path: known.get(home, path) for path, home in homes.items()}
+        """Map each path to its organisation's current path, or to itself if that is unknown."""
+        ids = {path: home_of(path) for path in paths}
+        query = {"_id": {"$in": [*set(ids.values())]}}
+        rows = self._database["organisations"].find(query, {"path": 1}, session=session)
+        current = {row["_id"]: str(row["path"]) for row in rows if "path" in row}
+        return {path: current.get(key, path) for path, key in ids.items()}
 
     def placed(
         self, lines: Mapping[str, Line | None], session: ClientSession
     ) -> dict[str, Line | None]:
-        """Lines where their organisations stand now; one that counts nothing may have no path."""
-        now = self.now({one["path"] for one in lines.values() if one and "path" in one}, session)
+        """Return the fact rows with current paths. An uncounted row may have no path."""
+        current = self.now(
+            {row["path"] for row in lines.values() if row and "path" in row}, session
+        )
         return {
-            key: {**one, "path": now[one["path"]]} if one and "path" in one else one
-            for key, one in lines.items()
+            key: {**row, "path": current[row["path"]]} if row and "path" in row else row
+            for key, row in lines.items()
         }
 
     def strayed(self, collection: str) -> dict[str, str]:
-        """Paths at which something stands though their organisation has left, and where it is."""
+        """Map each outdated path in a collection to the current one."""
         field = FIELDS.get(collection, "organisation_path")
         paths = [path for path in self._database[collection].distinct(field) if path]
-        return {path: now for path, now in self.now(paths).items() if now != path}
+        return {path: new_path for path, new_path in self.now(paths).items() if new_path != path}
 
-    def bring(self, collection: str, path: str, now: str) -> int:
-        """Give records their new path; how many."""
-        change = {"$set": {"organisation_path": now}}
-        found = self._database[collection].update_many({"organisation_path": path}, change)
-        return found.modified_count
+    def bring(self, collection: str, path: str, new_path: str) -> int:
+        """Update the records at a path and return their count."""
+        change = {"$set": {"organisation_path": new_path}}
+        result = self._database[collection].update_many({"organisation_path": path}, change)
+        return result.modified_count

@@ -1,13 +1,14 @@
-"""What people made of work reports: the collection ``reports``. Without a record a report is as it
-makes itself.
+"""The ``reports`` collection: edits and submissions of work reports.
 
-_id    made of organisation, year and half; organisation_id, organisation_path, year, half (None: it
-       is about the whole year)
-texts  {sentence: {zh: pieces, en: pieces}}: reworded ones (domain/report/wording.py)
-own    names of sentences that somebody added; left: of those that are left out
-sent   None, or what it said then: {at, by, sentences as domain/report/telling.py makes them, months
-       and organisations as views/spread.py does}
-commands: by which commands it was written (shared/storage/repeats.py)
+A report with no record is generated entirely from the data.
+
+_id    derived from organisation, year and half
+organisation_id, organisation_path, year, half (None for the whole year)
+texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (domain/report/wording.py)
+own    names of added sentences
+left   names of excluded sentences
+sent   None, or the submitted snapshot: {at, by, sentences, months, organisations}
+commands  recent command ids, for idempotency
 """
 
 from collections.abc import Iterable
@@ -24,7 +25,7 @@ INDEXES = {COLLECTION: [IndexModel([("year", ASCENDING), ("half", ASCENDING)], n
 
 
 class Reports:
-    """Each method is one round trip."""
+    """Stored work reports. Each query is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -36,12 +37,12 @@ class Reports:
         half: int | None,
         session: ClientSession | None = None,
     ) -> Document:
-        """The record, or a blank one."""
+        """Return the stored record, or a blank one."""
         blank = self.blank(organisation, year, half)
         return self._rows.find_one({"_id": blank["_id"]}, session=session) or blank
 
     def blank(self, organisation: Document, year: int, half: int | None) -> Document:
-        """One of which nobody has made anything."""
+        """Return the record of an unedited report."""
         return {
             "_id": id_from("report", organisation["_id"], str(year), str(half or "")),
             "organisation_id": organisation["_id"],
@@ -59,7 +60,7 @@ class Reports:
         self._rows.replace_one({"_id": report["_id"]}, report, upsert=True, session=session)
 
     def sent_below(self, path: str, year: int, half: int | None) -> Iterable[Document]:
-        """Those that organisations below this one have sent: organisation_id and ``sent.at``."""
+        """List organisation_id and ``sent.at`` of the reports submitted by descendants."""
         below = {"organisation_path": {"$ne": path}, "$or": within("organisation_path", [path])}
         query = {"year": year, "half": half, "sent": {"$ne": None}, **below}
         fields = {"organisation_id": 1, "sent.at": 1}

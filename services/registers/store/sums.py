@@ -1,4 +1,4 @@
-"""What the sums of lines change by as lines are written (store/lines.py)."""
+"""Compute the changes to the monthly and half-year rollups when fact rows are written."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -13,22 +13,21 @@ MONTHS, HALVES = "months", "halves"
 def sums_of(
     before: Iterable[Line | None], after: Iterable[Line | None]
 ) -> dict[str, dict[str, Document]]:
-    """What the sums change by, {of, sums} by collection and id, where these lines stood and those
-    stand now."""
-    found: dict[str, dict[str, Document]] = {MONTHS: {}, HALVES: {}}
+    """Return the deltas from ``before`` to ``after`` as {of, sums}, by collection and id."""
+    deltas: dict[str, dict[str, Document]] = {MONTHS: {}, HALVES: {}}
     for sign, lines in ((-1, before), (1, after)):
         for line in lines:
-            _add(found, line, sign)
-    return found
+            _add(deltas, line, sign)
+    return deltas
 
 
 def _add(sums: dict[str, dict[str, Document]], line: Line | None, sign: int) -> None:
-    """Put a line to its sums, or take it away."""
+    """Add a row to the deltas (sign 1) or subtract it (sign -1)."""
     if not line or line.get("what", AHEAD[0]) in AHEAD:
         return
     month = line["day"][:7]
-    of = {name: line[name] for name in ("what", "kind", "path")}
-    _sum(sums[MONTHS], {**of, "day": f"{month}-01"}, {
+    dimensions = {name: line[name] for name in ("what", "kind", "path")}
+    _sum(sums[MONTHS], {**dimensions, "day": f"{month}-01"}, {
         "rows": sign, **{name: sign * line.get(name, 0) for name in SUMS}
     })  # fmt: skip
     if who := line.get("who"):
@@ -37,15 +36,17 @@ def _add(sums: dict[str, dict[str, Document]], line: Line | None, sign: int) -> 
         _sum(sums[HALVES], {**where, "day": half, "who": who}, {"rows": sign})
 
 
-def _sum(some: dict[str, Document], of: Document, more: Document) -> None:
-    found = some.setdefault("|".join(of.values()), {"of": of, "sums": dict.fromkeys(more, 0)})
-    for name, number in more.items():
-        found["sums"][name] += number
+def _sum(deltas: dict[str, Document], dimensions: Document, amounts: Document) -> None:
+    delta = deltas.setdefault(
+        "|".join(dimensions.values()), {"of": dimensions, "sums": dict.fromkeys(amounts, 0)}
+    )
+    for name, number in amounts.items():
+        delta["sums"][name] += number
 
 
 def value_of(field: str) -> Any:
-    """A word for goods may hold any sign."""
-    name, _, word = field.partition(".")
-    if not word:
+    """Return the aggregation expression for a field. A goods name may contain any character."""
+    name, _, goods_name = field.partition(".")
+    if not goods_name:
         return f"${name}"
-    return {"$getField": {"field": {"$literal": word}, "input": f"${name}"}}
+    return {"$getField": {"field": {"$literal": goods_name}, "input": f"${name}"}}

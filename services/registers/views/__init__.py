@@ -1,1 +1,1 @@
-"""Reads: a query → plain data."""
+"""Read-only queries of the registers service."""

@@ -1,4 +1,4 @@
-"""A figure, and the lines it is made of."""
+"""Compute figures and list their fact rows, applying the privacy rules."""
 
 import re
 from collections import defaultdict
@@ -21,15 +21,15 @@ from shared.storage.mongo import Document
 Plain = dict[str, Any]
 Name = TypeVar("Name")
 Belongings = Mapping[str, list[str]]
-"""To an id all ids whose lines count for it."""
+"""For each id, all ids whose rows count towards it."""
 _SETS = re.compile("sum:goods[.]|different:")
-"""Figures that ask for more than sums."""
+"""Aggregates that need more than numeric sums."""
 _SHOWN = ("what", "kind", "day", "until", "people", "minutes", "fen", "goods", "level")
 
 
 @dataclass(frozen=True)
 class Asked:
-    """Who asks, about which organisation (its copy) and when."""
+    """The organisation, period and caller for which figures are computed."""
 
     organisation: Document
     period: Period
@@ -37,65 +37,68 @@ class Asked:
     context: Context
 
     def natural(self, figure: Figure) -> float | None:
-        """What it comes to, as people say it; None: so few that it would point at somebody whom the
-        reader may not see."""
+        """Compute a figure in display units, or None if it is suppressed for this caller."""
         return self._natural(figure, self._count(figure))
 
     def naturals(self, figures: Mapping[Name, Figure]) -> dict[Name, float | None]:
-        """The same of many, by what they are called. Those with an id, of what activities belong
-        to, take a few questions together, however many they are."""
-        together = {name: one for name, one in figures.items() if is_of_belongings(one)}
-        sums = self.gathered([*together.values()])
+        """Compute several figures by name. Figures of linked ids are batched into a few queries."""
+        batched = {name: figure for name, figure in figures.items() if is_of_belongings(figure)}
+        sums = self.gathered([*batched.values()])
         return {
             name: self._natural(
-                one, number(one, sums[one.of["ids"]]) if name in together else self._count(one)
+                figure,
+                number(figure, sums[figure.of["ids"]]) if name in batched else self._count(figure),
             )
-            for name, one in figures.items()
+            for name, figure in figures.items()
         }
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
-        """To each id the words for what was handed out at what belongs to it, most of it first."""
-        found = self._sums(AHEAD, keys, ["goods"]) if keys else {}
+        """Return the names of the goods distributed for each id, largest quantity first."""
+        sums_by_id = self._sums(AHEAD, keys, ["goods"]) if keys else {}
         return {
-            key: tuple(sorted(words, key=lambda word: (-words[word], word)))
-            for key, words in ((key, goods_of(sums)) for key, sums in found.items())
+            key: tuple(sorted(totals, key=lambda name: (-totals[name], name)))
+            for key, totals in ((key, goods_of(sums)) for key, sums in sums_by_id.items())
         }
 
-    def _natural(self, figure: Figure, found: float) -> float | None:
-        if self.hides(figure, found):
+    def _natural(self, figure: Figure, value: float) -> float | None:
+        if self.hides(figure, value):
             return None
         if figure.share:
-            whole = self._count(WHOLES[figure.share])
-            if found and self.hides(WHOLES[figure.share], whole):
+            denominator = self._count(WHOLES[figure.share])
+            if value and self.hides(WHOLES[figure.share], denominator):
                 return None
-            found = 100 * found / whole if whole else 0
-        return figure.natural(found)
+            value = 100 * value / denominator if denominator else 0
+        return figure.natural(value)
 
-    def hides(self, figure: Figure, found: float) -> bool:
-        """Whether so few would point at somebody whom the reader may not see."""
-        level, fewest = self.organisation["level"], self.context.settings.fewest
-        few = is_closed(figure) and points_at_somebody(found, level, fewest)
-        return few and not self._at_home()
+    def hides(self, figure: Figure, value: float) -> bool:
+        """Check whether the value must be suppressed because it could identify people."""
+        level, threshold = self.organisation["level"], self.context.settings.fewest
+        identifying = is_closed(figure) and points_at_somebody(value, level, threshold)
+        return identifying and not self._at_home()
 
     def gathered(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
-        """To each id of these figures the sums that count for it, as domain.belonging has them."""
-        found: dict[str, list[Sums]] = defaultdict(list)
-        for held in (True, False):
-            some = [one for one in figures if (one.of["what"] in AHEAD) is held]
-            if some:
-                whats = AHEAD if held else tuple({one.of["what"] for one in some})
-                also = {"goods" if held else "who" for one in some if _SETS.match(one.take)}
-                for key, sums in self._sums(whats, {one.of["ids"] for one in some}, also).items():
-                    found[key] += sums
-        return found
+        """Fetch the grouped sums that these figures need, by linked id."""
+        sums_by_id: dict[str, list[Sums]] = defaultdict(list)
+        for scheduled in (True, False):
+            batch = [figure for figure in figures if (figure.of["what"] in AHEAD) is scheduled]
+            if batch:
+                row_types = AHEAD if scheduled else tuple({figure.of["what"] for figure in batch})
+                also = {
+                    "goods" if scheduled else "who" for figure in batch if _SETS.match(figure.take)
+                }
+                for key, sums in self._sums(
+                    row_types, {figure.of["ids"] for figure in batch}, also
+                ).items():
+                    sums_by_id[key] += sums
+        return sums_by_id
 
     def _sums(
-        self, whats: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
+        self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
     ) -> Mapping[str, Sequence[Sums]]:
-        belongings = belongings_of(Figure(of={"what": whats, "ids": tuple(keys)}), self.context)
-        wanted = {
+        belongings = belongings_of(Figure(of={"what": row_types, "ids": tuple(keys)}), self.context)
+        filters = {
             key: filter_of(
-                Figure(of={"what": whats, "ids": key}),
+                Figure(of={"what": row_types, "ids": key}),
                 self.period,
                 self.organisation["path"],
                 {key: ids},
@@ -103,7 +106,7 @@ class Asked:
             for key, ids in belongings.items()
         }
         today = self.context.today.isoformat()
-        return self.context.store.lines.belonging(wanted, today, also=also)
+        return self.context.store.lines.belonging(filters, today, also=also)
 
     def page(self, figure: Figure, cursor: str | None, limit: int) -> Plain:
         """Return the value and a page of the rows that the caller may read, newest first.
@@ -113,13 +116,13 @@ class Asked:
         if is_closed(figure) and not self._at_home():
             raise OnlyTheDesk
         after = _last_of(cursor) if cursor else None
-        found = self.context.store.lines.page(self._readable(figure), after, limit + 1)
-        items, more = found[:limit], len(found) > limit
-        further = paging.encode([items[-1]["day"], items[-1]["_id"]]) if more else None
+        rows = self.context.store.lines.page(self._readable(figure), after, limit + 1)
+        items, has_more = rows[:limit], len(rows) > limit
+        next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None
         return {
             "value": self.natural(figure),
             "items": self._said(items),
-            "next_cursor": further,
+            "next_cursor": next_cursor,
             "withheld": self._withheld(figure),
         }
 
@@ -146,7 +149,7 @@ class Asked:
         return filter_of(figure, self.period, self.organisation["path"], belongings)
 
     def _said(self, lines: list[Document]) -> list[Plain]:
-        """With the name of each organisation and, where there is one, of the activity."""
+        """Serialise fact rows, adding the organisation's name and any activity title."""
         units = self.context.store.copies.organisations({home_of(line["path"]) for line in lines})
         activities = self.context.store.activities.those(
             {line["ids"][0] for line in lines if line["ids"]}
@@ -165,21 +168,26 @@ class Asked:
 
 
 def belongings_of(figure: Figure, context: Context) -> Belongings:
-    """Items handed down from an id count for it too, and the activities of all. What is held names
-    itself what it belongs to."""
-    keys, whats = (_all(figure.of.get(name, ())) for name in ("ids", "what"))
+    """Expand each of the figure's ids to its assigned plan items and their activities.
+
+    Session and course rows carry their links themselves, so they need no activity ids.
+    """
+    keys, row_types = (_all(figure.of.get(name, ())) for name in ("ids", "what"))
     if not keys:
         return {}
-    handed = context.store.cases.handed_down(keys)
-    found = {key: [key, *handed.get(key, ())] for key in keys}
-    if {*whats} <= {*AHEAD}:
-        return found
+    assigned = context.store.cases.handed_down(keys)
+    expanded = {key: [key, *assigned.get(key, ())] for key in keys}
+    if {*row_types} <= {*AHEAD}:
+        return expanded
     activities = context.store.activities.belonging(
-        [one for some in found.values() for one in some]
+        [key for ids in expanded.values() for key in ids]
     )
     return {
-        key: [*own, *(one for some in own for one in activities.get(some, ()))]
-        for key, own in found.items()
+        key: [
+            *item_ids,
+            *(activity_id for item_id in item_ids for activity_id in activities.get(item_id, ())),
+        ]
+        for key, item_ids in expanded.items()
     }
 
 
@@ -187,24 +195,24 @@ def _all(value: Any) -> tuple[str, ...]:
     return value if isinstance(value, tuple) else (value,)
 
 
-def address_of(figure: Figure, asked: Asked) -> str:
-    """Where a figure's own list is."""
-    words = {"take": figure.take, **figure.of, "when": figure.when}
-    words |= {"share": figure.share} if figure.share else {}
-    period = {"first": asked.period.first, "last": max(asked.period)}
+def address_of(figure: Figure, scope: Asked) -> str:
+    """Return the API URL that lists a figure's rows."""
+    params = {"take": figure.take, **figure.of, "when": figure.when}
+    params |= {"share": figure.share} if figure.share else {}
+    period = {"first": scope.period.first, "last": max(scope.period)}
     return "/api/v1/figures?" + urlencode(
-        {**words, **period, "organisation_id": asked.organisation["_id"]}
+        {**params, **period, "organisation_id": scope.organisation["_id"]}
     )
 
 
-def page_of(address: str) -> str:
-    """Where people see the list that programs read there."""
-    return address.replace("/api/v1/", "/desk/", 1)
+def page_of(url: str) -> str:
+    """Convert a figure's API URL to its page URL."""
+    return url.replace("/api/v1/", "/desk/", 1)
 
 
 def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> Plain:
-    found = activities.get(line["ids"][0]) if line["ids"] else None
-    return {"activity_id": found["_id"], "title": found["title"]} if found else {}
+    activity = activities.get(line["ids"][0]) if line["ids"] else None
+    return {"activity_id": activity["_id"], "title": activity["title"]} if activity else {}
 
 
 def _last_of(cursor: str) -> tuple[str, str]:

@@ -1,4 +1,4 @@
-"""Which organisation somebody asks about."""
+"""Resolve and authorise the organisation named in a request."""
 
 from services.registers.context import Context
 from services.registers.domain.refusals import NoOrganisation
@@ -9,17 +9,17 @@ from shared.storage.mongo import Document
 def organisation_of(
     organisation_id: str | None, by: Identity, *, context: Context, role: str = "coordinator"
 ) -> Document:
-    """The copy of an organisation for which the reader has this role; None: the highest of hers.
+    """Return the organisation if the caller has ``role`` there; None selects their highest one.
 
     Raises NoOrganisation, OutOfScope.
     """
     if organisation_id is None:
-        mine = context.store.copies.within(by.paths(role))
-        if not mine:
+        in_scope = context.store.copies.within(by.paths(role))
+        if not in_scope:
             raise NoOrganisation
-        return min(mine, key=lambda one: (one["path"].count("/"), one["path"]))
-    found = context.store.copies.organisation(organisation_id)
-    if found is None:
+        return min(in_scope, key=lambda row: (row["path"].count("/"), row["path"]))
+    organisation = context.store.copies.organisation(organisation_id)
+    if organisation is None:
         raise NoOrganisation(field="organisation_id")
-    by.must_reach(role, found["path"])
-    return found
+    by.must_reach(role, organisation["path"])
+    return organisation

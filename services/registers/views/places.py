@@ -1,4 +1,4 @@
-"""What was held at places, whoever held it."""
+"""Venue usage statistics, across all organising bodies."""
 
 from collections.abc import Sequence
 
@@ -10,6 +10,6 @@ USE = {name: TARGETS[name] for name in ("sessions", "people")}
 
 
 def use_of(keys: Sequence[str], period: Period, *, context: Context) -> dict[str, dict[str, int]]:
-    """To each place the figures of USE, until today."""
-    held = context.store.lines.held(keys, *period.until(context.today.isoformat()))
-    return {key: held.get(key, dict.fromkeys(USE, 0)) for key in keys}
+    """Return each venue's sessions and people reached in the period, up to today."""
+    totals = context.store.lines.held(keys, *period.until(context.today.isoformat()))
+    return {key: totals.get(key, dict.fromkeys(USE, 0)) for key in keys}

@@ -1,4 +1,4 @@
-"""What a project came to, by the lines of what belongs to it."""
+"""Compute a project's results, budget usage and sessions."""
 
 from typing import Any, NamedTuple
 
@@ -15,7 +15,7 @@ _MOST = 500
 
 
 class Number(NamedTuple):
-    """``lines``: where the list behind it is."""
+    """A project's result figure; ``lines`` is the URL of its drill-down page."""
 
     target: Target
     value: float
@@ -23,17 +23,17 @@ class Number(NamedTuple):
 
 
 def numbers_of(project: Record, *, by: Identity, context: Context) -> list[Number]:
-    """In the order of FIGURES."""
-    asked = _asked(project, by, context)
+    """Return the project's results in the order of FIGURES."""
+    scope = _asked(project, by, context)
     figures = {target: target.figure(project["_id"]) for target in FIGURES}
     return [
-        Number(target, value or 0, page_of(address_of(figures[target], asked)))
-        for target, value in asked.naturals(figures).items()
+        Number(target, value or 0, page_of(address_of(figures[target], scope)))
+        for target, value in scope.naturals(figures).items()
     ]
 
 
 class Share(NamedTuple):
-    """A line of the budget beside what was used of it; without a name: the rest of both."""
+    """A budget line's planned and used amounts. An empty name means the unallocated remainder."""
 
     name: str
     planned: int
@@ -41,21 +41,21 @@ class Share(NamedTuple):
 
 
 def shares_of(project: Record, numbers: list[Number], context: Context) -> list[Share]:
-    """None where the budget has no lines."""
+    """Return the usage of each budget line, or [] if the budget has no lines."""
     lines = lines_of(project)
     if not lines:
         return []
     last = min(project["ends"], context.today.isoformat())
     spent = context.store.cases.spent(project["_id"], project["starts"], last)
-    found = [Share(name, yuan, spent.get(name, 0)) for name, yuan in lines.items()]
+    usage = [Share(name, yuan, spent.get(name, 0)) for name, yuan in lines.items()]
     *_, given, paid = numbers
-    used = round(given.value + paid.value - sum(one.used for one in found), 2)
+    used = round(given.value + paid.value - sum(line.used for line in usage), 2)
     rest = Share("", project["yuan"] - sum(lines.values()), used)
-    return [*found, rest] if rest.planned or rest.used else found
+    return [*usage, rest] if rest.planned or rest.used else usage
 
 
 def sessions_of(project: Record, *, by: Identity, context: Context) -> list[dict[str, Any]]:
-    """Its latest 500 sessions, the first one first."""
+    """Return the project's latest 500 sessions in date order."""
     figure = Figure(of={"what": "session", "ids": project["_id"]})
     items: list[dict[str, Any]] = _asked(project, by, context).page(figure, None, _MOST)["items"]
     return items[::-1]

@@ -1,4 +1,4 @@
-"""The work report of an organisation, with last year beside it."""
+"""Assemble an organisation's work report, with a comparison to the previous year."""
 
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -17,12 +17,12 @@ from shared.storage.mongo import Document
 
 Plain = dict[str, Any]
 _MEANT_FROM = 10
-"""In a text of one's own a smaller number may mean anything."""
+"""Smaller numbers in an added sentence are not linked, as they could match by chance."""
 
 
 @dataclass(frozen=True)
 class Report:
-    """One report as somebody reads it: of an organisation (its copy), a year, or half of one."""
+    """An organisation's annual or half-year work report, as seen by one caller."""
 
     organisation: Document
     year: int
@@ -37,10 +37,10 @@ class Report:
 
     @cached_property
     def made(self) -> Document:
-        """What its coordinators made of it; the organisations above see that once it is sent."""
-        reports, which = self.context.store.reports, (self.organisation, self.year, self.half)
-        found = reports.get(*which)
-        return found if self.own or found["sent"] else reports.blank(*which)
+        """Return the stored edits. Parent organisations see them only after submission."""
+        reports, key = self.context.store.reports, (self.organisation, self.year, self.half)
+        record = reports.get(*key)
+        return record if self.own or record["sent"] else reports.blank(*key)
 
     @property
     def key(self) -> str:
@@ -48,18 +48,18 @@ class Report:
 
     @property
     def own(self) -> bool:
-        """Whether its reader writes it."""
+        """Check whether the caller is a coordinator of this very organisation."""
         return self.organisation["path"] in self.by.paths("coordinator")
 
     @cached_property
     def sentences(self) -> list[Sentence]:
         items, home = self.context.store.items, self.organisation["_id"]
         plan = list(items.planned(home, self.year))
-        goods = self.asked.goods([one["_id"] for one in plan])
-        planned = [yearly.of_item(one["_id"], one["title"], goods[one["_id"]]) for one in plan]
+        goods = self.asked.goods([item["_id"] for item in plan])
+        planned = [yearly.of_item(item["_id"], item["title"], goods[item["_id"]]) for item in plan]
         projects = [
-            yearly.of_project(one["_id"], one["title"])
-            for one in items.projects(home, self.asked.period)
+            yearly.of_project(item["_id"], item["title"])
+            for item in items.projects(home, self.asked.period)
         ]
         return [*yearly.FIRST, *planned, *projects, *yearly.AFTER_THE_PLAN]
 
@@ -72,29 +72,34 @@ class Report:
         return self._numbers(self.asked)
 
     def told(self, language: str) -> list[Plain]:
-        """Its sentences as they read now: {name, text, pieces, reworded, left, figures}."""
-        fewest, made = self.context.settings.fewest, self.made
-        found = told(self.sentences, self.numbers, made, language, fewest)
+        """Render all sentences from live data: {name, text, pieces, reworded, left, figures}."""
+        threshold, record = self.context.settings.fewest, self.made
+        rendered = told(self.sentences, self.numbers, record, language, threshold)
         return [
-            {**one, "left": one["name"] in made["left"], "figures": self._figures(one, language)}
-            for one in found
+            {
+                **sentence,
+                "left": sentence["name"] in record["left"],
+                "figures": self._figures(sentence, language),
+            }
+            for sentence in rendered
         ]
 
     def said(self, language: str) -> list[Plain]:
-        """What stands in the report: where it was sent, what it said then, each figure with what it
-        comes to ``now``."""
+        """Return the sentences included in the report.
+
+        For a submitted report these are the snapshot, with each figure's current value in ``now``.
+        """
         if not self.made["sent"]:
-            return [one for one in self.told(language) if not one["left"]]
-        kept = self.made["sent"]["sentences"][language]
+            return [sentence for sentence in self.told(language) if not sentence["left"]]
+        snapshot = self.made["sent"]["sentences"][language]
         return [
-            {**one, "figures": [self._now(figure) for figure in one["figures"]]}
-            for one in (self._from_here(one, language) for one in kept)
+            {**sentence, "figures": [self._now(figure) for figure in sentence["figures"]]}
+            for sentence in (self._from_here(sentence, language) for sentence in snapshot)
         ]
 
     def _from_here(self, sentence: Plain, language: str) -> Plain:
-        """A sentence that was sent, without numbers that hide from this reader: who sent it saw
-        them."""
-        values = {one["name"]: one["value"] or 0 for one in sentence["figures"]}
+        """Suppress the numbers in a submitted sentence that this caller may not see."""
+        values = {figure["name"]: figure["value"] or 0 for figure in sentence["figures"]}
         hidden = {
             name: Number(None, "")
             for name, value in values.items()
@@ -105,70 +110,74 @@ class Report:
         # A rate would give the hidden numbers away: 66.67 % is two of three.
         rates = (name for name in values if name in self.figures and self.figures[name][0].share)
         hidden |= {name: Number(None, "%") for name in rates}
-        fewest = self.context.settings.fewest
+        threshold = self.context.settings.fewest
         pieces = [
-            {**piece, "text": wording.said_of(piece, hidden, language, fewest)}
+            {**piece, "text": wording.said_of(piece, hidden, language, threshold)}
             if piece["figure"] in hidden
             else piece
             for piece in sentence["pieces"]
         ]
         figures = [
-            {**one, "value": None} if one["name"] in hidden else one for one in sentence["figures"]
+            {**figure, "value": None} if figure["name"] in hidden else figure
+            for figure in sentence["figures"]
         ]
-        text = "".join(one["text"] for one in pieces)
+        text = "".join(piece["text"] for piece in pieces)
         return {**sentence, "text": text, "pieces": pieces, "figures": figures}
 
     def pieces(self, name: str | None, text: str, *, rounded: bool = False) -> list[Piece]:
-        """A typed text with the figures in it: of a new sentence, those of the whole report; none
-        where it says what the sentence says by itself. Raises NoSuchSentence.
+        """Link the figures in entered text; an added sentence may use any of the report's figures.
+
+        Returns [] if the text equals the generated sentence. Raises NoSuchSentence.
         """
         if name is None or name in self.made["own"]:
             return wording.pieces_of(text, self.numbers, _MEANT_FROM)
-        own = {key: one for key, one in self.numbers.items() if key.startswith(f"{name}.")}
-        if not own:
+        numbers = {
+            key: number for key, number in self.numbers.items() if key.startswith(f"{name}.")
+        }
+        if not numbers:
             raise NoSuchSentence
         if rounded:
-            return wording.rounded(wording.pieces_of(text, own))
-        return [] if text in self._usual(name) else wording.pieces_of(text, own)
+            return wording.rounded(wording.pieces_of(text, numbers))
+        return [] if text in self._usual(name) else wording.pieces_of(text, numbers)
 
     def _usual(self, name: str) -> set[str]:
-        """What a sentence says by itself, in both languages."""
-        fewest, plain = self.context.settings.fewest, {**self.made, "texts": {}}
-        found = [
-            one
+        """Return a sentence's generated text in both languages."""
+        threshold, unedited = self.context.settings.fewest, {**self.made, "texts": {}}
+        rendered = [
+            sentence
             for language in ("zh", "en")
-            for one in told(self.sentences, self.numbers, plain, language, fewest)
+            for sentence in told(self.sentences, self.numbers, unedited, language, threshold)
         ]
-        return {one["text"] for one in found if one["name"] == name}
+        return {sentence["text"] for sentence in rendered if sentence["name"] == name}
 
     @cached_property
     def before(self) -> dict[str, Number]:
-        """The figures of the same time a year before."""
+        """Return the figures for the same period of the previous year."""
         return self._numbers(replace(self.asked, period=self.asked.period.year_before))
 
     @property
     def over(self) -> bool:
-        """Whether its time has passed: until then it stands beside more than has been possible."""
+        """Check whether the period has ended, so that the comparison is like for like."""
         return self.asked.period.last <= self.context.today.isoformat()
 
     @property
     def compared(self) -> bool:
-        """Whether there was anything a year before."""
+        """Check whether the previous year has any data to compare with."""
         return any(number.value for number in self.before.values())
 
-    def _until_today(self, asked: Asked) -> Asked:
-        """For what lies ahead and has its lines already."""
-        return replace(asked, period=asked.period.until(self.context.today.isoformat()))
+    def _until_today(self, scope: Asked) -> Asked:
+        """Cut the scope off at today, to exclude scheduled activities."""
+        return replace(scope, period=scope.period.until(self.context.today.isoformat()))
 
-    def _numbers(self, asked: Asked) -> dict[str, Number]:
+    def _numbers(self, scope: Asked) -> dict[str, Number]:
         figures = {name: figure for name, (figure, _) in self.figures.items()}
-        ahead = {name: one for name, one in figures.items() if one.of["what"] in AHEAD}
-        rest = {name: one for name, one in figures.items() if name not in ahead}
-        found = {**asked.naturals(rest), **self._until_today(asked).naturals(ahead)}
-        return {name: Number(found[name], unit) for name, (_, unit) in self.figures.items()}
+        scheduled = {name: figure for name, figure in figures.items() if figure.of["what"] in AHEAD}
+        rest = {name: figure for name, figure in figures.items() if name not in scheduled}
+        values = {**scope.naturals(rest), **self._until_today(scope).naturals(scheduled)}
+        return {name: Number(values[name], unit) for name, (_, unit) in self.figures.items()}
 
     def _figures(self, sentence: Plain, language: str) -> list[Plain]:
-        names = [one["figure"] for one in sentence["pieces"] if one["figure"] in self.figures]
+        names = [piece["figure"] for piece in sentence["pieces"] if piece["figure"] in self.figures]
         return [
             {
                 "name": name,
@@ -181,8 +190,8 @@ class Report:
         ]
 
     def _address(self, figure: Figure) -> str:
-        held = figure.of["what"] in AHEAD
-        return address_of(figure, self._until_today(self.asked) if held else self.asked)
+        scheduled = figure.of["what"] in AHEAD
+        return address_of(figure, self._until_today(self.asked) if scheduled else self.asked)
 
     def _now(self, figure: Plain) -> Plain:
         now = self.numbers.get(figure["name"])

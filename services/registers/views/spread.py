@@ -1,5 +1,7 @@
-"""The year by month and by organisation, with the year before beside it. No ranking: months come in
-their order, organisations as they stand in the tree."""
+"""Break a report down by month and by organisation, alongside the previous year.
+
+Rows are in calendar or tree order and are deliberately not ranked.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -18,55 +20,57 @@ COLUMNS = {
 
 
 def by_month(report: Report) -> list[Plain]:
-    """{name: "5", now, before} of each month in which something was done; ``now`` and ``before`` as
-    COLUMNS has them; of a report that was sent as they were then."""
-    if (kept := _sent(report, "months")) is not None:
-        return kept
-    spread = _spread(report, "month", lambda month: str(int(month[5:])))
-    return [{"name": name, **spread[name]} for name in sorted(spread, key=int)]
+    """Return {name: "5", now, before} for each active month, with values keyed by COLUMNS.
+
+    A submitted report returns its snapshot.
+    """
+    if (snapshot := _sent(report, "months")) is not None:
+        return snapshot
+    totals = _spread(report, "month", lambda month: str(int(month[5:])))
+    return [{"name": name, **totals[name]} for name in sorted(totals, key=int)]
 
 
 def by_unit(report: Report) -> list[Plain]:
-    """The same of this organisation itself and of each right below it, with all below that."""
-    if (kept := _sent(report, "organisations")) is not None:
-        return kept
-    here = report.organisation["path"]
-    names = {one["path"]: one["name"] for one in report.context.store.copies.within([here])}
-    depth = here.count("/") + 1
+    """Return {name, now, before} for the organisation itself and for each child's subtree."""
+    if (snapshot := _sent(report, "organisations")) is not None:
+        return snapshot
+    root = report.organisation["path"]
+    names = {row["path"]: row["name"] for row in report.context.store.copies.within([root])}
+    depth = root.count("/") + 1
 
     def child(path: str) -> str:
-        """Where what was done at ``path`` is shown."""
+        """Return the path of the table row that ``path`` rolls up into."""
         return "/".join(["", *path.strip("/").split("/")[: depth - 1], ""])
 
-    spread = _spread(report, "path", child)
-    return [{"name": names[path], **spread[path]} for path in names if path in spread]
+    totals = _spread(report, "path", child)
+    return [{"name": names[path], **totals[path]} for path in names if path in totals]
 
 
 def spread_of(report: Report) -> dict[str, list[Plain]]:
-    """Both, to be kept with a report that is sent."""
+    """Return both breakdowns, for the snapshot of a submitted report."""
     return {"months": by_month(report), "organisations": by_unit(report)}
 
 
 def _sent(report: Report, name: str) -> list[Plain] | None:
-    """None: it was not sent, or before these were kept."""
-    found: list[Plain] | None = (report.made["sent"] or {}).get(name)
-    return found
+    """Return a stored breakdown, or None if not submitted or submitted by an older release."""
+    rows: list[Plain] | None = (report.made["sent"] or {}).get(name)
+    return rows
 
 
 def _spread(report: Report, over: str, name_of: Callable[[str], str]) -> dict[str, Plain]:
-    found: dict[str, Plain] = defaultdict(lambda: {"now": _nothing(), "before": _nothing()})
+    totals: dict[str, Plain] = defaultdict(lambda: {"now": _nothing(), "before": _nothing()})
     for when, period in (("now", report.asked.period), ("before", report.asked.period.year_before)):
         for what in ("session", "presence"):
             for row in _rows(report, what, period, over):
-                _add(found[name_of(row[over])][when], what, row)
-    return found
+                _add(totals[name_of(row[over])][when], what, row)
+    return totals
 
 
 def _rows(report: Report, what: str, period: Period, over: str) -> Iterable[Plain]:
-    ahead, today = what in AHEAD, report.context.today.isoformat()
-    period = period.until(today) if ahead else period
+    scheduled, today = what in AHEAD, report.context.today.isoformat()
+    period = period.until(today) if scheduled else period
     match = filter_of(Figure(of={"what": what}), period, report.organisation["path"], {})
-    return report.context.store.lines.spread(match, over, summed=not ahead)
+    return report.context.store.lines.spread(match, over, summed=not scheduled)
 
 
 def _nothing() -> Plain:

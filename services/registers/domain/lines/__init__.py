@@ -1,17 +1,17 @@
-"""A line 流水 is one thing that can be counted, made from a record by itself.
+"""Fact rows (流水, ``Line`` in code): the countable events from which statistics are computed.
 
-what     one of WHATS; a line without it counts nothing and only remembers what was heard
-kind     of activity, of organisation, or which figure was reported
-day      the local day it counts on, "2026-11-21"
-until    the day from which it stands no more; absent: it stands
-path     of the organisation it counts for: figures add up the tree by its beginning
-ids      the activity, and what that belongs to: an item of the plan, a project, a place, teams
-who      the volunteer, where different people are counted
-people, minutes, fen, goods{word: number}
-level    of an honour
+what     the row type; a row without one is not counted and only tracks consumed events
+kind     the activity kind, organisation level or reported indicator
+day      the local date it counts on, "2026-11-21"
+until    the date from which it is no longer valid; absent while it is valid
+path     the organisation's path; figures roll up the tree by prefix
+ids      the activity and its linked plan item, project, venue and teams
+who      the volunteer, for distinct counts
+people, minutes, fen, goods{name: quantity}
+level    an honour's level
 
-No name, phone or text ever stands here. One file makes the lines of one source: pure functions
-that take what was heard in any order, any number of times, and come to the same line.
+Rows never contain personal names, phone numbers or free text. Each module builds the rows of one
+source with pure functions that give the same result for reordered or duplicate events.
 """
 
 from collections.abc import Mapping
@@ -24,14 +24,14 @@ WHATS = (
 )  # fmt: skip
 Line = dict[str, Any]
 Heard = Mapping[str, Any]
-"""The data of an event."""
+"""An event or its data."""
 
 
 def home_of(path: str) -> str:
-    """The id of the organisation at a path."""
+    """Return the id of the organisation at a path."""
     return path.rstrip("/").rpartition("/")[2]
 
 
 def day_of(instant: str, zone: tzinfo) -> str:
-    """The local day of an RFC 3339 instant."""
+    """Return the local date of an RFC 3339 instant."""
     return datetime.fromisoformat(instant).astimezone(zone).date().isoformat()

@@ -1,4 +1,4 @@
-"""What an activity leaves: a session for each shift, and one course for all its lessons."""
+"""Fact rows for an activity: one session per shift, and one course row for all its lessons."""
 
 from datetime import tzinfo
 from typing import Any
@@ -8,25 +8,31 @@ from services.registers.domain.lines import Heard, Line, day_of
 _HELD = ("published", "ended", "closed")
 
 
-def lines_of(activity: Heard, told_at: str, zone: tzinfo) -> list[Line]:
-    """Those of its newest state, which was told at that instant. What it came to stands with the
-    course, else with its last shift. Of one that was cancelled then, what was over took place."""
+def lines_of(activity: Heard, event_time: str, zone: tzinfo) -> list[Line]:
+    """Build the rows for an activity's latest state.
+
+    Results go on the course row, or else on the last shift's. For a cancelled activity, only shifts
+    that ended before the cancellation count.
+    """
     if activity.get("voided"):
         return []
-    told_at = activity.get("cancelled_at", told_at)
-    shifts = sorted(activity["shifts"], key=lambda one: (one["start"], one["shift_id"]))
+    event_time = activity.get("cancelled_at", event_time)
+    shifts = sorted(activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"]))
     held_at: str = activity.get("held_at") or ""
     if activity["status"] not in _HELD:
-        over = activity["status"] == "cancelled"
-        shifts, held_at = [one for one in shifts if over and one["end"] <= told_at], ""
+        cancelled = activity["status"] == "cancelled"
+        shifts, held_at = (
+            [shift for shift in shifts if cancelled and shift["end"] <= event_time],
+            "",
+        )
     if not (shifts or held_at):
         return []
     ids = [activity["activity_id"], *belongings(activity)]
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
     if not shifts:
-        once = {"_id": activity["activity_id"], "what": "session", "day": day_of(held_at, zone)}
-        return [{**once, **common, **_results(activity)}]
-    lessons = [one for one in shifts if activity.get("course") and _teaches(one)]
+        session = {"_id": activity["activity_id"], "what": "session", "day": day_of(held_at, zone)}
+        return [{**session, **common, **_results(activity)}]
+    lessons = [shift for shift in shifts if activity.get("course") and _teaches(shift)]
     lines = [
         {"_id": shift["shift_id"], "what": "session", "day": day_of(shift["start"], zone), **common}
         for shift in shifts
@@ -40,15 +46,15 @@ def lines_of(activity: Heard, told_at: str, zone: tzinfo) -> list[Line]:
 
 
 def _teaches(shift: Heard) -> bool:
-    """Of a course each shift that says nothing else is a lesson."""
+    """Check whether a course's shift is a lesson, which is the default."""
     return "training" in shift.get("gives", ["training"])
 
 
 def belongings(activity: Heard) -> list[str]:
-    """What its figures count for besides itself."""
+    """Return the ids of the activity's plan items, projects, teams and venue."""
     place = activity.get("place_id")
-    found = [*activity.get("belongs_to", ()), *activity.get("team_ids", ())]
-    return [*found, place] if place else found
+    ids = [*activity.get("belongs_to", ()), *activity.get("team_ids", ())]
+    return [*ids, place] if place else ids
 
 
 def _results(activity: Heard) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""What a case leaves: a reported figure one line, a place one, and another where it is a model."""
+"""Fact rows for reported figures, expenses and venues."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -8,20 +8,20 @@ from services.registers.domain.lines import Line
 from services.registers.domain.reported import FACTS
 
 Lines = dict[str, Line | None]
-"""By id; None: it leaves none, or none any more."""
+"""Fact rows by id; None deletes the row."""
 
 
 def of_reported(record: Mapping[str, Any]) -> Lines:
-    """Until it is taken back."""
+    """Build a reported figure's row, or delete it once voided."""
     if record["status"] == "void":
         return {record["_id"]: None}
-    money = FACTS[record["fact"]].unit == "元"
-    number = {"fen": record["number"] * 100} if money else {"people": record["number"]}
+    is_money = FACTS[record["fact"]].unit == "元"
+    number = {"fen": record["number"] * 100} if is_money else {"people": record["number"]}
     return {record["_id"]: {**_of(record, "reported", record["fact"], record["day"]), **number}}
 
 
 def of_expense(record: Mapping[str, Any]) -> Lines:
-    """Until it is taken back."""
+    """Build an expense's row, or delete it once voided."""
     if record["status"] == "void":
         return {record["_id"]: None}
     line = _of(record, "spent", "", record["day"])
@@ -29,16 +29,16 @@ def of_expense(record: Mapping[str, Any]) -> Lines:
 
 
 def of_place(record: Mapping[str, Any]) -> Lines:
-    """``since``, ``left`` and ``model_since`` of the record are local days."""
-    key, left = record["_id"], record.get("left_on")
+    """Build a venue's row, plus a second one if it is a model venue."""
+    key, closed_on = record["_id"], record.get("left_on")
     place = _of(record, "place", record["type"], record["since"])
-    found: Lines = {key: {**place, "until": left} if left else place, f"{key}-model": None}
+    rows: Lines = {key: {**place, "until": closed_on} if closed_on else place, f"{key}-model": None}
     if record["level"]:
         model = _of(record, "place", f"{record['type']}_model", record["model_since"])
         model |= {"_id": f"{key}-model", "level": record["level"]}
-        ends = [day for day in (left, record["until"]) if day]
-        found[f"{key}-model"] = {**model, "until": min(ends)} if ends else model
-    return found
+        ends = [day for day in (closed_on, record["until"]) if day]
+        rows[f"{key}-model"] = {**model, "until": min(ends)} if ends else model
+    return rows
 
 
 def _of(record: Mapping[str, Any], what: str, kind: str, day: str) -> Line:

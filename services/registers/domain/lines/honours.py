@@ -1,10 +1,10 @@
-"""What an honour leaves."""
+"""The fact row for an honour."""
 
 from services.registers.domain.lines import Heard, Line
 
 
 def honoured(line: Line | None, event: Heard, path: str) -> Line:
-    """The line after an ``honour_awarded`` or ``honour_revoked``; revoked it stays."""
+    """Apply ``honour_awarded`` or ``honour_revoked`` to the row. Revocation is final."""
     data = event["data"]
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}

@@ -1,10 +1,10 @@
-"""What somebody's presence leaves: one line a person and shift (人次), of a learner one a course.
+"""Fact rows for attendance (人次): one per volunteer and shift, or per learner and course.
 
-Two services tell of it: activities who was there, hours how many minutes count. ``parts`` remembers
-the latest word of both about each attendance, an in/out pair:
+The activities service reports attendance and the hours service reports credited minutes. ``parts``
+stores the latest of both for each attendance interval:
 
-revision, void, day, turn   of the attendance; ``turn``: which 24 hours of a long shift
-journal, minutes, stands, entered   of the credit; ``entered``: the day, where nobody checked in
+revision, void, day, turn           from attendance; ``turn`` numbers a long shift's days
+journal, minutes, stands, entered   from the credit; ``entered`` is a back-entry's date
 """
 
 from collections.abc import Mapping
@@ -14,28 +14,30 @@ from typing import Any
 from services.registers.domain.lines import Heard, Line, day_of
 
 _EARLY = timedelta(hours=2)
-"""A long shift counts once each 24 hours, from two hours before its start, as in the hour bank."""
+"""A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
 _COUNTED = ("what", "day", "people", "minutes")
 LEAVES = {"service": "presence", "training": "learner"}
 
 
 def attended(line: Line | None, event: Heard, zone: tzinfo) -> Line:
-    """The line after an ``attendance_recorded``."""
+    """Apply ``attendance_recorded`` to the row."""
     data = event["data"]
-    came, began = (datetime.fromisoformat(data[name]) for name in ("check_in_at", "shift_start"))
+    check_in, shift_start = (
+        datetime.fromisoformat(data[name]) for name in ("check_in_at", "shift_start")
+    )
     part = {
         "revision": data["revision"],
         "void": data["void"],
         "day": day_of(data["shift_start"], zone),
-        "turn": (came - began + _EARLY) // timedelta(days=1),
+        "turn": (check_in - shift_start + _EARLY) // timedelta(days=1),
     }
     what = LEAVES[data.get("gives", "service")]
-    about = _about(what, data, [data["activity_id"], *data.get("team_ids", ())])
-    return _with(line, data["attendance_id"], part, "revision", ("2" + event["id"], about))
+    dimensions = _about(what, data, [data["activity_id"], *data.get("team_ids", ())])
+    return _with(line, data["attendance_id"], part, "revision", ("2" + event["id"], dimensions))
 
 
 def credited(line: Line | None, event: Heard, zone: tzinfo) -> Line:
-    """The line after an ``hours_credited`` or ``hours_corrected``."""
+    """Apply ``hours_credited`` or ``hours_corrected`` to the row."""
     data = event["data"]
     part = {
         "journal": data["journal_id"],
@@ -43,8 +45,8 @@ def credited(line: Line | None, event: Heard, zone: tzinfo) -> Line:
         "stands": data["minutes"] > 0 or "minutes_before" not in data,
         "entered": day_of(data["check_in_at"], zone),
     }
-    about = _about("presence", data, [data["activity_id"]])
-    return _with(line, data["attendance_id"], part, "journal", ("1" + event["id"], about))
+    dimensions = _about("presence", data, [data["activity_id"]])
+    return _with(line, data["attendance_id"], part, "journal", ("1" + event["id"], dimensions))
 
 
 def _about(what: str, data: Heard, ids: list[str]) -> Line:
@@ -53,35 +55,39 @@ def _about(what: str, data: Heard, ids: list[str]) -> Line:
 
 
 def _with(
-    line: Line | None, attendance_id: str, part: Line, by: str, told: tuple[str, Line]
+    line: Line | None,
+    attendance_id: str,
+    part: Line,
+    version_key: str,
+    ranked_dimensions: tuple[str, Line],
 ) -> Line:
-    """``told``: the rank of this word about what the line is for; the highest stays."""
+    """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions."""
     line = line or {"parts": {}, "told": ""}
     old = line["parts"].get(attendance_id, {})
-    if by not in old or old[by] < part[by]:
+    if version_key not in old or old[version_key] < part[version_key]:
         line = {**line, "parts": {**line["parts"], attendance_id: {**old, **part}}}
-    rank, about = told
+    rank, dimensions = ranked_dimensions
     if line["told"] < rank:
-        line = {**line, **about, "told": rank}
+        line = {**line, **dimensions, "told": rank}
     return _counted(line)
 
 
 def _counted(line: Line) -> Line:
-    """The line with the figures its parts come to."""
-    there = [part for part in line["parts"].values() if _was_there(part)]
+    """Recompute the row's totals from its parts."""
+    valid_parts = [part for part in line["parts"].values() if _was_there(part)]
     line = {name: value for name, value in line.items() if name not in _COUNTED}
-    if not there:
+    if not valid_parts:
         return line
-    long = len({part.get("turn", 0) for part in there})
+    days = len({part.get("turn", 0) for part in valid_parts})
     return {
         **line,
         "what": line["for"],
-        "day": min(part.get("day") or part["entered"] for part in there),
-        "people": long if line["for"] == "presence" else 1,
-        "minutes": sum(part.get("minutes", 0) for part in there),
+        "day": min(part.get("day") or part["entered"] for part in valid_parts),
+        "people": days if line["for"] == "presence" else 1,
+        "minutes": sum(part.get("minutes", 0) for part in valid_parts),
     }
 
 
 def _was_there(part: Mapping[str, Any]) -> bool:
-    """Who was entered afterwards has no attendance, only a credit."""
+    """Check whether a part counts. A back-entry has only a credit and no attendance."""
     return not part["void"] if "void" in part else bool(part["stands"])

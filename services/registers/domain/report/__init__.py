@@ -1,1 +1,1 @@
-"""The work report 工作总结: sentences with figures in them."""
+"""Generate the sentences of the work report (工作总结) from computed figures."""

@@ -1,16 +1,16 @@
-"""When an office hands its work reports in: on two days of the year, which it sets itself."""
+"""Deadlines for the half-year and annual work reports."""
 
 from datetime import date, timedelta
 from typing import NamedTuple
 
 AHEAD = timedelta(days=14)
-"""So long before, its draft is named to the office."""
+"""How long before the deadline the reminder appears."""
 _AFTER = timedelta(days=30)
-"""So long afterwards, an office that does not send reports here is left alone."""
+"""How long after the deadline the reminder remains, as some offices submit reports elsewhere."""
 
 
 class Due(NamedTuple):
-    """``half``: None is about the whole year; ``day``: until when."""
+    """A report and its deadline (``day``); ``half`` is None for the annual report."""
 
     year: int
     half: int | None
@@ -18,8 +18,11 @@ class Due(NamedTuple):
 
 
 def due_on(today: date, days: tuple[str, str]) -> Due | None:
-    """The report that is to be handed in now. ``days``: those for the first half and for the year,
-    as "07-10"; a day before July is about the year before."""
+    """Return the report that is currently due, if any.
+
+    ``days`` holds the half-year and annual deadlines, like "07-10". An annual deadline before July
+    refers to the previous year.
+    """
     for year in (today.year, today.year + 1):
         for text, half in zip(days, (1, None), strict=True):
             day = date.fromisoformat(f"{year}-{text}")

@@ -1,4 +1,4 @@
-"""Numbers as reports say them: exactly, or about (约数)."""
+"""Format and parse the exact and approximate numbers (约数) used in reports."""
 
 import re
 from math import floor, log10
@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 _WAN = 10_000
 _NEARLY = 0.98
-"""From here up to a round number it is "nearly" that."""
+"""A value at or above this fraction of a round number is "nearly" that number."""
 _ABOUT_FROM = 100
 _SAID = re.compile(
     r"(?P<near>近|约|nearly |about |over )?(?P<digits>\d[\d,]*(?:\.\d+)?)?"
@@ -15,7 +15,7 @@ _SAID = re.compile(
 
 
 class Said(NamedTuple):
-    """A number in a text: where it stands, and between which two numbers the true one lies."""
+    """A number found in a text: its position and the range of values it could stand for."""
 
     start: int
     end: int
@@ -25,7 +25,7 @@ class Said(NamedTuple):
 
 
 def exactly(value: float, unit: str, language: str) -> str:
-    """Money of 10,000 yuan and more is said in 万元."""
+    """Format an exact value. In Chinese, 10,000 yuan or more is given in 万元."""
     if unit == "元":
         if language == "en":
             return f"{_plain(value, ',')} yuan"
@@ -34,8 +34,10 @@ def exactly(value: float, unit: str, language: str) -> str:
 
 
 def about(value: float, unit: str, language: str) -> str:
-    """1,312 is 1300多, 9,800 is 近万, 710,000 is 70多万, but 171 is 170多: 100多 would be
-    little more than half. Small numbers and shares stay as they are."""
+    """Format an approximate value: 1,312 as 1300多, 9,800 as 近万, 710,000 as 70多万.
+
+    171 becomes 170多, since 100多 would understate it. Small numbers and percentages stay exact.
+    """
     if value < _ABOUT_FROM or unit == "%":
         return exactly(value, unit, language)
     size = 10 ** floor(log10(value))
@@ -55,9 +57,11 @@ def about(value: float, unit: str, language: str) -> str:
 
 
 def said_in(text: str) -> list[Said]:
-    """The numbers of a text, in their order."""
-    found = _SAID.finditer(text)
-    return [_said(one) for one in found if one["digits"] or (one["near"] and one["wan"])]
+    """Find the numbers in a text, in order."""
+    matches = _SAID.finditer(text)
+    return [
+        _said(match) for match in matches if match["digits"] or (match["near"] and match["wan"])
+    ]
 
 
 def _said(match: re.Match[str]) -> Said:
@@ -73,7 +77,7 @@ def _said(match: re.Match[str]) -> Said:
 
 
 def _last_place(number: float) -> float:
-    """Of 1300 it is 100."""
+    """Return the place value of the last non-zero digit: 100 for 1300."""
     place = 1
     while number % (place * 10) == 0 and place < number:
         place *= 10
@@ -86,7 +90,7 @@ def _plain(value: float, group: str = "") -> str:
 
 
 def _round(value: float) -> str:
-    """近万, 近3000, 近20万, 1.2万."""
+    """Format a round number in Chinese: 万, 3000, 20万, 1.2万."""
     if value == _WAN:
         return "万"
     return f"{_plain(value / _WAN)}万" if value > _WAN else _plain(value)

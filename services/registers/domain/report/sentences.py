@@ -1,4 +1,4 @@
-"""A sentence as data: clauses with a figure each. One without anything to tell is left out."""
+"""Report sentence templates: clauses with one figure each, omitted when the figure is zero."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -9,13 +9,14 @@ from shared.english import agree
 
 _WHOLE = 100
 Words = tuple[str, str]
-"""In Chinese and English."""
+"""A text in Chinese and English."""
 
 
 @dataclass(frozen=True)
 class Clause:
-    """``zh`` and ``en`` have {} where the number stands, ``en`` also words that ``agree`` fits to
-    it; ``joint``: what stands before it in Chinese, unless it is the first."""
+    """A clause template. ``zh`` and ``en`` mark the number with {}, and ``en`` may use ``agree``
+    plurals. ``joint`` is the Chinese separator from the previous clause.
+    """
 
     name: str
     zh: str
@@ -27,7 +28,7 @@ class Clause:
 
 @dataclass(frozen=True)
 class Sentence:
-    """``lead`` stands before whatever clauses there are."""
+    """A sentence template; ``lead`` precedes the first clause."""
 
     name: str
     clauses: Sequence[Clause]
@@ -35,29 +36,29 @@ class Sentence:
 
 
 def composed(sentence: Sentence, numbers: Mapping[str, Number], language: str) -> list[Piece]:
-    """The sentence with those of its clauses that have something to tell; nothing: none has."""
+    """Compose a sentence from its reportable clauses, or return [] if it has none."""
     chinese = language != "en"
     pieces: list[Piece] = []
     for clause in sentence.clauses:
         if not _tells(numbers[clause.name]):
             continue
-        said = clause.zh if chinese else agree(clause.en, numbers[clause.name].value or 0)
-        before, _, after = said.partition("{}")
+        template = clause.zh if chinese else agree(clause.en, numbers[clause.name].value or 0)
+        before, _, after = template.partition("{}")
         joint = sentence.lead[not chinese] if not pieces else clause.joint if chinese else ", "
         pieces += [joint + before, {"figure": clause.name, "about": False}, after]
     return _joined([*pieces, "。" if chinese else "."]) if pieces else []
 
 
 def _tells(number: Number) -> bool:
-    """Nothing is not told, nor more than the whole: then not all of that is reported yet."""
+    """Reject zero, and rates above 100%, whose denominator has not been fully reported."""
     return number.value != 0 and not (number.unit == "%" and (number.value or 0) > _WHOLE)
 
 
 def _joined(pieces: Sequence[Piece]) -> list[Piece]:
-    found: list[Piece] = []
+    merged: list[Piece] = []
     for piece in pieces:
-        if isinstance(piece, str) and found and isinstance(found[-1], str):
-            found[-1] += piece
+        if isinstance(piece, str) and merged and isinstance(merged[-1], str):
+            merged[-1] += piece
         elif piece:
-            found.append(piece)
-    return found
+            merged.append(piece)
+    return merged

@@ -1,4 +1,4 @@
-"""What a report says, from its sentences, its figures and what somebody made of them."""
+"""Render a report's text from sentence templates, figure values and the coordinator's edits."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -12,39 +12,42 @@ UNITS = {
     "场": "sessions", "期": "courses", "人": "people", "人次": "times", "小时": "hours",
     "元": "yuan", "份": "pieces", "个": "in all", "支": "teams", "次": "times", "%": "%",
 }  # fmt: skip
-"""What is counted, in English."""
+"""English names of the units."""
 _CHECKED_IN = ("presence", "learner")
 
 
 def told(
     sentences: Sequence[Sentence],
     numbers: Mapping[str, Number],
-    made: Mapping[str, Any],
+    record: Mapping[str, Any],
     language: str,
-    fewest: int,
+    threshold: int,
 ) -> list[Plain]:
-    """Each sentence that has something to tell: {name, text, pieces[{text, figure}], reworded}.
+    """Render each non-empty sentence as {name, text, pieces[{text, figure}], reworded}.
 
-    ``numbers`` by figure, as ``named`` calls them; ``made``: the record of the report.
+    ``numbers`` is keyed by ``<sentence>.<clause>``. The report's stored edits override the
+    templates.
     """
-    found = []
+    generated = []
     for sentence in sentences:
-        own = {name: numbers[f"{sentence.name}.{name}"] for name in _names(sentence)}
-        pieces = _whole(sentence.name, composed(sentence, own, language))
-        found.append((sentence.name, pieces))
-    found += [(name, []) for name in made["own"]]
-    answer = []
-    for name, usual in found:
-        reworded = made["texts"].get(name, {}).get(language)
-        if pieces := reworded or usual:
-            said = [_said(piece, numbers, language, fewest) for piece in pieces]
-            text = "".join(one["text"] for one in said)
-            answer.append({"name": name, "text": text, "pieces": said, "reworded": bool(reworded)})
-    return answer
+        clause_numbers = {name: numbers[f"{sentence.name}.{name}"] for name in _names(sentence)}
+        pieces = _whole(sentence.name, composed(sentence, clause_numbers, language))
+        generated.append((sentence.name, pieces))
+    generated += [(name, []) for name in record["own"]]
+    result = []
+    for name, default in generated:
+        reworded = record["texts"].get(name, {}).get(language)
+        if pieces := reworded or default:
+            rendered = [_said(piece, numbers, language, threshold) for piece in pieces]
+            text = "".join(piece["text"] for piece in rendered)
+            result.append(
+                {"name": name, "text": text, "pieces": rendered, "reworded": bool(reworded)}
+            )
+    return result
 
 
 def named(sentences: Sequence[Sentence]) -> dict[str, tuple[Figure, str]]:
-    """All figures of these sentences with their units, as ``<sentence>.<clause>``."""
+    """Return each clause's figure and unit, keyed by ``<sentence>.<clause>``."""
     return {
         f"{sentence.name}.{clause.name}": (clause.figure, clause.unit)
         for sentence in sentences
@@ -53,8 +56,9 @@ def named(sentences: Sequence[Sentence]) -> dict[str, tuple[Figure, str]]:
 
 
 def source_of(figure: Figure) -> str:
-    """Where a figure comes from: checked_in, counted (by somebody at closing), reported (typed,
-    with a paper), or recorded."""
+    """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
+    document) or recorded.
+    """
     if figure.of["what"] == "reported":
         return "reported"
     if figure.of["what"] in _CHECKED_IN:
@@ -63,12 +67,12 @@ def source_of(figure: Figure) -> str:
 
 
 def unit_of(unit: str, language: str) -> str:
-    """What is counted, in the reader's language."""
+    """Translate a unit."""
     return UNITS[unit] if language == "en" else unit
 
 
 def fitting(unit: str, value: float | None) -> str:
-    """The same behind a number: of one, no English unit has an s."""
+    """Make an English unit singular when the value is 1."""
     return unit.removesuffix("s") if value == 1 else unit
 
 
@@ -77,13 +81,13 @@ def _names(sentence: Sentence) -> list[str]:
 
 
 def _whole(name: str, pieces: Sequence[Piece]) -> list[Piece]:
-    """With figures called as in the whole report."""
+    """Prefix the pieces' figure names with the sentence name."""
     return [
         piece if isinstance(piece, str) else {**piece, "figure": f"{name}.{piece['figure']}"}
         for piece in pieces
     ]
 
 
-def _said(piece: Piece, numbers: Mapping[str, Number], language: str, fewest: int) -> Plain:
+def _said(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> Plain:
     figure = None if isinstance(piece, str) else piece["figure"]
-    return {"text": said_of(piece, numbers, language, fewest), "figure": figure}
+    return {"text": said_of(piece, numbers, language, threshold), "figure": figure}

@@ -1,5 +1,8 @@
-"""A sentence is text with figures in it. Whoever rewords it types plain text: numbers that say what
-a figure says stay figures, and follow it when it is corrected."""
+"""Convert between plain text and sentences with linked figures.
+
+When a coordinator edits a sentence, numbers that match a figure stay linked to it and follow later
+corrections.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -12,51 +15,53 @@ _MONEY = {"元": ("元", " yuan")}
 
 
 class Number(NamedTuple):
-    """What a figure comes to; None: so few that they would point at somebody."""
+    """A figure's value and unit. The value is None when suppressed to protect individuals."""
 
     value: float | None
     unit: str
 
 
 def pieces_of(text: str, numbers: Mapping[str, Number], least: float = 0) -> list[Piece]:
-    """A typed text, with the figures that are recognised in it, each once. Of those that are below
-    ``least`` none is: a 3 may mean anything."""
+    """Split text into pieces, linking each matching figure once.
+
+    Values below ``least`` are not linked, since a small number could match by chance.
+    """
     pieces: list[Piece] = []
-    left, done = dict(numbers), 0
-    for said in said_in(text):
-        name = _meant(said.least, said.most, left, least)
+    unlinked, position = dict(numbers), 0
+    for mention in said_in(text):
+        name = _meant(mention.least, mention.most, unlinked, least)
         if name is None:
             continue
-        pieces += [text[done : said.start], {"figure": name, "about": said.about}]
-        done = said.end
-        for word in _MONEY.get(left.pop(name).unit, ()):
-            if text.startswith(word, done):
-                done += len(word)
+        pieces += [text[position : mention.start], {"figure": name, "about": mention.about}]
+        position = mention.end
+        for suffix in _MONEY.get(unlinked.pop(name).unit, ()):
+            if text.startswith(suffix, position):
+                position += len(suffix)
                 break
-    return [piece for piece in (*pieces, text[done:]) if piece]
+    return [piece for piece in (*pieces, text[position:]) if piece]
 
 
 def text_of(
-    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, fewest: int
+    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
 ) -> str:
-    """The sentence as it reads now."""
-    return "".join(said_of(piece, numbers, language, fewest) for piece in pieces)
+    """Render a sentence with the current values."""
+    return "".join(said_of(piece, numbers, language, threshold) for piece in pieces)
 
 
-def said_of(piece: Piece, numbers: Mapping[str, Number], language: str, fewest: int) -> str:
-    """One piece of it."""
+def said_of(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
+    """Render one piece: text, a number, or the stand-in for a suppressed value."""
     if isinstance(piece, str):
         return piece
     value, unit = numbers.get(piece["figure"], Number(0, ""))
     if value is None:
         if unit == "%":
             return "—"
-        return f"fewer than {fewest}" if language == "en" else f"少于{fewest}"
+        return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
     return (about if piece["about"] else exactly)(value, unit, language)
 
 
 def rounded(pieces: Sequence[Piece]) -> list[Piece]:
-    """All its figures about."""
+    """Mark all of a sentence's figures as approximate."""
     return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
 
 

@@ -1,4 +1,4 @@
-"""Registers 台账 that fill themselves, and /api/v1/registers. To add one is to add a line."""
+"""The catalogue of automatically generated registers (台账) and their API (/api/v1/registers)."""
 
 from typing import Any
 
@@ -31,12 +31,14 @@ REGISTERS: dict[str, Register] = {
 
 
 class RegisterArgs(Input):
-    organisation_id = Id(load_default=None, metadata={"description": "Left out: your own."})
+    organisation_id = Id(
+        load_default=None, metadata={"description": ("Defaults to your organisation.")}
+    )
     year = QueryNumber(
-        load_default=None, min=2000, max=2099, metadata={"description": "Left out: this one."}
+        load_default=None, min=2000, max=2099, metadata={"description": "Defaults to this year."}
     )
     half = QueryNumber(
-        load_default=None, min=1, max=2, metadata={"description": "Left out: the whole year."}
+        load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
     )
 
 
@@ -46,7 +48,7 @@ class ColumnAnswer(Schema):
 
 
 class RegisterAnswer(Schema):
-    """``items`` have a value by the name of each column."""
+    """A register's columns and rows. Each item is keyed by column name."""
 
     title = fields.String(required=True)
     columns = fields.List(fields.Nested(ColumnAnswer()), required=True)
@@ -54,7 +56,7 @@ class RegisterAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The route over its dependencies."""
+    """Build the registers route."""
     routes = Blueprint("registers", __name__, url_prefix="/api/v1/registers")
 
     @routes.get("/<string:name>")
@@ -62,18 +64,24 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(RegisterArgs(), location="query")
     @routes.response(200, RegisterAnswer())
     def get_register(args: Plain, name: str) -> Plain:
-        """One of activities, courses, teams, places, projects, honours: the latest rows of an
-        organisation with all below it, at most 5,000."""
-        home = organisation_of(
+        """Get a register for an organisation and those under it.
+
+        ``name`` is activities, courses, teams, places, projects or honours. Returns the latest
+        5,000 rows at most.
+        """
+        organisation = organisation_of(
             args["organisation_id"], current(), context=context, role="organiser"
         )
-        one = register_of(name).at(home["path"], context)
+        register = register_of(name).at(organisation["path"], context)
         return {
-            "title": t(*one.title),
-            "columns": [{"name": some.name, "title": t(some.zh, some.en)} for some in one.columns],
+            "title": t(*register.title),
+            "columns": [
+                {"name": column.name, "title": t(column.zh, column.en)}
+                for column in register.columns
+            ],
             "items": [
-                {some.name: row.get(some.name) for some in one.columns}
-                for row in rows_of(one, home, args["year"], args["half"], context)
+                {column.name: row.get(column.name) for column in register.columns}
+                for row in rows_of(register, organisation, args["year"], args["half"], context)
             ],
         }
 
@@ -81,16 +89,16 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def register_of(name: str) -> Register:
-    """Raises NoSuchCase."""
+    """Look up a register by name. Raises NoSuchCase."""
     if name not in REGISTERS:
         raise NoSuchCase
     return REGISTERS[name]
 
 
 def rows_of(
-    register: Register, home: Document, year: int | None, half: int | None, context: Context
+    register: Register, organisation: Document, year: int | None, half: int | None, context: Context
 ) -> list[Row]:
-    """Until today; without a year those of this one."""
+    """Return a register's rows up to today; the year defaults to the current one."""
     today = context.today
     period = period_of(year or today.year, half).until(today.isoformat())
-    return register.rows(Asked(home, period, current(), context))
+    return register.rows(Asked(organisation, period, current(), context))

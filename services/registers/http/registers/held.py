@@ -1,4 +1,4 @@
-"""Registers of what is held: activities and courses, a row an activity and day."""
+"""The activity and course registers."""
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.headings import Column
@@ -13,33 +13,33 @@ def _yuan(fen: int) -> float:
     return fen / 100 if fen % 100 else fen // 100
 
 
-def _held(asked: Asked) -> list[Row]:
-    """Several sessions of a day are one row."""
+def _held(scope: Asked) -> list[Row]:
+    """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
-    items = asked.page(Figure(of={"what": "session"}), None, MOST)["items"]
-    came = asked.context.store.lines.came(
-        "presence", {one["activity_id"] for one in items if "activity_id" in one}
+    items = scope.page(Figure(of={"what": "session"}), None, MOST)["items"]
+    attendances = scope.context.store.lines.came(
+        "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
-    for one in items:
-        key = (one.get("activity_id", one["id"]), one["day"])
-        row = rows.setdefault(key, {**one, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
-        row["volunteers"] = came.get(key, 0)
+    for item in items:
+        key = (item.get("activity_id", item["id"]), item["day"])
+        row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
+        row["volunteers"] = attendances.get(key, 0)
         row["sessions"] = int(str(row["sessions"])) + 1
-        if one.get("people") or one.get("fen") or one.get("goods"):
-            row |= {"people": one.get("people", 0), "yuan": _yuan(one.get("fen", 0))}
-            goods = (f"{word}{number}" for word, number in one.get("goods", {}).items())
+        if item.get("people") or item.get("fen") or item.get("goods"):
+            row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
+            goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
             row["goods"] = t("、", ", ").join(goods)
     return [*rows.values()]
 
 
-def _taught(asked: Asked) -> list[Row]:
-    items = asked.page(Figure(of={"what": "course"}), None, MOST)["items"]
+def _taught(scope: Asked) -> list[Row]:
+    items = scope.page(Figure(of={"what": "course"}), None, MOST)["items"]
     learners: dict[str, int] = {}
-    for (key, _), number in asked.context.store.lines.came(
-        "learner", {one["id"] for one in items}
+    for (key, _), number in scope.context.store.lines.came(
+        "learner", {item["id"] for item in items}
     ).items():
         learners[key] = learners.get(key, 0) + number
-    return [{**one, "learners": learners.get(one["id"], 0)} for one in items]
+    return [{**item, "learners": learners.get(item["id"], 0)} for item in items]
 
 
 ACTIVITIES = Register(

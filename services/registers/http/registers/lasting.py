@@ -1,4 +1,4 @@
-"""Registers of what lasts, places and projects: their columns are the fields of their kind."""
+"""The venue and project registers, whose columns are the fields of their case kinds."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -20,35 +20,43 @@ from shared.cases.shown import Names, state_of, text_of
 from shared.cases.standing import rows_of
 
 _LEFT_OUT = ("organisation", "yes", "point", "map", "radius", "budget")
-"""Kinds and names of fields that have no column of their own."""
+"""Field types and names that get no column."""
 
 
-def cell_of(one: Field, value: Any, names: Names) -> str | int | None:
-    """A value in a table: a number to reckon with, a day as one sorts it."""
-    plain = one.kind in ("number", "measure", "date")
-    return value if plain else text_of(one, value, names)
+def cell_of(field: Field, value: Any, names: Names) -> str | int | None:
+    """Return a field's table cell: numbers and ISO dates unchanged, anything else as text."""
+    is_raw = field.kind in ("number", "measure", "date")
+    return value if is_raw else text_of(field, value, names)
 
 
 def _told(kind: Kind) -> list[Field]:
-    """Fields with a column of their own."""
-    return [one for one in kind.fields if one.kind not in _LEFT_OUT and one.name not in _LEFT_OUT]
+    """Return the fields that get a column."""
+    return [
+        field
+        for field in kind.fields
+        if field.kind not in _LEFT_OUT and field.name not in _LEFT_OUT
+    ]
 
 
 def _points(kind: Kind) -> list[str]:
-    return [one.name for one in kind.fields if one.kind == "yes"]
+    return [field.name for field in kind.fields if field.kind == "yes"]
 
 
 def _met(kind: Kind, row: Record, form: OfficeForm) -> str:
-    """How many points of the standard, of those that its office asks for."""
-    said = [row[name] for name in _points(kind) if name not in form.without]
-    said += [row.get("own", {}).get(one.name, False) for one in form.own if one.kind == "yes"]
-    return f"{sum(said)}/{len(said)}"
+    """Return "met/total" for the venue criteria that the organisation's form includes."""
+    criteria = [row[name] for name in _points(kind) if name not in form.without]
+    criteria += [
+        row.get("own", {}).get(field.name, False) for field in form.own if field.kind == "yes"
+    ]
+    return f"{sum(criteria)}/{len(criteria)}"
 
 
-def _rows(kind: Kind, use: bool, asked: Asked) -> list[Row]:
-    """What was there at some time of the period; ``use``: with what was held there."""
-    store, path, period = asked.context.store, asked.organisation["path"], asked.period
-    units = {one["_id"]: one["name"] for one in store.copies.within([path])}
+def _rows(kind: Kind, use: bool, scope: Asked) -> list[Row]:
+    """Return the cases active during the period; ``use`` adds their activity figures."""
+    store, path, period = scope.context.store, scope.organisation["path"], scope.period
+    units = {
+        organisation["_id"]: organisation["name"] for organisation in store.copies.within([path])
+    }
     query = {
         "organisation_id": {"$in": [*units]},
         "status": {"$ne": "void"},
@@ -56,37 +64,41 @@ def _rows(kind: Kind, use: bool, asked: Asked) -> list[Row]:
         "ends": {"$not": {"$lt": period.first}},
         "left_on": {"$not": {"$lt": period.first}},
     }
-    found = rows_of(kind, asked.context).latest(query, None, MOST)
-    names, said = Names(kind, found, asked.context), store.forms.of(kind.collection)
-    forms = {path: fitted(path, said) for path in {row["organisation_path"] for row in found}}
-    used = use_of([row["_id"] for row in found], period, context=asked.context) if use else {}
+    records = rows_of(kind, scope.context).latest(query, None, MOST)
+    names, form_settings = Names(kind, records, scope.context), store.forms.of(kind.collection)
+    forms = {
+        path: fitted(path, form_settings) for path in {row["organisation_path"] for row in records}
+    }
+    usage = use_of([row["_id"] for row in records], period, context=scope.context) if use else {}
     return [
         {
-            **used.get(row["_id"], {}),
-            **{one.name: cell_of(one, row.get(one.kept), names) for one in _told(kind)},
+            **usage.get(row["_id"], {}),
+            **{field.name: cell_of(field, row.get(field.kept), names) for field in _told(kind)},
             "organisation": units[row["organisation_id"]],
             "standard": _met(kind, row, form),
-            **{f"own.{one.name}": cell_of(one, value, names) for one, value in form.said(row)},
+            **{
+                f"own.{field.name}": cell_of(field, value, names) for field, value in form.said(row)
+            },
             "state": state_of(kind, row),
         }
-        for row in found
+        for row in records
         for form in [forms[row["organisation_path"]]]
     ]
 
 
 def _own(kind: Kind, path: str, context: Context) -> list[Column]:
-    """What the office asks besides."""
-    own = asked_at(kind.collection, path, context).own
-    return [Column(f"own.{one.name}", one.name, one.name) for one in own]
+    """Return the columns for the organisation's custom fields."""
+    custom = asked_at(kind.collection, path, context).own
+    return [Column(f"own.{field.name}", field.name, field.name) for field in custom]
 
 
 def _register(kind: Kind, zh: str, en: str, use: Mapping[str, Target] | None = None) -> Register:
-    """``use``: figures of what was held there."""
-    head, *others = (Column(one.name, *one.words) for one in _told(kind))
+    """Build a case kind's register; ``use`` adds columns for activity figures."""
+    head, *others = (Column(field.name, *field.words) for field in _told(kind))
     others += [Column("standard", "达标项数", "Points of the standard")] if _points(kind) else []
-    for name, one in (use or {}).items():
-        counted = "counted" if name == "people" else ""
-        others.append(Column(name, one.zh, one.en.capitalize(), source=counted))
+    for name, target in (use or {}).items():
+        source = "counted" if name == "people" else ""
+        others.append(Column(name, target.zh, target.en.capitalize(), source=source))
     columns = (head._replace(also=("名称",)), UNIT, *others, Column("state", "状态", "State"))
     return Register((zh, en), columns, partial(_rows, kind, bool(use)), partial(_own, kind))
 

@@ -16,37 +16,37 @@ _LEVELS = {
 }
 
 
-def _teams(asked: Asked) -> list[Row]:
-    """Those there are on the last day of the period."""
-    found = asked.page(Figure(of={"what": "team"}, when="standing"), None, MOST)["items"]
-    copies = asked.context.store.copies
-    teams = copies.teams(one["id"] for one in found)
-    people = copies.people({key for one in teams.values() for key in one["leader_ids"]})
+def _teams(scope: Asked) -> list[Row]:
+    """Return the teams that exist on the last day of the period."""
+    rows = scope.page(Figure(of={"what": "team"}, when="standing"), None, MOST)["items"]
+    copies = scope.context.store.copies
+    teams = copies.teams(row["id"] for row in rows)
+    people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
     return [
         {
-            **one,
-            "title": teams[one["id"]]["name"],
+            **row,
+            "title": teams[row["id"]]["name"],
             "leaders": t("、", ", ").join(
-                people[key]["name"] for key in teams[one["id"]]["leader_ids"] if key in people
+                people[key]["name"] for key in teams[row["id"]]["leader_ids"] if key in people
             ),
         }
-        for one in found
-        if one["id"] in teams
+        for row in rows
+        if row["id"] in teams
     ]
 
 
-def _honours(asked: Asked) -> list[Row]:
-    found = asked.page(Figure(of={"what": "honour"}), None, MOST)["items"]
-    people = asked.context.store.copies.people({one["volunteer_id"] for one in found})
-    said = asked.context.store.honours.those(one["id"] for one in found)
+def _honours(scope: Asked) -> list[Row]:
+    rows = scope.page(Figure(of={"what": "honour"}), None, MOST)["items"]
+    people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
+    honours = scope.context.store.honours.those(row["id"] for row in rows)
     return [
         {
-            **one,
-            **said.get(one["id"], {}),
-            "name": people.get(one["volunteer_id"], {}).get("name", ""),
-            "level": t(*_LEVELS[one["level"]]) if one.get("level") else "",
+            **row,
+            **honours.get(row["id"], {}),
+            "name": people.get(row["volunteer_id"], {}).get("name", ""),
+            "level": t(*_LEVELS[row["level"]]) if row.get("level") else "",
         }
-        for one in found
+        for row in rows
     ]
 
 

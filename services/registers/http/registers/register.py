@@ -1,4 +1,4 @@
-"""What a register 台账 is: columns, and rows that fill themselves."""
+"""The definition of a register (台账), and the columns that registers share."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
@@ -10,12 +10,15 @@ from shared.fields import Words
 
 Row = Mapping[str, Any]
 MOST = 5_000
-"""Rows of a register; the latest ones where there are more."""
+"""The maximum number of rows in a register; the latest are shown."""
 
 
 class Register(NamedTuple):
-    """``rows``: by the names of the columns, of an organisation with all below it and a period.
-    ``own``: further columns that the organisation at a path has."""
+    """A table generated from records.
+
+    ``rows`` returns the rows, keyed by column name, for an organisation's subtree and a period.
+    ``own`` returns the custom columns at a path.
+    """
 
     title: Words
     columns: tuple[Column, ...]
@@ -23,12 +26,12 @@ class Register(NamedTuple):
     own: Callable[[str, Context], Iterable[Column]] = lambda path, context: ()
 
     def at(self, path: str, context: Context) -> "Register":
-        """As the organisation at a path has it."""
+        """Return this register with the custom columns that apply at ``path``."""
         return self._replace(columns=(*self.columns, *self.own(path, context)))
 
 
 NUMBER = Column("number", "序号", "No.", ("编号",))
-"""Of every register, before its own columns."""
+"""The row number, which is the first column of every register."""
 DAY = Column("day", "日期", "Day", ("时间", "活动日期", "活动时间", "开展时间"))
 UNIT = Column(
     "organisation", "单位", "Organisation", ("所属单位", "主办单位", "举办单位", "村社区")

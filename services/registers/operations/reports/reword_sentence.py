@@ -1,4 +1,4 @@
-"""Reword a sentence of a report, leave it out, or add one."""
+"""Edit, exclude or add a sentence of a work report."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,8 +12,11 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True)
 class Reword:
-    """``name``: of the sentence; None: a new one. ``pieces``: text and figures, in ``language``;
-    none: as it makes itself, and one that was added is gone. ``left``: it is left out."""
+    """An edit to the sentence ``name``, or a new sentence if that is None.
+
+    Empty ``pieces`` restore a generated sentence or delete an added one. ``left`` excludes it from
+    the report.
+    """
 
     name: str | None
     language: str
@@ -21,19 +24,19 @@ class Reword:
     left: bool = False
 
 
-def reword_sentence(which: Which, message: Reword, *, context: Context) -> Document:
-    """The report with it. Raises OutOfScope, ReportSent."""
-    name = message.name or f"own-{command_id()}"
+def reword_sentence(ref: Which, edit: Reword, *, context: Context) -> Document:
+    """Apply the edit and return the report. Raises OutOfScope, ReportSent."""
+    name = edit.name or f"own-{command_id()}"
 
     def change(report: Document) -> None:
-        texts = {**report["texts"].get(name, {}), message.language: [*message.pieces]}
+        texts = {**report["texts"].get(name, {}), edit.language: [*edit.pieces]}
         report["texts"][name] = {key: pieces for key, pieces in texts.items() if pieces}
-        report["left"] = [one for one in report["left"] if one != name]
-        report["left"] += [name] if message.left else []
-        if not message.name:
+        report["left"] = [other for other in report["left"] if other != name]
+        report["left"] += [name] if edit.left else []
+        if not edit.name:
             report["own"].append(name)
         if not report["texts"][name]:
             del report["texts"][name]
-            report["own"] = [one for one in report["own"] if one != name]
+            report["own"] = [other for other in report["own"] if other != name]
 
-    return write_report(which, change, context=context)
+    return write_report(ref, change, context=context)

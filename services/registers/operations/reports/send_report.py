@@ -1,4 +1,4 @@
-"""Send a report: from then on it keeps what it said. Or take it back, to change it."""
+"""Submit a work report, freezing its content, or withdraw it for editing."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -8,23 +8,20 @@ from services.registers.operations.reports.write_report import Which, write_repo
 from shared.storage.mongo import Document
 
 
-def send_report(which: Which, said: Mapping[str, Any], *, context: Context) -> Document:
-    """``said``: its ``sentences`` in each language, and what else is kept of it.
-
-    Raises OutOfScope, ReportSent.
-    """
+def send_report(ref: Which, snapshot: Mapping[str, Any], *, context: Context) -> Document:
+    """Store a snapshot of the sentences and tables. Raises OutOfScope, ReportSent."""
 
     def change(report: Document) -> None:
-        who = which.by.volunteer_id
-        report["sent"] = {"at": context.clock(), "by": who, **said}
+        submitter_id = ref.by.volunteer_id
+        report["sent"] = {"at": context.clock(), "by": submitter_id, **snapshot}
 
-    return write_report(which, change, context=context)
+    return write_report(ref, change, context=context)
 
 
-def take_back_report(which: Which, *, context: Context) -> Document:
-    """It makes itself again. Raises OutOfScope, ReportSent."""
+def take_back_report(ref: Which, *, context: Context) -> Document:
+    """Discard the snapshot, so that the report uses live data. Raises OutOfScope, ReportSent."""
 
     def change(report: Document) -> None:
         report["sent"] = None
 
-    return write_report(which, change, context=context, sent=True)
+    return write_report(ref, change, context=context, sent=True)

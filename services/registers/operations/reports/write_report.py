@@ -1,4 +1,4 @@
-"""What all changes of a report have in common."""
+"""The permission check, idempotency and transaction shared by all work report changes."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from shared.storage.repeats import is_repeat, marked
 
 @dataclass(frozen=True, slots=True)
 class Which:
-    """The report of an organisation (its copy) for a year, or half of one, and who writes it."""
+    """A report's organisation and period, and the user who is changing it."""
 
     organisation: Document
     year: int
@@ -23,18 +23,17 @@ class Which:
 
 
 def write_report(
-    which: Which, change: Callable[[Document], None], *, context: Context, sent: bool = False
+    ref: Which, change: Callable[[Document], None], *, context: Context, sent: bool = False
 ) -> Document:
-    """The report after ``change``, which is for coordinators of the organisation itself; ``sent``:
-    whether it has to be sent already.
+    """Apply ``change`` and return the report. Only the organisation's own coordinators may.
 
-    Raises OutOfScope, ReportSent.
+    ``sent`` is the required submission state. Raises OutOfScope, ReportSent.
     """
-    if which.organisation["path"] not in which.by.paths("coordinator"):
+    if ref.organisation["path"] not in ref.by.paths("coordinator"):
         raise OutOfScope
 
     def work(session: ClientSession) -> Document:
-        report = context.store.reports.get(which.organisation, which.year, which.half, session)
+        report = context.store.reports.get(ref.organisation, ref.year, ref.half, session)
         if is_repeat(report):
             return report
         if bool(report["sent"]) is not sent:

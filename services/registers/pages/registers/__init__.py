@@ -1,5 +1,4 @@
-"""/desk/registers: registers to look at, to print, in Excel and Word, and with the columns of an
-office."""
+"""Register pages (/desk/registers): view, print, export and define custom column layouts."""
 
 from typing import Any
 
@@ -34,16 +33,16 @@ class NewLayout(Input):
 
 
 def pages(context: Context) -> Pages:
-    """The list of registers, each of them, and an office's own columns."""
+    """Build the register and layout routes."""
     routes = Pages("registers", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        own = _layouts(context, home_of(context))
+        layouts = _layouts(context, home_of(context))
         return show(
-            "registers/registers.html", title=t("台账", "Registers"), own=own,
-            registers=[(name, t(*one.title)) for name, one in REGISTERS.items()],
+            "registers/registers.html", title=t("台账", "Registers"), own=layouts,
+            registers=[(name, t(*definition.title)) for name, definition in REGISTERS.items()],
         )  # fmt: skip
 
     @routes.get("/<string:name>")
@@ -64,88 +63,98 @@ def pages(context: Context) -> Pages:
             home = context.store.copies.known_organisation(layout["organisation_id"])
             current().must_reach("organiser", home["path"])
             context.store.layouts.delete(key)
-        return done(HREF, "已删除。", "It is deleted.")
+        return done(HREF, "已删除。", "Layout deleted.")
 
     return routes
 
 
 def _layouts(context: Context, home: Document) -> list[Document]:
-    """Own columns of the organisation, and those of all above it."""
+    """Return the custom layouts of the organisation and its ancestors."""
     return context.store.layouts.of(home["path"].strip("/").split("/"))
 
 
 def _register(context: Context, name: str) -> Response:
     home, args = home_of(context), asked(RegisterArgs())
-    one = register_of(name).at(home["path"], context)
+    definition = register_of(name).at(home["path"], context)
     year = args["year"] or context.today.year
-    rows = rows_of(one, home, year, args["half"], context)
-    layouts = [some for some in _layouts(context, home) if some["register"] == name]
-    chosen = next((some for some in layouts if some["_id"] == args["layout"]), None)
-    heads = chosen["heads"] if chosen else _own(one)
+    rows = rows_of(definition, home, year, args["half"], context)
+    layouts = [layout for layout in _layouts(context, home) if layout["register"] == name]
+    selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
+    heads = selected["heads"] if selected else _own(definition)
     halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
     when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
     table = Table(
-        t(f"{home['name']}{when}{one.title[0]}", f"{home['name']}: {one.title[1]}{when}"),
+        t(
+            f"{home['name']}{when}{definition.title[0]}",
+            f"{home['name']}: {definition.title[1]}{when}",
+        ),
         [head["head"] for head in heads],
         [
             [{**row, NUMBER.name: number}.get(head["column"], "") for head in heads]
             for number, row in enumerate(rows, 1)
         ],
-        _note(one, heads),
+        _note(definition, heads),
     )
     return sheet(
         table, f"{name}-{year}", Back(HREF, t("台账", "Registers")), "registers/register.html",
-        register=name, layouts=[(some["_id"], some["name"]) for some in layouts],
+        register=name, layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}),
         about=_about(heads, rows),
     )  # fmt: skip
 
 
-def _note(one: Register, heads: list[dict[str, str]]) -> str:
-    """Which of its numbers were checked in, and which somebody counted."""
-    found: dict[str, list[str]] = {}
-    sources = {column.name: column.source for column in one.columns if column.source}
+def _note(definition: Register, heads: list[dict[str, str]]) -> str:
+    """Write the footnote on which columns come from check-ins and which from manual counts."""
+    by_source: dict[str, list[str]] = {}
+    sources = {column.name: column.source for column in definition.columns if column.source}
     for head in (head for head in heads if head["column"] in sources):
-        found.setdefault(sources[head["column"]], []).append(head["head"])
+        by_source.setdefault(sources[head["column"]], []).append(head["head"])
     return t("；", "; ").join(
         t("：", ": ").join([t("、", ", ").join(names), t(*SOURCES[source])])
-        for source, names in found.items()
+        for source, names in by_source.items()
     )
 
 
-def _own(one: Register) -> list[dict[str, str]]:
-    columns = (NUMBER, *one.columns)
+def _own(definition: Register) -> list[dict[str, str]]:
+    columns = (NUMBER, *definition.columns)
     return [{"head": t(column.zh, column.en), "column": column.name} for column in columns]
 
 
 def _about(heads: list[dict[str, str]], rows: list[Any]) -> str:
-    """What a reader has to know of the columns that stay empty, and of rows that are left out."""
+    """Write the notice about unmatched columns and truncated rows."""
     empty = t("、", ", ").join(head["head"] for head in heads if not head["column"])
-    said = t(f"系统中没有、留空的列：{empty}。", f"Not known here, left empty: {empty}.")
-    cut = t(f"只显示最近{MOST}条。", f"The latest {MOST} rows.") if len(rows) >= MOST else ""
-    return f"{said if empty else ''}{cut}"
+    unmatched = t(
+        f"以下列无对应数据，已留空：{empty}。",
+        f"These columns have no matching data and are blank: {empty}.",
+    )
+    truncated = (
+        t(f"只显示最近{MOST}条。", f"Showing the latest {MOST} rows.") if len(rows) >= MOST else ""
+    )
+    return f"{unmatched if empty else ''}{truncated}"
 
 
 def _columns(context: Context, name: str) -> Response:
     home, form = home_of(context), Form()
-    one = register_of(name).at(home["path"], context)
+    definition = register_of(name).at(home["path"], context)
 
     def save() -> Document:
-        typed = form.load(NewLayout())
+        data = form.load(NewLayout())
         file = request.files.get("file")
-        chosen = form.list("columns")
-        known = {head["column"]: head for head in _own(one)}
-        heads = [known[column] for column in chosen if column in known]
+        selected = form.list("columns")
+        available = {head["column"]: head for head in _own(definition)}
+        heads = [available[column] for column in selected if column in available]
         if file and file.filename:
-            heads = read_heads(file, (NUMBER, *one.columns))
-        return context.store.layouts.save(home["_id"], name, typed["name"], heads or _own(one))
+            heads = read_heads(file, (NUMBER, *definition.columns))
+        return context.store.layouts.save(
+            home["_id"], name, data["name"], heads or _own(definition)
+        )
 
     if form.sent and form.attempt(save):
-        where = f"{HREF}/{name}?organisation_id={home['_id']}&layout={form.result['_id']}"
-        return done(where, "已保存。", "It is saved.")
+        url = f"{HREF}/{name}?organisation_id={home['_id']}&layout={form.result['_id']}"
+        return done(url, "已保存。", "Layout saved.")
     return show(
-        "registers/columns.html", title=t("自己的表头", "Your own columns"), form=form,
-        status=form.status, columns=[(head["column"], head["head"]) for head in _own(one)],
-        back=(f"{HREF}/{name}", t(*one.title)),
+        "registers/columns.html", title=t("自定义表头", "Custom columns"), form=form,
+        status=form.status, columns=[(head["column"], head["head"]) for head in _own(definition)],
+        back=(f"{HREF}/{name}", t(*definition.title)),
     )  # fmt: skip

@@ -1,4 +1,4 @@
-"""A work report as a file."""
+"""The file formats in which a work report can be exported."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -11,7 +11,7 @@ _OFFICE = "application/vnd.openxmlformats-officedocument"
 
 
 class Kind(NamedTuple):
-    """``write`` makes the file in a language."""
+    """A MIME type and the function that renders a report in a given language."""
 
     mime: str
     write: Callable[[Report, str], bytes]

@@ -1,4 +1,4 @@
-"""A report as a workbook: its sentences, and a sheet for each table behind them."""
+"""Export a work report to Excel: one sheet for its text and one per table."""
 
 import io
 
@@ -8,13 +8,13 @@ from services.registers.views.report import Report
 
 
 def as_xlsx(report: Report, language: str) -> bytes:
-    """The whole file."""
-    from shared.tables import fill_sheet, workbook  # only who writes one has the library
+    """Render the report as an .xlsx file."""
+    from shared.tables import fill_sheet, workbook  # imported lazily to save memory
 
     out, name = io.BytesIO(), "Report" if language == "en" else "总结"
     with workbook(out) as book:
-        said = [[one["text"]] for one in report.said(language)]
-        fill_sheet(book, name, [title_of(report, language)], said)
+        rows = [[sentence["text"]] for sentence in report.said(language)]
+        fill_sheet(book, name, [title_of(report, language)], rows)
         for table in tables_of(report, language):
             fill_sheet(book, table.title, table.heads, table.rows)
     return out.getvalue()

@@ -1,4 +1,4 @@
-"""A table as a file of its own, as offices hand it in: one sheet, or a page on its side."""
+"""Export a single table as an Excel sheet or a landscape Word document."""
 
 import io
 
@@ -8,26 +8,26 @@ from shared.text import clean_text
 
 
 def sheet_as_xlsx(table: Table) -> bytes:
-    """The whole file."""
-    from shared.tables import write_xlsx  # only who writes one has the library
+    """Render the table as an .xlsx file."""
+    from shared.tables import write_xlsx  # imported lazily to save memory
 
     return write_xlsx(table.heads, table.rows, table.title)
 
 
 def sheet_as_docx(table: Table) -> bytes:
-    """The whole file."""
+    """Render the table as a .docx file."""
     from docx.enum.section import WD_ORIENT
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Pt
 
-    paper = new_paper(table.title)
-    page = paper.sections[0]
+    document = new_paper(table.title)
+    page = document.sections[0]
     page.orientation = WD_ORIENT.LANDSCAPE
     page.page_width, page.page_height = page.page_height, page.page_width
-    paper.add_heading(clean_text(table.title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
-    add_table(paper, table, Pt(10))
+    document.add_heading(clean_text(table.title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
+    add_table(document, table, Pt(10))
     if table.note:
-        paper.add_paragraph(clean_text(table.note)).runs[0].font.size = Pt(10)
+        document.add_paragraph(clean_text(table.note)).runs[0].font.size = Pt(10)
     out = io.BytesIO()
-    paper.save(out)
+    document.save(out)
     return out.getvalue()

@@ -1,4 +1,4 @@
-"""The tables behind a report, for Word and Excel alike."""
+"""Build a work report's supporting tables for the Word and Excel exports."""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -22,7 +22,7 @@ Cell = str | float | None
 
 
 class Table(NamedTuple):
-    """``note`` stands below it."""
+    """A titled table with an optional footnote."""
 
     title: str
     heads: list[str]
@@ -31,30 +31,35 @@ class Table(NamedTuple):
 
 
 def tables_of(report: Report, language: str) -> Iterator[Table]:
-    """The figures of all sentences with their source, the months, the organisations; with the year
-    before beside each number, where there was one."""
-    at, compared, before = 1 if language == "en" else 0, report.compared, report.before
+    """Yield the tables of figure sources, months and organisations.
+
+    Each includes the previous year's values if there are any.
+    """
+    side, compared, before = 1 if language == "en" else 0, report.compared, report.before
     rows: list[list[Cell]] = [
         [
-            one["text"] if place == 0 else "", figure["value"], figure["unit"],
-            SOURCES[figure["source"]][at],
+            sentence["text"] if index == 0 else "", figure["value"], figure["unit"],
+            SOURCES[figure["source"]][side],
             *([before[figure["name"]].value if figure["name"] in before else None] * compared),
         ]
-        for one in report.said(language)
-        for place, figure in enumerate(one["figures"])
+        for sentence in report.said(language)
+        for index, figure in enumerate(sentence["figures"])
     ]  # fmt: skip
     earlier = EARLIER if report.over else WHOLE_EARLIER
-    yield Table(TABLE[at], [words[at] for words in (*HEADS, *([earlier] * compared))], rows)
-    for title, head, spread in ((MONTHS, MONTH, by_month(report)), (UNITS, UNIT, by_unit(report))):
-        heads = [head[at]]
-        for words in COLUMNS.values():
-            heads += [words[at], *([BEFORE[at]] * compared)]
-        yield Table(title[at], heads, [_line(one, compared) for one in spread])
+    yield Table(TABLE[side], [labels[side] for labels in (*HEADS, *([earlier] * compared))], rows)
+    for title, head, breakdown in (
+        (MONTHS, MONTH, by_month(report)),
+        (UNITS, UNIT, by_unit(report)),
+    ):
+        heads = [head[side]]
+        for labels in COLUMNS.values():
+            heads += [labels[side], *([BEFORE[side]] * compared)]
+        yield Table(title[side], heads, [_line(row, compared) for row in breakdown])
 
 
-def _line(one: dict[str, Any], compared: bool) -> list[Cell]:
-    """Each number, ``compared``: with that of a year before behind it."""
-    cells: list[Cell] = [one["name"]]
+def _line(row: dict[str, Any], compared: bool) -> list[Cell]:
+    """Return a row's cells; with ``compared``, each value is followed by the previous year's."""
+    cells: list[Cell] = [row["name"]]
     for name in COLUMNS:
-        cells += [one["now"][name], *([one["before"][name]] * compared)]
+        cells += [row["now"][name], *([row["before"][name]] * compared)]
     return cells

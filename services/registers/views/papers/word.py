@@ -1,4 +1,4 @@
-"""A report as a Word document, as offices write one: title, sentences, the tables behind them."""
+"""Export a report as a Word document in official style: title, paragraphs and tables."""
 
 import io
 from collections.abc import Iterable, Sequence
@@ -11,58 +11,57 @@ from shared.text import clean_text
 
 _SHORTEST, _LONGEST = 6, 36
 _TITLE, _TEXT = "SimHei", "FangSong"
-"""The faces of official documents (GB/T 9704); where they are missing, others stand in."""
+"""The fonts for official documents (GB/T 9704). Word substitutes others if they are missing."""
 
 
 def as_docx(report: Report, language: str) -> bytes:
-    """The whole file."""
-    said = [one["text"] for one in report.said(language)]
-    return written(title_of(report, language), said, tables_of(report, language))
+    """Render the work report as a .docx file."""
+    sentences = [sentence["text"] for sentence in report.said(language)]
+    return written(title_of(report, language), sentences, tables_of(report, language))
 
 
 def written(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> bytes:
-    """A page of text with the tables behind it."""
+    """Render a title, paragraphs and tables as a .docx file."""
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Pt
 
-    paper = new_paper(title)
-    paper.add_heading(clean_text(title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
-    for one in sentences:
-        line = paper.add_paragraph(clean_text(one))
-        line.paragraph_format.first_line_indent = Pt(28)
-        line.paragraph_format.line_spacing = Pt(26)
-        line.paragraph_format.space_after = Pt(0)
+    document = new_paper(title)
+    document.add_heading(clean_text(title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
+    for sentence in sentences:
+        paragraph = document.add_paragraph(clean_text(sentence))
+        paragraph.paragraph_format.first_line_indent = Pt(28)
+        paragraph.paragraph_format.line_spacing = Pt(26)
+        paragraph.paragraph_format.space_after = Pt(0)
     for table in tables:
-        paper.add_heading(clean_text(table.title), 2)
-        add_table(paper, table, Pt(9))
+        document.add_heading(clean_text(table.title), 2)
+        add_table(document, table, Pt(9))
     out = io.BytesIO()
-    paper.save(out)
+    document.save(out)
     return out.getvalue()
 
 
 def new_paper(title: str) -> Any:
-    """An empty A4 page in the faces of the office. Its properties say what it is and nothing of
-    the library that writes it."""
-    from docx import Document  # it takes 20 MB: only who writes one has it
+    """Create an empty A4 document with the official fonts and only the title as metadata."""
+    from docx import Document  # imported lazily: it uses 20 MB
     from docx.shared import Cm, Pt
 
-    paper = Document()
-    properties = paper.core_properties
-    for one in [*properties._element]:
-        properties._element.remove(one)
+    document = Document()
+    properties = document.core_properties
+    for element in [*properties._element]:
+        properties._element.remove(element)
     properties.title = clean_text(title)[:255]
-    page = paper.sections[0]
+    page = document.sections[0]
     page.page_width, page.page_height = Cm(21), Cm(29.7)
     page.left_margin = page.right_margin = Cm(2.7)
     _numbered(page, Pt(12))
-    _face(paper.styles["Normal"], _TEXT, Pt(14))
-    _face(paper.styles["Heading 1"], _TITLE, Pt(20))
-    _face(paper.styles["Heading 2"], _TITLE, Pt(14))
-    return paper
+    _face(document.styles["Normal"], _TEXT, Pt(14))
+    _face(document.styles["Heading 1"], _TITLE, Pt(20))
+    _face(document.styles["Heading 2"], _TITLE, Pt(14))
+    return document
 
 
 def _face(style: Any, name: str, size: Any) -> None:
-    """Word keeps the face of Chinese letters apart from that of others."""
+    """Set a style's font, including Word's separate East Asian font."""
     from docx.oxml.ns import qn
     from docx.shared import RGBColor
 
@@ -71,47 +70,46 @@ def _face(style: Any, name: str, size: Any) -> None:
     style.element.get_or_add_rPr().get_or_add_rFonts().set(qn("w:eastAsia"), name)
 
 
-def add_table(paper: Any, table: Table, size: Any) -> None:
-    """As wide as the text, each column by what stands in it."""
-    grid = paper.add_table(len(table.rows) + 1, len(table.heads), style="Table Grid")
+def add_table(document: Any, table: Table, size: Any) -> None:
+    """Add a full-width table with columns sized to their content."""
+    grid = document.add_table(len(table.rows) + 1, len(table.heads), style="Table Grid")
     grid.autofit = False
     rows = [table.heads, *([_said(value) for value in row] for row in table.rows)]
-    page = paper.sections[0]
+    page = document.sections[0]
     widths = _widths(rows, page.page_width - page.left_margin - page.right_margin)
     for column, width in zip(grid.columns, widths, strict=True):
         column.width = width  # LibreOffice reads these, Word those of the cells
     _repeated(grid.rows[0])
-    style = _in_cells(paper, size)
+    style = _in_cells(document, size)
     for line, row in zip(grid.rows, rows, strict=True):
         for cell, text, width in zip(line.cells, row, widths, strict=True):
             cell.width = width
             [paragraph] = cell.paragraphs
-            paragraph._p.style = style  # an empty cell too is as high as its letters
+            paragraph._p.style = style  # the style also sets an empty cell's height
             paragraph.add_run(clean_text(text))
     for cell in grid.rows[0].cells:
         cell.paragraphs[0].runs[0].bold = True
 
 
-def _in_cells(paper: Any, size: Any) -> Any:
-    """The id of the style of what stands in tables, in letters of this size: by its name it would
-    be looked up for each cell."""
+def _in_cells(document: Any, size: Any) -> Any:
+    """Return the id of the cell style for this font size. Using the id avoids a lookup per cell."""
     from docx.enum.style import WD_STYLE_TYPE
 
     name = f"Cell {size.pt:g}"
-    if name not in paper.styles:
-        _face(paper.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH), _TEXT, size)
-    return paper.styles[name].style_id
+    if name not in document.styles:
+        _face(document.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH), _TEXT, size)
+    return document.styles[name].style_id
 
 
 def _repeated(row: Any) -> None:
-    """The heads stand above each page of the table."""
+    """Repeat the header row on every page."""
     from docx.oxml import OxmlElement
 
     row._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
 
 
 def _numbered(page: Any, size: Any) -> None:
-    """The number of each page in its foot."""
+    """Add page numbers to the footer."""
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.oxml import OxmlElement
     from docx.oxml.ns import qn
@@ -128,11 +126,11 @@ def _said(value: Cell) -> str:
     return value if isinstance(value, str) else plain(value)
 
 
-def _widths(rows: Sequence[Sequence[str]], whole: int) -> list[int]:
-    """Chinese letters take twice the room."""
+def _widths(rows: Sequence[Sequence[str]], total_width: int) -> list[int]:
+    """Divide the width between columns by their longest text; Chinese characters count double."""
     longest = [
         max(sum(1 + (letter > "\u2e7f") for letter in text) for text in column)
         for column in zip(*rows, strict=True)
     ]
-    shares = [min(max(one, _SHORTEST), _LONGEST) for one in longest]
-    return [whole * share // sum(shares) for share in shares]
+    shares = [min(max(length, _SHORTEST), _LONGEST) for length in longest]
+    return [total_width * share // sum(shares) for share in shares]

@@ -1,4 +1,4 @@
-"""What the files of a report say besides its sentences, in both languages."""
+"""Titles, headings and number formatting for work report exports, in both languages."""
 
 from services.registers.views.report import Report
 
@@ -14,14 +14,14 @@ HEADS = (
 )  # fmt: skip
 EARLIER = ("去年同期", "A year before")
 WHOLE_EARLIER = ("去年整个时段", "All of it a year before")
-"""Beside what is not over yet."""
+"""The comparison heading while the current period is still running."""
 MONTHS, UNITS = ("按月", "By month"), ("按组织", "By organisation")
 MONTH, UNIT = ("月份", "Month"), ("组织", "Organisation")
 BEFORE = ("去年", "before")
 
 
 def title_of(report: Report, language: str) -> str:
-    """文溪县妇女联合会 2026年上半年工作总结."""
+    """Return the report's title, like 文溪县妇女联合会2026年上半年工作总结."""
     name, year = report.organisation["name"], report.year
     if language == "en":
         half = {None: "", 1: "first half of ", 2: "second half of "}[report.half]
@@ -31,5 +31,5 @@ def title_of(report: Report, language: str) -> str:
 
 
 def plain(value: float | None) -> str:
-    """A number in a table."""
+    """Format a number for a table, or a dash for None."""
     return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")
