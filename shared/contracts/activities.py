@@ -1,11 +1,11 @@
-"""What the activities service tells the others."""
+"""Events about activities and attendance, published by the activities service."""
 
 from marshmallow import Schema, fields, validate
 
 from shared.contracts.activity_fields import GIVES
 from shared.contracts.envelope import Contract, Instant, text, whole
 
-# ``offline``: an organiser's tap that her phone kept while it had no network.
+# ``offline``: recorded on an organiser's phone without a connection and uploaded later.
 CHECK_WAYS = (
     "code", "qr", "roll_call", "location", "system", "correction", "walk_in", "offline",
 )  # fmt: skip
@@ -17,12 +17,14 @@ class ShiftTimes(Schema):
     end = Instant(required=True)
     gives = fields.List(
         fields.String(validate=validate.OneOf(GIVES)),
-        metadata={"description": "What its roles give; absent where all give service."},
+        metadata={
+            "description": ("What the shift's roles count as; absent if all count as service.")
+        },
     )
 
 
 class PlaceOnEarth(Schema):
-    """Degrees (WGS 84), and the metres around within which a phone is there."""
+    """A location in degrees (WGS 84), with the check-in radius in metres."""
 
     latitude = fields.Float(required=True)
     longitude = fields.Float(required=True)
@@ -30,28 +32,28 @@ class PlaceOnEarth(Schema):
 
 
 class CourseTerms(Schema):
-    """Passed at this share of the lessons, which gives a qualification for so many months."""
+    """A course's required attendance, the qualification it awards and how long that is valid."""
 
     qualification = fields.String(required=True, allow_none=True)
-    share = whole(metadata={"description": "Per cent."})
-    months = whole(allow_none=True, metadata={"description": "Null: it does not end."})
+    share = whole(metadata={"description": "Percentage of lessons required to pass."})
+    months = whole(allow_none=True, metadata={"description": "Null if it never expires."})
 
 
 class Results(Schema):
-    """What an activity came to, as its organiser counted it at closing."""
+    """The results that the organiser entered when closing the activity."""
 
-    guests = whole(metadata={"description": "The audience: people without a sign-up."})
+    guests = whole(metadata={"description": "People reached who had no sign-up."})
     goods = fields.Dict(
         keys=fields.String(),
         values=fields.Integer(strict=True),
         required=True,
-        metadata={"description": "What was handed out, by its name."},
+        metadata={"description": "Quantity of goods distributed, by item name."},
     )
-    fen = whole(metadata={"description": "Money handed out, in 分."})
+    fen = whole(metadata={"description": "Money distributed, in fen (0.01 yuan)."})
 
 
 class ActivityState(Contract):
-    """The public state of an activity; the highest ``revision`` is the truth."""
+    """The public state of an activity. The highest ``revision`` is current."""
 
     activity_id = text()
     title = text()
@@ -67,54 +69,63 @@ class ActivityState(Contract):
     shifts = fields.List(fields.Nested(ShiftTimes()), required=True)
     held_at = Instant(
         allow_none=True,
-        metadata={"description": "The day, of one without shifts: an old list said no more."},
+        metadata={"description": "The date of an imported activity that has no shifts."},
     )
     place = fields.Nested(PlaceOnEarth(), allow_none=True)
     revision = whole()
     belongs_to = fields.List(
-        fields.String(), metadata={"description": "Cases: an item of the year's plan, a project."}
+        fields.String(), metadata={"description": "Case ids of linked plan items and projects."}
     )
-    place_id = fields.String(
-        allow_none=True, metadata={"description": "The case of the place where it is held."}
-    )
+    place_id = fields.String(allow_none=True, metadata={"description": "Case id of the venue."})
     team_ids = fields.List(
-        fields.String(), metadata={"description": "Whose members it is for; empty: everybody."}
+        fields.String(), metadata={"description": "Teams it is limited to; empty if open to all."}
     )
     course = fields.Nested(
         CourseTerms(),
         allow_none=True,
-        metadata={"description": "Null: it is none. Its shifts are the lessons."},
+        metadata={"description": "Null unless it is a course, whose shifts are its lessons."},
     )
     results = fields.Nested(Results(), allow_none=True)
     voided = fields.Boolean(
-        metadata={"description": "True: not even past shifts count. False: it was just restored."}
+        metadata={"description": "True: no shift counts, even past ones. False: just restored."}
     )
 
 
 class ActivityPublished(ActivityState):
+    """An organiser published a draft activity, making it visible to volunteers."""
+
     type = "activities.activity_published"
 
 
 class ActivityChanged(ActivityState):
-    """A published activity changed. ``changes`` names the fields, for the messages."""
+    """A published activity changed. ``changes`` lists the changed fields for notifications."""
 
     type = "activities.activity_changed"
     changes = fields.List(fields.String(), required=True)
 
 
 class ActivityCancelled(ActivityState):
+    """An activity was cancelled or, if ``voided`` is true, voided."""
+
     type = "activities.activity_cancelled"
     reason = text()
     cancelled_at = Instant(metadata={"description": "If absent, the time of the event."})
 
 
 class ActivityClosed(ActivityState):
+    """An activity was closed, or a past activity was logged or imported.
+
+    Published again when the archive of a closed activity is edited.
+    """
+
     type = "activities.activity_closed"
 
 
 class MessageSent(Contract):
-    """The organiser wrote to somebody who signed up; one event a person, however many of the
-    activity's shifts she is in (then it is the first of them)."""
+    """An organiser sent a message to the people who signed up.
+
+    Published once per recipient. For a recipient with several shifts it refers to the first.
+    """
 
     type = "activities.message_sent"
     message_id = text()
@@ -125,33 +136,36 @@ class MessageSent(Contract):
     volunteer_id = text()
     start = Instant(required=True)
     end = Instant(required=True)
-    message = text(metadata={"description": "As the organiser typed it, in whatever language."})
-    sender = text(metadata={"description": "Her name."})
+    message = text(metadata={"description": "The organiser's text, untranslated."})
+    sender = text(metadata={"description": "The organiser's name."})
 
 
 class PersonEntered(Contract):
-    """An organiser entered somebody by her name alone, who had neither phone nor papers with her;
-    ``volunteer_id`` is hers from now on. Who she is, the office completes later."""
+    """An organiser added a walk-in by name, without an account or ID document.
+
+    ``volunteer_id`` becomes the person's permanent id. The office completes the profile later.
+    """
 
     type = "activities.person_entered"
     volunteer_id = text()
     name = text()
     sex = fields.String(required=True, validate=validate.OneOf(("female", "male")))
-    birth_date = text(metadata={"description": "YYYY-MM-DD; of many only the year is known."})
+    birth_date = text(metadata={"description": "YYYY-MM-DD; often only the year is accurate."})
     phone = fields.String(required=True, allow_none=True, metadata={"description": "E.164"})
     organisation_id = text()
     entered_by = text()
 
 
 class AttendanceRecorded(Contract):
-    """One closed interval of presence, or its correction; the highest ``revision`` is the truth.
+    """An attendance interval was completed by a check-out, or was corrected or voided.
 
-    ``check_out_at`` is never before ``check_in_at``; both are server time, but for ``offline``
-    ones, which a phone kept. ``void`` takes the interval back: it counts nothing.
+    The highest ``revision`` is current. ``check_out_at`` is never before ``check_in_at``. Both are
+    server time, except that ``offline`` times come from the phone. A ``void`` interval earns no
+    hours.
     """
 
     type = "activities.attendance_recorded"
-    attendance_id = text(metadata={"description": "One in/out pair; stable over corrections."})
+    attendance_id = text(metadata={"description": "Id of the interval; corrections keep it."})
     sign_up_id = text()
     activity_id = text()
     activity_title = text()
@@ -172,20 +186,20 @@ class AttendanceRecorded(Contract):
     void = fields.Boolean(required=True)
     device = fields.String(
         validate=validate.Length(max=64),
-        metadata={"description": "A keyed hash of the mark her phone sent at check-in, if it did."},
+        metadata={"description": "Keyed hash of the device id, if one was sent at check-in."},
     )
     identified = fields.Boolean(
-        metadata={"description": "False: she was entered by name, and nobody knows yet who she is."}
+        metadata={"description": "False for a walk-in whose identity is not yet confirmed."}
     )
     distance = fields.Integer(
         strict=True,
-        metadata={"description": "Metres from the place, where she checked in by location."},
+        metadata={"description": "Metres from the activity, for a check-in by location."},
     )
     gives = fields.String(
         validate=validate.OneOf([*GIVES]),
-        metadata={"description": "What her role gives; left out: service."},
+        metadata={"description": "What the role counts as; service if absent."},
     )
     team_ids = fields.List(
-        fields.String(), metadata={"description": "The teams she was in when it was recorded."}
+        fields.String(), metadata={"description": "The volunteer's teams at the time."}
     )
     revision = whole()

@@ -1,4 +1,4 @@
-"""What courses come to, as the activities service tells it."""
+"""Events about course results and qualifications, published by the activities service."""
 
 from marshmallow import fields
 
@@ -6,28 +6,29 @@ from shared.contracts.envelope import Contract, text, whole
 
 
 class CoursePassed(Contract):
-    """A learner has passed a course; the highest ``revision`` is the truth. Days are local.
+    """A learner attended enough lessons to pass a course, or an earlier pass changed.
 
-    ``void``: a corrected attendance has taken it back.
+    The highest ``revision`` is current. ``void`` means that an attendance correction cancelled the
+    pass. Dates are local.
     """
 
     type = "activities.course_passed"
-    pass_id = text(metadata={"description": "Of this person and course."})
+    pass_id = text(metadata={"description": "Unique per learner and course."})
     volunteer_id = text()
     activity_id = text()
     activity_title = text()
     organisation_id = text()
     organisation_path = text()
-    unit = text(metadata={"description": "Who held it."})
-    date = text(metadata={"description": "Of the last lesson: 2026-11-21."})
+    unit = text(metadata={"description": "The organisation that ran the course."})
+    date = text(metadata={"description": "Date of the last lesson, YYYY-MM-DD."})
     lessons = whole()
-    attended = whole(metadata={"description": "So many of the lessons."})
-    minutes = whole(metadata={"description": "In which she learned."})
+    attended = whole(metadata={"description": "Number of lessons attended."})
+    minutes = whole(metadata={"description": "Minutes of training attended."})
     qualification = fields.String(required=True, allow_none=True)
     until = fields.String(
         required=True,
         allow_none=True,
-        metadata={"description": "The last day it holds; null: it does not end."},
+        metadata={"description": "Last day of validity; null if it never expires."},
     )
     void = fields.Boolean(required=True)
     revoked = fields.Boolean(metadata={"description": "The office has revoked the training."})
@@ -35,7 +36,11 @@ class CoursePassed(Contract):
 
 
 class QualificationDue(Contract):
-    """What a course gave her ends in 30 days. Days are local; null: no next course is known."""
+    """A qualification awarded by a course expires within 30 days.
+
+    Published by a scheduled job. Dates are local. ``next_course`` and ``next_date`` are null if no
+    further course is scheduled.
+    """
 
     type = "activities.qualification_due"
     volunteer_id = text()

@@ -1,17 +1,17 @@
-"""What becomes of a person's place in an activity, as the activities service tells it."""
+"""Events about sign-ups, published by the activities service."""
 
 from marshmallow import fields, validate
 
 from shared.contracts.envelope import Contract, Instant, text, whole
 
-# Who or what ended a sign-up: she was suspended, or has left, where it is one of these.
+# Who or what changed a sign-up. ``suspension`` and ``leaving`` refer to the volunteer's status.
 DOERS = ("volunteer", "organiser", "activity", "suspension", "leaving")
 
 
 class SignUpFact(Contract):
-    """One person's place in one role of one shift, and what happened to it.
+    """The fields common to events about a volunteer's sign-up for a role in a shift.
 
-    ``restored``: a cancellation or a decision was taken back, and it stands again as it was.
+    ``restored`` means that a cancellation or decision was undone and the earlier status applies.
     """
 
     sign_up_id = text()
@@ -21,48 +21,52 @@ class SignUpFact(Contract):
     organisation_path = text()
     address = text()
     shift_id = text()
-    role = text(metadata={"description": "The role's name, as people read it."})
+    role = text(metadata={"description": "The role's display name."})
     volunteer_id = text()
     start = Instant(required=True)
     end = Instant(required=True)
     revision = whole()
     withdraw_until = Instant(
-        metadata={"description": "Until when she may give the place back, where she has one."}
+        metadata={"description": "The cancellation deadline of an accepted sign-up."}
     )
     done_by = fields.String(
         validate=validate.OneOf(DOERS),
-        metadata={"description": "Who did it, where it may have been another than she herself."},
+        metadata={"description": "Who or what made the change, if it may not be the volunteer."},
     )
     done_by_name = fields.String(metadata={"description": "The organiser's name."})
-    again = fields.Boolean(metadata={"description": "It has ended, and she may sign up again."})
-    was = fields.String(metadata={"description": "The status it had before, where it has ended."})
+    again = fields.Boolean(metadata={"description": "Ended, but signing up again is allowed."})
+    was = fields.String(metadata={"description": "The status before the sign-up ended."})
     restored = fields.Boolean()
     lessons = fields.Integer(
         strict=True,
-        metadata={"description": "Of a course: how many lessons it speaks of; this is the first."},
+        metadata={"description": "For a course: lessons affected, starting with this one."},
     )
     left_at = Instant(
-        metadata={"description": "Where she had checked in: until when her presence counts."}
+        metadata={"description": "If already checked in: when the attendance stops counting."}
     )
 
 
 class SignUpReceived(SignUpFact):
-    """The organiser chooses: the application waits for her."""
+    """A volunteer signed up for a shift that needs the organiser's approval."""
 
     type = "activities.sign_up_received"
 
 
 class SignUpAccepted(SignUpFact):
+    """A sign-up was accepted, either immediately (first come) or by the organiser."""
+
     type = "activities.sign_up_accepted"
 
 
 class SignUpWaitlisted(SignUpFact):
+    """A volunteer signed up for a full role and joined the waitlist at ``position``."""
+
     type = "activities.sign_up_waitlisted"
     position = whole()
 
 
 class SignUpMovedUp(SignUpFact):
-    """A place came free and the first of the waitlist has it."""
+    """A place became free and the first volunteer on the waitlist was accepted."""
 
     type = "activities.sign_up_moved_up"
     lessons_held = fields.Integer(
@@ -70,12 +74,15 @@ class SignUpMovedUp(SignUpFact):
         metadata={"description": "The learner's places, if fewer than the course has lessons."},
     )
     lessons_total = fields.Integer(strict=True, metadata={"description": "Sent with lessons_held."})
-    lessons_needed = fields.Integer(strict=True, metadata={"description": "To pass; likewise."})
+    lessons_needed = fields.Integer(strict=True, metadata={"description": "Lessons to pass."})
 
 
 class SignUpEligibilityChanged(SignUpFact):
-    """The volunteer stopped meeting the activity's requirements, or meets them again (``unmet`` is
-    empty). The sign-up keeps its ``status``. For several shifts alike it is sent for the first."""
+    """A volunteer stopped meeting the activity's requirements, or meets them again.
+
+    ``unmet`` is empty in the second case. The sign-up keeps its ``status``. If several shifts are
+    affected in the same way, it is published for the first only.
+    """
 
     type = "activities.sign_up_eligibility_changed"
     status = text()
@@ -88,23 +95,28 @@ class SignUpEligibilityChanged(SignUpFact):
 
 
 class SignUpDeclined(SignUpFact):
-    """The organiser declined an application, or took a place away again (``was``)."""
+    """The organiser declined a sign-up, which may have been accepted before (see ``was``)."""
 
     type = "activities.sign_up_declined"
     reason = fields.String(required=True, allow_none=True)
 
 
 class SignUpWithdrawn(SignUpFact):
-    """The place was given back (Regulations, article 22): by the volunteer, by the organiser whom
-    she told, or because she was suspended or has left (``done_by``)."""
+    """A volunteer's sign-up was cancelled by them or on their behalf (Regulations, article 22).
+
+    ``done_by`` gives the cause: the volunteer, an organiser, a suspension or the volunteer leaving.
+    """
 
     type = "activities.sign_up_withdrawn"
     reason = fields.String(allow_none=True)
 
 
 class SignUpRescheduled(SignUpFact):
-    """The activity changed under an accepted or waiting sign-up. ``overlaps``: another place of
-    hers is at the same time now; she is asked which one she keeps."""
+    """An activity changed in a way that affects an accepted or waiting sign-up.
+
+    ``overlaps`` is set if the shift now clashes with another of the volunteer's shifts; the
+    volunteer is then asked to choose.
+    """
 
     type = "activities.sign_up_rescheduled"
     changes = fields.List(fields.String(), required=True)
@@ -112,18 +124,20 @@ class SignUpRescheduled(SignUpFact):
 
 
 class SignUpCancelled(SignUpFact):
-    """The activity or the shift was cancelled."""
+    """A sign-up ended because its activity or shift was cancelled."""
 
     type = "activities.sign_up_cancelled"
     reason = text()
 
 
 class SignUpReminded(SignUpFact):
-    """The shift comes near, and she can still say no."""
+    """A reminder of an upcoming shift is due. Published by a scheduled job."""
 
     type = "activities.sign_up_reminded"
-    bring = fields.String(metadata={"description": "What to bring or wear, where that was said."})
+    bring = fields.String(metadata={"description": "What to bring or wear, if specified."})
 
 
 class NoShowMarked(SignUpFact):
+    """An accepted volunteer never checked in and was marked as a no-show after the shift."""
+
     type = "activities.no_show_marked"

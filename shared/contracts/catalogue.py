@@ -1,7 +1,7 @@
-"""Who hears what: the one table every name on the bus comes from.
+"""The subscription table: which handler consumes which events.
 
-A handler's name is ``service.operation``: the queue, its ``.dead``, the operation's file, the
-inbox entry, the log field and the metric label all bear it.
+A handler is named ``service.operation``. The same name identifies its queue, its ``.dead`` queue,
+its log field and its metric label.
 """
 
 from shared.contracts import (
@@ -147,8 +147,8 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
 }
 
-# Handlers that came after the first release and need what was told before them: where one has not
-# run yet, ``kindhours migrate`` sends it.
+# Handlers added after the first release that need earlier events. ``kindhours migrate`` replays the
+# history to each one that has not run yet.
 NEED_THE_PAST = (
     "activities.keep_credit",
     "notifications.keep_phone",
@@ -161,7 +161,7 @@ NEED_THE_PAST = (
     "registers.count_honour",
 )
 
-# Published for the record (the outbox history); nobody hears them yet.
+# Events that are stored in the outbox history but have no consumer.
 UNHEARD: tuple[type[Contract], ...] = ()
 
 CONTRACTS: dict[str, Contract] = {
@@ -172,27 +172,27 @@ SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
 
 
 def exchange_of(event_type: str) -> str:
-    """The topic exchange a type is published to: ``activities.events``."""
+    """Return the topic exchange of an event type, such as ``activities.events``."""
     return event_type.split(".", 1)[0] + ".events"
 
 
 def dead_letters_of(handler: str) -> str:
-    """The queue that keeps what ``handler`` could not take: ``hours.credit_attendance.dead``."""
+    """Return the name of the handler's dead-letter queue: ``hours.credit_attendance.dead``."""
     return handler + ".dead"
 
 
 def heard(event_type: str) -> bool:
-    """Whether any handler hears this type; what nobody hears is only kept in the history."""
+    """Return whether any handler subscribes to this type. Other types only go to the history."""
     return any(kind.type == event_type for kinds in HEARS.values() for kind in kinds)
 
 
 def handlers_of(service: str) -> tuple[str, ...]:
-    """The names of all handlers of one service, in the catalogue's order."""
+    """Return the names of a service's handlers in catalogue order."""
     return tuple(name for name in HEARS if name.startswith(service + "."))
 
 
 def fault_of(handler: str, event: object) -> str | None:
-    """Why ``event`` is none that ``handler`` hears, or breaks its contract; None: it is good."""
+    """Return why ``event`` is invalid or not meant for ``handler``, or None if it is valid."""
     if not isinstance(event, dict) or not isinstance(event.get("id"), str):
         return "not an event: no id"
     contract = CONTRACTS.get(str(event.get("type")))
@@ -200,5 +200,5 @@ def fault_of(handler: str, event: object) -> str | None:
         return f"{handler} does not hear {event.get('type')!r}"
     if not isinstance(event.get("dataversion"), int) or event["dataversion"] > contract.version:
         return f"version {event.get('dataversion')!r} is newer than {contract.version}"
-    found = contract.fault(event.get("data"))
-    return f"breaks its contract: {found}" if found else None
+    error = contract.fault(event.get("data"))
+    return f"breaks its contract: {error}" if error else None

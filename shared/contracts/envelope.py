@@ -1,19 +1,19 @@
-"""The envelope every event travels in: CloudEvents 1.0, structured JSON.
+"""The event envelope: CloudEvents 1.0, structured JSON.
 
-An event is a plain dict, ready for JSON:
+An event is a JSON-serialisable dict:
 
-    id            str, 24 hex digits that grow with time; the key of every inbox
+    id            str, 24 hex digits; unchanged when the event is redelivered
     source        str, "/activities": the publishing service
-    type          str, "activities.attendance_recorded": publisher, dot, fact in the past tense
+    type          str, "activities.attendance_recorded": the publisher and what happened
     specversion   "1.0"
-    time          str, RFC 3339 in UTC: when the fact was recorded
-    subject       str, the id of the record the fact is about
+    time          str, RFC 3339 in UTC: when the event was recorded
+    subject       str, the id of the record the event is about
     dataversion   int, version of the contract (a CloudEvents extension attribute)
-    requestid     str, the request that caused the fact; follows it to the last consumer
-    data          dict, as the contract's marshmallow schema says
+    requestid     str, the request that caused the event; passed on by consumers for tracing
+    data          dict, as defined by the contract's marshmallow schema
 
-Events of one type travel several to a message: a CloudEvents batch (a JSON array), packed with
-zlib, which makes it a seventh as long and costs less than carrying it would.
+A message holds several events of one type as a CloudEvents batch (a JSON array), compressed with
+zlib to about a seventh of its size.
 """
 
 import zlib
@@ -30,18 +30,18 @@ Event = dict[str, Any]
 CONTENT_TYPE = "application/cloudevents-batch+json"
 EVENTS_A_MESSAGE = 100
 CONTENT_ENCODING = "deflate"
-PACKED = b"x"  # how zlib's stream begins, and no JSON
+PACKED = b"x"  # first byte of a zlib stream; JSON never starts with it
 _LONGEST_BYTES = 64 * 2**20
 
 
 class ContractError(ValueError):
-    """Raised when an event does not keep its contract; the text says which field and why."""
+    """Raised when an event violates its contract. The message names the field and the reason."""
 
 
 class Contract(Schema):
-    """What the data of one event type holds. Subclasses name ``type`` and ``version``.
+    """The schema of an event type's data. Subclasses set ``type`` and ``version``.
 
-    Unknown fields are let through untouched, so that a publisher may add one first.
+    Unknown fields are ignored, so a publisher can add a field before its consumers know it.
     """
 
     class Meta:
@@ -52,77 +52,78 @@ class Contract(Schema):
 
     def __init__(self) -> None:
         super().__init__()
-        self._looks_right = looks_at(self, Instant)
+        self._fast_check = looks_at(self, Instant)
 
     def fault(self, data: Any) -> str | None:
-        """What is wrong with ``data``, or None."""
-        if self._looks_right(data):
+        """Return the validation errors of ``data`` as text, or None if it is valid."""
+        if self._fast_check(data):
             return None
-        found = self.validate(data) if isinstance(data, dict) else "not an object"
-        return str(found) if found else None
+        errors = self.validate(data) if isinstance(data, dict) else "not an object"
+        return str(errors) if errors else None
 
 
 class Instant(fields.Field[str]):
-    """An RFC 3339 instant with its offset, kept as the text it came as."""
+    """An RFC 3339 timestamp with a UTC offset, validated but left as a string."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         try:
             moment = datetime.fromisoformat(value)
         except (TypeError, ValueError):
-            raise ValidationError("Not an RFC 3339 instant.") from None
+            raise ValidationError("Not an RFC 3339 timestamp.") from None
         if moment.tzinfo is None:
-            raise ValidationError("An instant needs its offset from UTC.")
+            raise ValidationError("The timestamp needs a UTC offset.")
         return str(value)
 
 
-def text(**more: Any) -> fields.String:
-    """A required string of at most 2,000 characters."""
-    return fields.String(required=True, validate=validate.Length(max=2000), **more)
+def text(**options: Any) -> fields.String:
+    """Return a required string field of at most 2,000 characters."""
+    return fields.String(required=True, validate=validate.Length(max=2000), **options)
 
 
-def whole(**more: Any) -> fields.Integer:
-    """A required whole number; 2.5 and "3" are refused."""
-    return fields.Integer(required=True, strict=True, **more)
+def whole(**options: Any) -> fields.Integer:
+    """Return a required integer field that rejects 2.5 and "3"."""
+    return fields.Integer(required=True, strict=True, **options)
 
 
 def instant(moment: datetime) -> str:
-    """RFC 3339 in UTC with milliseconds, the precision MongoDB keeps."""
+    """Format as RFC 3339 in UTC with milliseconds, the precision MongoDB stores."""
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")
 
 
 def written(events: Sequence[Event]) -> bytes:
-    """Events of one type as a CloudEvents batch: a JSON array in UTF-8."""
+    """Serialise events of one type as a CloudEvents batch: a JSON array in UTF-8."""
     return orjson.dumps(events)
 
 
 def packed(batch: bytes) -> bytes:
-    """A batch as it travels."""
     return zlib.compress(batch, 1)
 
 
 def read(body: bytes | str) -> Any:
-    """What stands in a body, packed or plain. Raises ValueError when that is no JSON, or nests
-    deeper than what can be written again: such an event could not even be told as a dead letter."""
-    found = orjson.loads(opened(body))
+    """Parse a compressed or plain message body.
+
+    Raises ValueError if it is not JSON, or is nested too deeply to be serialised as a dead letter.
+    """
+    payload = orjson.loads(opened(body))
     try:
-        orjson.dumps(found)
-    except orjson.JSONEncodeError as fault:
-        raise ValueError(f"nests too deep: {fault}") from None
-    return found
+        orjson.dumps(payload)
+    except orjson.JSONEncodeError as error:
+        raise ValueError(f"nests too deep: {error}") from None
+    return payload
 
 
 def opened(body: bytes | str) -> str:
-    """The text of a body, packed or plain. Raises ValueError when it is no text, or too long."""
+    """Decode a compressed or plain body. Raises ValueError if it is corrupt or too long."""
     if isinstance(body, str):
         return body
     if body.startswith(PACKED):
-        unpacking = zlib.decompressobj()
+        decompressor = zlib.decompressobj()
         try:
-            body = unpacking.decompress(body, _LONGEST_BYTES)
-        except zlib.error as fault:
-            raise ValueError(str(fault)) from None
-        if not unpacking.eof:
-            raise ValueError("cut off, or too long")
+            body = decompressor.decompress(body, _LONGEST_BYTES)
+        except zlib.error as error:
+            raise ValueError(str(error)) from None
+        if not decompressor.eof:
+            raise ValueError("truncated or too long")
     return body.decode()
 
 
@@ -135,12 +136,12 @@ def new_event(
     at: datetime,
     request_id: str,
 ) -> Event:
-    """Wrap ``data`` as an event, checked against its contract before it is ever stored.
+    """Validate ``data`` against its contract and wrap it in an envelope.
 
-    Raises ContractError when our own data breaks the contract: a fault in the publisher.
+    Raises ContractError, which indicates a bug in the publisher.
     """
-    if found := contract.fault(data):
-        raise ContractError(f"{contract.type}: {found}")
+    if errors := contract.fault(data):
+        raise ContractError(f"{contract.type}: {errors}")
     return {
         "id": event_id,
         "source": "/" + contract.type.split(".", 1)[0],

@@ -1,4 +1,4 @@
-"""What the hour bank tells the others. Minutes are whole."""
+"""Events about credits, star ratings and certificates, published by the hours service."""
 
 from marshmallow import Schema, fields
 
@@ -6,7 +6,7 @@ from shared.contracts.envelope import Contract, Instant, text, whole
 
 
 class Explanation(Schema):
-    """Why so many minutes count, in the words of each language."""
+    """An explanation of how the credited minutes were calculated, in both languages."""
 
     zh = text()
     en = text()
@@ -25,20 +25,22 @@ class HoursFact(Contract):
     organisation_path = text()
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
-    minutes = whole(metadata={"description": "What counts now for this attendance."})
+    minutes = whole(metadata={"description": "Minutes now credited for this attendance."})
     explanation = fields.Nested(Explanation(), required=True)
     attendance_revision = fields.Integer(
-        strict=True, metadata={"description": "Of the attendance, as it was counted."}
+        strict=True, metadata={"description": "The attendance revision that was credited."}
     )
-    kind = fields.String(metadata={"description": "Of the activity."})
+    kind = fields.String(metadata={"description": "The activity's category."})
 
 
 class HoursCredited(HoursFact):
+    """An attendance was credited to the volunteer's hours for the first time."""
+
     type = "hours.hours_credited"
 
 
 class HoursCorrected(HoursFact):
-    """A credit was reversed and what counts instead; 0 where nothing does."""
+    """A credit was reversed or recalculated. ``minutes`` is the new amount, which may be 0."""
 
     type = "hours.hours_corrected"
     minutes_before = whole()
@@ -46,21 +48,21 @@ class HoursCorrected(HoursFact):
 
 
 class StarReached(Contract):
-    """Total service time reached a star's threshold (practice of 2012: 100 h, 300 h, …)."""
+    """A volunteer earned a star rating (thresholds of 2012: 100 hours, 300 hours and so on)."""
 
     type = "hours.star_reached"
     volunteer_id = text()
     star = whole()
-    minutes = whole(metadata={"description": "Total service time when it was reached."})
+    minutes = whole(metadata={"description": "Total minutes volunteered at that time."})
 
 
 class CertificateFact(Contract):
-    """What became of a certificate after it was made. Days are local, "2026-11-21"."""
+    """The fields common to events about an issued certificate. Dates are local, YYYY-MM-DD."""
 
     certificate_number = text()
     volunteer_id = text()
     issuer_id = text()
-    issuer = text(metadata={"description": "The name of the organisation that certified."})
+    issuer = text(metadata={"description": "The name of the issuing organisation."})
     first_day = text()
     last_day = text()
     issued_on = text()
@@ -68,12 +70,12 @@ class CertificateFact(Contract):
 
 
 class CertificateSuperseded(CertificateFact):
-    """A credit it rests on was reversed: it stands no more, a new one can be made."""
+    """A certificate became invalid because a credit on it was reversed; it can be reissued."""
 
     type = "hours.certificate_superseded"
 
 
 class CertificateRevoked(CertificateFact):
-    """A coordinator of the issuer took it back."""
+    """A coordinator of the issuing organisation revoked a certificate."""
 
     type = "hours.certificate_revoked"

@@ -1,4 +1,4 @@
-"""What the hour bank tells of decisions that people take about hours."""
+"""Events about objections, corrections, wallets and transfers, published by the hours service."""
 
 from marshmallow import fields, validate
 
@@ -6,7 +6,7 @@ from shared.contracts.envelope import Contract, Instant, text, whole
 
 
 class CreditFact(Contract):
-    """About one credit of the person ``volunteer_id`` names, or one she objected to."""
+    """The fields common to events about a credit that ``volunteer_id`` owns or objected to."""
 
     volunteer_id = text()
     journal_id = text()
@@ -16,7 +16,7 @@ class CreditFact(Contract):
 
 
 class CreditHeld(CreditFact):
-    """Somebody objected during public notice: the credit waits for a decision."""
+    """Someone objected to a credit during public notice, so it is on hold until a decision."""
 
     type = "hours.credit_held"
     minutes = whole()
@@ -27,13 +27,13 @@ class ObjectionFact(CreditFact):
 
 
 class HeldCreditDecided(ObjectionFact):
-    """To whose credit it is."""
+    """An objection was upheld or dismissed. Addressed to the volunteer who owns the credit."""
 
     type = "hours.held_credit_decided"
 
 
 class ObjectionDecided(ObjectionFact):
-    """To the person who objected."""
+    """An objection was upheld or dismissed. Addressed to the person who objected."""
 
     type = "hours.objection_decided"
 
@@ -47,23 +47,29 @@ class HoursViewed(Contract):
 
 
 class PurseFact(Contract):
-    """The time currency of ``volunteer_id``; the record of her service goes on."""
+    """The fields common to events about a wallet. Freezing does not affect recorded hours."""
 
     volunteer_id = text()
     reason = text()
 
 
 class PurseFrozen(PurseFact):
+    """The office froze a volunteer's wallet, so its time credits cannot be spent."""
+
     type = "hours.purse_frozen"
 
 
 class PurseUnfrozen(PurseFact):
+    """The office unfroze a volunteer's wallet, so its time credits can be spent again."""
+
     type = "hours.purse_unfrozen"
 
 
 class CorrectionFact(Contract):
-    """A volunteer's request to have her hours corrected (order 67, articles 12 and 13), with the
-    times it asks for; ``volunteer_id``: to whom it is told."""
+    """The fields common to events about a correction request (order 67, articles 12 and 13).
+
+    The times are those requested. ``volunteer_id`` is the person to notify.
+    """
 
     correction_id = text()
     volunteer_id = text()
@@ -75,26 +81,26 @@ class CorrectionFact(Contract):
 
 
 class CorrectionFiled(CorrectionFact):
-    """To her who filed it."""
+    """A volunteer requested a correction of their hours. Addressed to that volunteer."""
 
     type = "hours.correction_filed"
 
 
 class CorrectionRequested(CorrectionFact):
-    """To the person in charge of the activity: it waits to be checked."""
+    """A new correction request needs checking. Addressed to the activity's person in charge."""
 
     type = "hours.correction_requested"
 
 
 class CorrectionChecked(CorrectionFact):
-    """To her who filed it: what the organiser found."""
+    """The organiser checked a correction request. Addressed to the volunteer who made it."""
 
     type = "hours.correction_checked"
     finding = text()
 
 
 class CorrectionDecided(CorrectionFact):
-    """To her who filed it."""
+    """A correction request was approved or rejected. Addressed to the volunteer who made it."""
 
     type = "hours.correction_decided"
     verdict = fields.String(required=True, validate=validate.OneOf(("accepted", "declined")))
@@ -102,7 +108,7 @@ class CorrectionDecided(CorrectionFact):
 
 
 class CorrectionAccepted(CorrectionFact):
-    """An attendance that stands is to be corrected to these times."""
+    """A correction of an existing attendance was approved; the activities service applies it."""
 
     type = "hours.correction_accepted"
     attendance_id = text()
@@ -111,21 +117,26 @@ class CorrectionAccepted(CorrectionFact):
 
 
 class MinutesReceived(Contract):
-    """Time currency came from another volunteer, who is named by her number alone (order 685,
-    article 20)."""
+    """A volunteer received time credits from another volunteer.
+
+    The sender is identified by volunteer number only (order 685, article 20).
+    """
 
     type = "hours.minutes_received"
-    volunteer_id = text(metadata={"description": "The receiver."})
-    number = text(metadata={"description": "Of the volunteer who gave."})
+    volunteer_id = text(metadata={"description": "The recipient."})
+    number = text(metadata={"description": "The sender's volunteer number."})
     minutes = whole()
     reason = fields.String(required=True, allow_none=True)
 
 
 class BackEntryDeclined(Contract):
-    """To the organiser who filed it; ``number``: of the volunteer whose hours it is about."""
+    """A back-entry was rejected. Addressed to the organiser who submitted it.
+
+    ``number`` identifies the volunteer whose hours were claimed.
+    """
 
     type = "hours.back_entry_declined"
-    volunteer_id = text(metadata={"description": "The filer."})
+    volunteer_id = text(metadata={"description": "The submitter."})
     back_entry_id = text()
     activity_id = text()
     activity_title = text()
@@ -136,7 +147,7 @@ class BackEntryDeclined(Contract):
 
 
 class TransferDecided(Contract):
-    """Whether another organisation keeps and certifies her record from now on."""
+    """A request to transfer a volunteer's service record to another organisation was decided."""
 
     type = "hours.transfer_decided"
     volunteer_id = text()
@@ -146,11 +157,14 @@ class TransferDecided(Contract):
 
 
 class RecordDue(Contract):
-    """An activity is over and not closed: its record is due (order 67, article 11)."""
+    """An activity has ended but is not closed, and its record is due (order 67, article 11).
+
+    Published by a scheduled job. ``late`` is true once the deadline has passed.
+    """
 
     type = "hours.record_due"
     volunteer_id = text(metadata={"description": "The person in charge."})
     activity_id = text()
     activity_title = text()
-    due = text(metadata={"description": "The last working day, local: 2026-11-20."})
+    due = text(metadata={"description": "The deadline: a local working day, YYYY-MM-DD."})
     late = fields.Boolean(required=True)

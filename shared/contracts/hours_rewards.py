@@ -1,4 +1,4 @@
-"""What the hour bank tells of its shop, of honours and of stars that were applied for."""
+"""Events about rewards, honours, training and star applications, from the hours service."""
 
 from marshmallow import fields, validate
 
@@ -8,7 +8,7 @@ LEVELS = ("village", "town", "county", "city", "province", "nation")
 
 
 class ReservationFact(Contract):
-    """``minutes``: the price, in time currency."""
+    """The fields common to reservation events. ``minutes`` is the price in time credits."""
 
     reservation_id = text()
     volunteer_id = text()
@@ -18,7 +18,10 @@ class ReservationFact(Contract):
 
 
 class OfferReserved(ReservationFact):
-    """``last_day``: "2026-11-28", the last one to fetch it; ``code`` is shown then."""
+    """A volunteer redeemed time credits for a reward, which is now reserved.
+
+    The volunteer collects it with ``code`` by ``last_day`` (YYYY-MM-DD).
+    """
 
     type = "hours.offer_reserved"
     code = text()
@@ -26,18 +29,20 @@ class OfferReserved(ReservationFact):
 
 
 class OfferFetched(ReservationFact):
+    """A volunteer collected a reserved reward."""
+
     type = "hours.offer_fetched"
 
 
 class OfferReturned(ReservationFact):
-    """The minutes are back in her wallet."""
+    """A reservation was cancelled or expired, or the reward was returned; credits are refunded."""
 
     type = "hours.offer_returned"
     reason = fields.String(required=True, allow_none=True)
 
 
 class HonourFact(Contract):
-    """``title``: the honour's name; ``unit``: who gives it; ``date``: "2026-11-21"."""
+    """The fields common to honour events. ``unit`` is the awarding body; ``date`` is YYYY-MM-DD."""
 
     honour_id = text()
     volunteer_id = text()
@@ -47,17 +52,21 @@ class HonourFact(Contract):
     level = fields.String(
         allow_none=True,
         validate=validate.OneOf(LEVELS),
-        metadata={"description": "Of who gave it; null: nobody said."},
+        metadata={"description": "Level of the awarding body; null if not specified."},
     )
-    organisation_id = fields.String(metadata={"description": "Hers."})
+    organisation_id = fields.String(metadata={"description": "The volunteer's organisation."})
     organisation_path = fields.String()
 
 
 class HonourAwarded(HonourFact):
+    """The office recorded an honour awarded to a volunteer."""
+
     type = "hours.honour_awarded"
 
 
 class HonourRevoked(HonourFact):
+    """The office revoked a volunteer's honour."""
+
     type = "hours.honour_revoked"
     reason = text()
 
@@ -85,7 +94,7 @@ class TrainingReinstated(TrainingDecision):
 
 
 class StarDeclined(Contract):
-    """A star she applied for is not given."""
+    """A volunteer's application for a star rating was rejected."""
 
     type = "hours.star_declined"
     volunteer_id = text()

@@ -1,4 +1,4 @@
-"""What the notifications service tells the others."""
+"""Events published by the notifications service."""
 
 from marshmallow import fields, validate
 
@@ -6,13 +6,13 @@ from shared.contracts.envelope import Contract, text, whole
 
 
 class SendingChanged(Contract):
-    """The office set up, changed or turned off its mail server, its SMS or its group's robot."""
+    """The office set up, changed or turned off a delivery channel: email, SMS or the WeCom bot."""
 
     type = "notifications.sending_changed"
     channel = fields.String(required=True, validate=validate.OneOf(("email", "sms", "group")))
     codes = fields.Boolean(
         required=True,
-        metadata={"description": "Whether codes for forgotten passwords can go out by it."},
+        metadata={"description": "Whether the channel can deliver password reset codes."},
     )
-    by = text(metadata={"description": "volunteer_id of who did it: she could read what is sent."})
+    by = text(metadata={"description": "Id of the editor, who could read the messages sent."})
     revision = whole()

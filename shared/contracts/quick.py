@@ -1,8 +1,9 @@
-"""A quick look at data that is almost always right, before marshmallow takes its time.
+"""Fast validation of event data, which skips marshmallow for data that is clearly valid.
 
-``looks_right`` may only say True of what marshmallow accepts too (a test holds the two together);
-whatever it does not know, it leaves to marshmallow. Without it a credit takes nearly twice the CPU:
-let ``looks_at`` return ``lambda _: False`` and run ``python -m tests.benchmarks.profile credit``.
+A check may return True only for data that marshmallow also accepts (a test compares the two). False
+means that marshmallow must decide. Without this, a credit takes nearly twice the CPU time: to
+measure, make ``compile_validator`` return ``lambda _: False`` and run ``python -m
+tests.benchmarks.profile credit``.
 """
 
 from collections.abc import Callable
@@ -16,30 +17,30 @@ Look = Callable[[Any], bool]
 
 
 def looks_at(schema: Schema, instant: type[fields.Field[Any]]) -> Callable[[Any], bool]:
-    """A function that says whether data keeps ``schema`` for sure; made once a schema."""
-    known: list[tuple[str, Look, bool]] = []
-    seldom: list[tuple[str, Look, bool]] = []
+    """Build a function that returns True if data certainly conforms to ``schema``."""
+    required: list[tuple[str, Look, bool]] = []
+    optional: list[tuple[str, Look, bool]] = []
     for name, field in _fields(schema):
-        these = known if field.required else seldom
-        these.append((name, _look(field, instant), field.allow_none))
+        group = required if field.required else optional
+        group.append((name, _look(field, instant), field.allow_none))
 
-    def looks_right(data: Any) -> bool:
+    def is_valid(data: Any) -> bool:
         try:
             if type(data) is not dict:
                 return False
-            there = [one for one in seldom if one[0] in data]
-            for name, look, allow_none in (*known, *there) if there else known:
+            present = [entry for entry in optional if entry[0] in data]
+            for name, check, allow_none in (*required, *present) if present else required:
                 value = data[name]
                 if value is None:
                     if not allow_none:
                         return False
-                elif not look(value):
+                elif not check(value):
                     return False
         except (KeyError, TypeError, ValueError):
             return False
         return True
 
-    return looks_right
+    return is_valid
 
 
 def _fields(schema: Schema) -> list[tuple[str, fields.Field[Any]]]:
@@ -73,6 +74,6 @@ def _text(field: fields.String) -> Look:
         choices = frozenset(rules[0].choices)
         return lambda value: type(value) is str and value in choices
     if len(rules) == 1 and isinstance(rules[0], validate.Length) and not rules[0].min:
-        longest = rules[0].max or 0
-        return lambda value: type(value) is str and len(value) <= longest
+        max_length = rules[0].max or 0
+        return lambda value: type(value) is str and len(value) <= max_length
     return lambda _: False

@@ -1,4 +1,4 @@
-"""What the registers service tells the others."""
+"""Events published by the registers service."""
 
 from marshmallow import fields, validate
 
@@ -9,8 +9,10 @@ CASE_KINDS = ("task", "project", "place")
 
 
 class CaseChanged(Contract):
-    """The public state of what activities belong to or are held at: an item of the year's plan, a
-    project, a place. The highest ``revision`` is the truth."""
+    """A plan item, project or venue was created, edited or changed status.
+
+    The event carries its public state. The highest ``revision`` is current.
+    """
 
     type = "registers.case_changed"
     case_id = text()
@@ -19,51 +21,62 @@ class CaseChanged(Contract):
     year = fields.Integer(
         strict=True,
         allow_none=True,
-        metadata={"description": "Of a plan item. Where it is missing, the title begins with it."},
+        metadata={"description": "A plan item's year. If absent, the title begins with it."},
     )
     organisation_id = text()
     organisation_path = text()
     status = fields.String(
         required=True,
         validate=validate.OneOf(("open", "done", "void")),
-        metadata={"description": "Only an open one is offered."},
+        metadata={"description": "Only open cases can be selected for an activity."},
     )
-    address = fields.String(allow_none=True, metadata={"description": "Of a place."})
+    address = fields.String(allow_none=True, metadata={"description": "A venue's address."})
     place = fields.Nested(PlaceOnEarth(), allow_none=True)
     revision = whole()
 
 
 class Reminder(Contract):
-    """Once, and for all of hers together."""
+    """A one-off reminder that combines all the items due for one person."""
 
     volunteer_id = text()
     titles = fields.List(fields.String(), required=True)
 
 
 class TasksDue(Reminder):
-    """Items of the plan end soon, and nothing is arranged for them; ``last_day``: "2026-11-30"."""
+    """Plan items are due soon and have nothing scheduled.
+
+    Published by a scheduled job. ``last_day`` is the deadline, YYYY-MM-DD.
+    """
 
     type = "registers.tasks_due"
     last_day = text()
 
 
 class ProjectsDue(Reminder):
-    """The midway check or the closing of projects is near; ``last_day``: "2026-11-30"."""
+    """Projects are approaching their mid-term review or closing date.
+
+    Published by a scheduled job. ``last_day`` is the deadline, YYYY-MM-DD.
+    """
 
     type = "registers.projects_due"
     last_day = text()
 
 
 class CallsDue(Reminder):
-    """The next last day of calls for projects is near, to apply, judge or sign; ``last_day``:
-    "2026-11-30"."""
+    """Calls for projects are approaching a deadline for applying, reviewing or signing.
+
+    Published by a scheduled job. ``last_day`` is the deadline, YYYY-MM-DD.
+    """
 
     type = "registers.calls_due"
     last_day = text()
 
 
 class PlacesUnused(Reminder):
-    """At places she keeps nothing was held for a long time."""
+    """Venues that this person manages have had no activity for at least ``days`` days.
+
+    Published by a scheduled job.
+    """
 
     type = "registers.places_unused"
-    days = whole(metadata={"description": "So many days at least."})
+    days = whole(metadata={"description": "Minimum number of days without an activity."})

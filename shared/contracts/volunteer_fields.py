@@ -1,7 +1,7 @@
-"""What a volunteer says of herself and no rule reads, each field once.
+"""Definitions of the descriptive profile fields of a volunteer, which no business rule uses.
 
-From here come what the API takes and answers, the forms, and columns of the roster and its export.
-A record that is older than a field says its ``blank``.
+They generate API schemas, forms, and roster and export columns. A record that predates a field
+takes the field's ``blank`` value.
 """
 
 from shared.fields import RecordField
@@ -11,16 +11,16 @@ FIELDS = (
         name="skills", zh="特长", en="skills", kind="texts", most=50, longest=40, blank=[],
         hint=(
             "例如：急救、手语。用顿号或逗号隔开。",
-            "As: first aid, sign language. With commas between.",
+            "Separate with commas, for example: first aid, sign language.",
         ),
     ),
     RecordField(
         name="service_kinds", zh="服务类别", en="kinds of service", kind="texts", most=50,
-        longest=40, blank=[], label=("愿意参加的服务", "Kinds of service"),
+        longest=40, blank=[], label=("愿意参加的服务", "Volunteering interests"),
         hint=(
             "例如：助老、儿童。用顿号或逗号隔开。",
-            "As: old people, children. With commas between.",
+            "Separate with commas, for example: older people, children.",
         ),
     ),
 )  # fmt: skip
-ON_ROSTER = tuple(one for one in FIELDS if one.on_roster)
+ON_ROSTER = tuple(field for field in FIELDS if field.on_roster)

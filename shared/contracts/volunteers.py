@@ -1,4 +1,4 @@
-"""What the volunteers service tells the others. No identity number ever stands here."""
+"""Events published by the volunteers service. They never contain an ID number."""
 
 from typing import ClassVar
 
@@ -14,13 +14,13 @@ LEVELS = ("city", "county", "town", "village", "grid", "unit")
 
 
 class VolunteerState(Contract):
-    """The whole public state of a volunteer; the highest ``revision`` is the truth."""
+    """The full public state of a volunteer. The highest ``revision`` is current."""
 
     class Meta(Contract.Meta):
-        include: ClassVar = {one.name: fields.String() for one in ON_ROSTER}
+        include: ClassVar = {field.name: fields.String() for field in ON_ROSTER}
 
     volunteer_id = text()
-    number = text(metadata={"description": "The volunteer number people see."})
+    number = text(metadata={"description": "The public volunteer number."})
     name = text()
     pinyin = fields.List(
         fields.String(), required=True, metadata={"description": "All readings, lower case."}
@@ -38,15 +38,17 @@ class VolunteerState(Contract):
     qualifications = fields.List(fields.String(), required=True)
     identified = fields.Boolean(
         metadata={
-            "description": "False while all that is known of her is what an organiser wrote on "
-            "site: her hours wait until the office has completed who she is."
+            "description": (
+                "False for a walk-in entered by name only. Hours are withheld until the "
+                "office confirms the person's identity."
+            )
         }
     )
     revision = whole()
 
 
 class VolunteerRegistered(VolunteerState):
-    """A real-name registration was accepted."""
+    """A volunteer registered, or was added by staff or by an import."""
 
     type = "volunteers.volunteer_registered"
 
@@ -63,40 +65,42 @@ class VolunteerChanged(VolunteerState):
     )
     reason = fields.String(
         metadata={
-            "description": "Why her status changed, as it is told to her; where one was given."
+            "description": "The reason for a status change, if given. Shown to the volunteer."
         }
     )
 
 
 class SignInCodeIssued(Contract):
-    """Somebody in charge of a volunteer got a code with which the volunteer's password is set."""
+    """A member of staff issued a code with which a volunteer can set a password."""
 
     type = "volunteers.sign_in_code_issued"
     volunteer_id = text()
-    issued_by = text(metadata={"description": "volunteer_id of who issued it"})
-    organisation = text(metadata={"description": "the name of the issuer's organisation"})
+    issued_by = text(metadata={"description": "The issuer's volunteer_id."})
+    organisation = text(metadata={"description": "The name of the issuer's organisation."})
 
 
 class PasswordCodeRequested(Contract):
-    """Somebody who forgot her password asked for a code, which is sent to her."""
+    """A volunteer requested a password reset code, to be sent by SMS or email."""
 
     type = "volunteers.password_code_requested"
     volunteer_id = text()
     by = fields.String(required=True, validate=validate.OneOf(("sms", "email")))
-    code = text(metadata={"description": "Six digits. The history forgets this event."})
-    until = Instant(required=True, metadata={"description": "How long the code holds."})
+    code = text(metadata={"description": "Six digits. This event is purged from the history."})
+    until = Instant(required=True, metadata={"description": "When the code expires."})
 
 
 class RenewalReused(Contract):
-    """A refresh token that was spent came again, as a stolen one does: its session was ended."""
+    """A refresh token was used twice, which suggests theft, so its session was ended."""
 
     type = "volunteers.renewal_reused"
     volunteer_id = text()
 
 
 class SignInChanged(Contract):
-    """What somebody signs in with, or is reached by, was changed: she is told where she was reached
-    before."""
+    """A volunteer's phone number, email address, password or two-step verification changed.
+
+    The security notification goes to the previous email address.
+    """
 
     type = "volunteers.sign_in_changed"
     volunteer_id = text()
@@ -106,25 +110,22 @@ class SignInChanged(Contract):
     email_before = fields.String(
         required=True,
         allow_none=True,
-        metadata={"description": "Her address until then. The history forgets this event."},
+        metadata={"description": "The previous address. This event is purged from the history."},
     )
 
 
 class AccessEnded(Contract):
-    """Access tokens are over before their time: somebody signed out, changed her password, lost a
-    role, or was suspended."""
+    """Access tokens were revoked after a sign-out, password change, role removal or suspension."""
 
     type = "volunteers.access_ended"
     volunteer_id = text()
     session_id = fields.String(
         required=True,
         allow_none=True,
-        metadata={"description": "Only the tokens of this session; null: all of hers."},
+        metadata={"description": "The revoked session; null for all of the person's sessions."},
     )
-    before = Instant(required=True, metadata={"description": "Those made earlier are over."})
-    until = Instant(
-        required=True, metadata={"description": "When the last of them would be over anyway."}
-    )
+    before = Instant(required=True, metadata={"description": "Earlier tokens are revoked."})
+    until = Instant(required=True, metadata={"description": "When the last revoked token expires."})
 
 
 class OrganisationChanged(Contract):
@@ -142,17 +143,17 @@ class OrganisationChanged(Contract):
 
 
 class SiteChanged(Contract):
-    """The name, look or words of the whole site changed."""
+    """The site settings (name, colour, logo or text) changed."""
 
     type = "volunteers.site_changed"
-    site_id = text(metadata={"description": 'Always "site": there is one.'})
+    site_id = text(metadata={"description": 'Always "site".'})
     name = fields.String(required=True)
-    name_en = fields.String(required=True, metadata={"description": "May be empty, as all texts."})
+    name_en = fields.String(required=True, metadata={"description": "Any text may be empty."})
     colour = fields.String(required=True, validate=validate.OneOf(COLOURS))
     welcome = fields.String(required=True)
     welcome_en = fields.String(required=True)
     contact = fields.String(required=True)
-    filing = fields.String(required=True, metadata={"description": "备案号"})
+    filing = fields.String(required=True, metadata={"description": "ICP filing number (备案号)."})
     logo = fields.String(
         required=True, allow_none=True, metadata={"description": "PNG, base64, a few kilobytes"}
     )
@@ -161,7 +162,7 @@ class SiteChanged(Contract):
 
 
 class TeamChanged(Contract):
-    """A team was founded, renamed or dissolved, or its leaders changed."""
+    """A team was created, renamed or dissolved, or its leaders changed."""
 
     type = "volunteers.team_changed"
     team_id = text()
