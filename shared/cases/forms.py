@@ -33,7 +33,7 @@ def add_change(made: Pages, kind: Kind, context: Any, href: str) -> None:
         )
         kept = {one.kept: record.get(one.kept) for one in kind.changed if one not in asked}
         if form.sent and form.attempt(lambda: _change(form, kind, here, key, kept, context)):
-            return done(f"{href}/{key}", "已修改。", "It is changed.")
+            return done(f"{href}/{key}", "已修改。", "Changes saved.")
         return show(
             "cases/new.html", title=t(*kind.title), back=(f"{href}/{key}", t(*kind.title)),
             form=form, status=form.status, button=t("保存", "Save"),

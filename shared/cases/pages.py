@@ -23,8 +23,8 @@ from shared.web.problems import language
 ALL = "all"
 _ALL = {ALL: ("全部", "All")}
 _LINES, _SHOWN = 50, 5
-_NEXT = Both("下面是下一条。", "Here is the next one.")
-_NONE_LEFT = Both("没有其他待处理的了。", "Nothing else waits.")
+_NEXT = Both("下面是下一条。", "The next item is shown below.")
+_NONE_LEFT = Both("没有其他待处理事项。", "There are no more pending items.")
 
 
 def pages(
@@ -135,10 +135,10 @@ def _filed(kind: Kind, record: Record, here: OfficeForm, href: str, context: Any
     there = form_at(kind, place_of(kind, record, context), context)
     if kind.lasts and any(one not in here.own for one in there.own):
         return done(
-            f"{where}/change", "已登记。该单位还有下面的内容要填。",
-            "It is recorded. This organisation asks for more, below.",
+            f"{where}/change", "已登记。请补充填写该组织要求的以下内容。",
+            "Record saved. This organisation also needs the details below.",
         )  # fmt: skip
-    return done(where, "已登记。", "It is recorded.")
+    return done(where, "已登记。", "Record saved.")
 
 
 def _take(form: Form, kind: Kind, key: str, context: Any) -> Any:
@@ -150,11 +150,13 @@ def _take(form: Form, kind: Kind, key: str, context: Any) -> Any:
 def _onward(kind: Kind, href: str, key: str, by: Identity, context: Any) -> Response:
     """On to the next that waits, or back to the list where none does."""
     if not kind.waits:
-        return done(f"{href}/{key}", "已办理，记录保留。", "Done; the record is kept.")
+        return done(
+            f"{href}/{key}", "已办理，记录保留。", "Status updated. The record has been kept."
+        )
     rest = reading.within(kind, kind.first, None, 1, by=by, context=context)["items"]
     said = _NEXT if rest else _NONE_LEFT
     where = f"{href}/{kind.id_of(rest[0])}" if rest else href
-    return done(where, f"已决定。{said.zh}", f"Decided. {said.en}")
+    return done(where, f"已处理。{said.zh}", f"Decision saved. {said.en}")
 
 
 def _of_office(steps: Iterable[Step]) -> list[Step]:

@@ -45,7 +45,7 @@ def add_filing(made: Blueprint, kind: Kind, context: Any, answer: Schema) -> Non
     """The route by which one is filed."""
 
     def post_case(body: dict[str, Any]) -> dict[str, Any]:
-        """File one."""
+        """Create a record."""
         return file(kind, body, by=current(), context=context)
 
     view = made.response(201, answer)(_taking(made, schemas.filing(kind), post_case))
@@ -108,7 +108,7 @@ def _add_lists(made: Blueprint, kind: Kind, context: Any, page: Schema, lines: i
     @made.arguments(schemas.paging(lines), location="query")
     @made.response(200, page)
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
-        """Mine, the latest first."""
+        """List your own records, newest first."""
         return reading.hers(kind, **args, by=current(), context=context)
 
     @made.get("")
@@ -116,5 +116,5 @@ def _add_lists(made: Blueprint, kind: Kind, context: Any, page: Schema, lines: i
     @made.arguments(schemas.listing(kind, lines), location="query")
     @made.response(200, page)
     def get_cases(args: dict[str, Any]) -> dict[str, Any]:
-        """Those of an organisation, or of all I work for; the latest first."""
+        """List records in the organisations you manage, newest first."""
         return reading.within(kind, args.pop("status"), **args, by=current(), context=context)

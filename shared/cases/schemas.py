@@ -34,7 +34,7 @@ def _said(kind: Kind, described: Sequence[Field], own: Sequence[Field] | None) -
     return found
 
 
-_OWN = "What the office's own fields say, by their names. Left out: it stays as it is."
+_OWN = "Custom field values by field name. If omitted, they are left unchanged."
 
 
 def _numbers(described: Iterable[Field]) -> dict[str, Made]:

@@ -36,7 +36,7 @@ class Names:
     def person(self, key: str) -> str:
         known = self._people.get(key) or {}
         said = " ".join(known[name] for name in ("name", "number") if known.get(name))
-        return said or t("（未知）", "(not known)")
+        return said or t("（未知）", "(unknown)")
 
     def organisation(self, key: str) -> str:
         return str((self._organisations.get(key) or {}).get("name", "?"))
@@ -87,8 +87,8 @@ def facts_of(kind: Kind, record: Record, names: Names, context: Any) -> list[Fac
     if f"{kind.place}_id" not in {one.kept for one in kind.fields}:
         home = names.organisation(kind.home_of(record))
         found.append(Fact(t("组织", "Organisation"), home))
-    found.append(Fact(t("提交时间", "Filed"), words.when(record["at"])))
-    return [*found, Fact(t("状态", "State"), state_of(kind, record))]
+    found.append(Fact(t("提交时间", "Submitted"), words.when(record["at"])))
+    return [*found, Fact(t("状态", "Status"), state_of(kind, record))]
 
 
 def outcome_of(kind: Kind, record: Record, names: Names) -> list[Fact]:
@@ -97,7 +97,7 @@ def outcome_of(kind: Kind, record: Record, names: Names) -> list[Fact]:
     for mark, steps in kind.marks().items():
         if (taken := record.get(mark)) and not steps[0].undo:
             found += _said(asks_of(steps), taken, names)
-            found.append(Fact(t("处理时间", "Settled"), words.when(taken["at"])))
+            found.append(Fact(t("处理时间", "Processed"), words.when(taken["at"])))
     return found
 
 

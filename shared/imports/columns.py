@@ -1,4 +1,4 @@
-"""What an import may bring: the columns a service takes, and how a cell's text becomes a value."""
+"""Import column definitions and the parsers that turn cell text into values."""
 
 import re
 import unicodedata
@@ -20,7 +20,7 @@ _NOTHING = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]"
 _NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
 _AGREEMENT = re.compile(r"是的|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意")
 _FAILED = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
-_EXACT_DIGITS = 15  # a spreadsheet keeps no more of a number
+_EXACT_DIGITS = 15  # numeric precision of spreadsheets
 
 
 class CellMissing(Invalid):
@@ -28,64 +28,65 @@ class CellMissing(Invalid):
 
 
 class CellUnreadable(Invalid):
-    zh, en = "无法识别，应为{zh}。", "This cannot be read; expected is {en}."
+    zh, en = "无法识别，应为{zh}。", "This value was not recognised. Enter {en}."
 
 
 class CellFailed(Invalid):
-    """Raised where a spreadsheet shows an error instead of a value."""
+    """Raised when a cell holds a formula error instead of a value."""
 
     zh = "单元格里是公式错误，请改为实际内容。"
-    en = "A formula failed here. Write what should stand there."
+    en = "This cell contains a formula error. Enter the actual value."
 
 
 class CellShortened(Invalid):
-    """Raised for a long number of which a spreadsheet has kept the first 15 digits."""
+    """Raised for a long number that a spreadsheet has truncated to 15 digits."""
 
     zh = (
         "表格软件只保留号码的前15位（有时写成科学计数），后面的已丢失：请把该列设为“文本”，重新填写。"
         "号码若真以000结尾，请在网页上单独登记。"
     )
     en = (
-        "A spreadsheet keeps 15 digits of a number, the rest is lost: make the column text and "
-        "type it again. If it really ends in 000, register it by hand."
+        "Spreadsheets keep only the first 15 digits of a number. Format the column as "
+        "text and enter it again. If it really ends in 000, add this record on the "
+        "website."
     )
 
 
 class CellTooLong(Invalid):
-    zh, en = "最多{most}个字。", "At most {most} characters."
+    zh, en = "最多{most}个字。", "Enter {most} characters or fewer."
 
 
 def folded(text: str) -> str:
-    """Codes and numbers in one spelling: full-width digits are digits. Never for prose."""
+    """Normalise a code or number (NFKC), such as full-width digits. Do not use for free text."""
     return unicodedata.normalize("NFKC", text).strip()
 
 
 def has_text(text: str) -> bool:
-    """Whether a cell says anything: forms are full of / and - for nothing."""
+    """Return whether a cell has content. Placeholders such as / and - count as empty."""
     return bool(text) and not _NOTHING.fullmatch(text)
 
 
-def up_to(most: int) -> Parse:
-    """Text as it was typed, of at most so many characters."""
+def up_to(max_length: int) -> Parse:
+    """Return a parser that accepts text up to the given length, unchanged."""
 
     def parse(text: str, _formats: Sequence[str]) -> str:
-        if len(text) > most:
-            raise CellTooLong(most=most)
+        if len(text) > max_length:
+            raise CellTooLong(most=max_length)
         return text
 
     return parse
 
 
 def a_code(text: str, _formats: Sequence[str] = ()) -> str:
-    """A number of a document, a phone, an area. Raises CellShortened for one that is not whole."""
+    """Parse an ID number, phone number or area code. Raises CellShortened if truncated."""
     code = folded(text).lstrip("'’")
-    if found := re.fullmatch(r"(\d)(?:[.,](\d+))?[eE]\+?(\d{1,2})", code):
-        digits = found[1] + (found[2] or "")
-        if len(digits) != int(found[3]) + 1:
+    if match := re.fullmatch(r"(\d)(?:[.,](\d+))?[eE]\+?(\d{1,2})", code):
+        digits = match[1] + (match[2] or "")
+        if len(digits) != int(match[3]) + 1:
             raise CellShortened
         code = digits
-    elif found := re.fullmatch(r"(\d{1,3}(?:,\d{3})+|\d{6,})(?:\.0+)?", code):
-        code = found[1].replace(",", "")
+    elif match := re.fullmatch(r"(\d{1,3}(?:,\d{3})+|\d{6,})(?:\.0+)?", code):
+        code = match[1].replace(",", "")
     if len(code) > _EXACT_DIGITS and code.isdigit() and not code[_EXACT_DIGITS:].strip("0"):
         raise CellShortened
     return code
@@ -93,12 +94,12 @@ def a_code(text: str, _formats: Sequence[str] = ()) -> str:
 
 @dataclass(frozen=True)
 class Column:
-    """One column a service takes.
+    """The definition of an import column.
 
-    ``also`` are other titles offices give it, ``choices`` each allowed value with its (Chinese,
-    English, other) words; a cell may hold any of them. ``secret`` values are masked in error
-    sheets. ``listed`` is False for what the template does not offer. The columns ``unless`` names
-    may say what a required one would. 无 and the like count as empty, unless ``keeps_none``.
+    ``also`` lists alternative headings. ``choices`` maps each allowed value to its accepted labels
+    (Chinese, English, others). ``secret`` values are masked in error reports. ``listed`` columns
+    appear in the template. A required column may be replaced by one named in ``unless``. 无 and the
+    like count as empty, unless ``keeps_none``.
     """
 
     name: str
@@ -121,7 +122,7 @@ class Column:
         return bool(self.choices) or self.parse in (yes_or_no, words)
 
     def value(self, text: str, dates: Sequence[str]) -> Any:
-        """The value of a cell, None for an empty one. Raises the refusals above."""
+        """Parse a cell, returning None if it is empty. Raises Invalid, naming this column."""
         text = clean_text(text).strip()
         is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not yes_or_no
         try:
@@ -132,8 +133,8 @@ class Column:
                     raise CellMissing
                 return None
             return self._choice(folded(text)) if self.choices else self.parse(text, dates)
-        except Invalid as no:
-            no.field = self.name
+        except Invalid as error:
+            error.field = self.name
             raise
 
     def _choice(self, text: str) -> str:
@@ -146,17 +147,17 @@ class Column:
 
 
 def a_number(text: str, _formats: Sequence[str] = ()) -> float:
-    """2.5, or 2,5: but 1,234 may be either."""
-    found = re.fullmatch(
+    """Parse a decimal such as 2.5 or 2,5. The ambiguous form 1,234 is rejected."""
+    match = re.fullmatch(
         r"([+-]?\d+)(?:\.(\d+)|,(\d{1,2}|\d{4,}))?(?:[eE]([+-]?\d\d?))?", folded(text)
     )
-    if found is None:
+    if match is None:
         raise CellUnreadable(zh="数字，如 2.5", en="a number such as 2.5")
-    return float(f"{found[1]}.{found[2] or found[3] or 0}e{found[4] or 0}")
+    return float(f"{match[1]}.{match[2] or match[3] or 0}e{match[4] or 0}")
 
 
 def a_count(text: str, _formats: Sequence[str] = ()) -> int:
-    """20, 20人, 1,000."""
+    """Parse a non-negative integer such as 20, 20人 or 1,000."""
     amount = number_in(text)
     try:
         number = a_number(text) if amount is None else float(amount)  # a spreadsheet's 1.2E+01
@@ -168,7 +169,7 @@ def a_count(text: str, _formats: Sequence[str] = ()) -> int:
 
 
 def words(text: str, _formats: Sequence[str] = ()) -> list[str]:
-    """A list in one cell: "急救、手语; driving"."""
+    """Parse a list in one cell, such as "急救、手语; driving"."""
     items = (item for option in split_list(text) for item in split_list(option_text(option)))
     return [item for item in items if not _NONE.fullmatch(item)]
 

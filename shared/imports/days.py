@@ -1,4 +1,4 @@
-"""Days as people write them: a text is read whole, as all the days it can mean."""
+"""Parse dates in imported tables, detecting text that could mean more than one date."""
 
 import re
 import unicodedata
@@ -13,12 +13,12 @@ Numbers = tuple[int, int, int]
 
 _FIRST_YEAR, _LAST_YEAR = 1900, 2199
 _FROM_HERE = 1970
-"""Where one day is wanted, years of two digits are those from here on."""
+"""Two-digit years resolve to the hundred years starting here when a single date is required."""
 _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 _MONTH = f"({'|'.join(_MONTHS)})[a-z]*\\.?"
 _DAY_MONTH = re.compile(rf"^(\d\d?)(?:st|nd|rd|th)?[\s-]*{_MONTH}[\s,-]*(\d{{4}}|\d\d)(?!\d)")
 _MONTH_DAY = re.compile(rf"^{_MONTH}[\s-]*(\d\d?)(?:st|nd|rd|th)?[\s,-]+(\d{{4}})(?!\d)")
-_SERIAL_0 = datetime(1899, 12, 30)  # noqa: DTZ001  where spreadsheets count from
+_SERIAL_0 = datetime(1899, 12, 30)  # noqa: DTZ001  the spreadsheet epoch
 _SERIAL = re.compile(r"^[1-7]\d{4}(\.\d+)?$")
 _DIGITS = {sign: str(value) for value, sign in enumerate("〇一二三四五六七八九")} | {"零": "0"}
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
@@ -31,14 +31,14 @@ MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d
 
 class DayUnreadable(Invalid):
     zh = "无法识别，应为带年份的日期，如 2026-03-01。"
-    en = "This cannot be read; expected is a date with its year, such as 2026-03-01."
+    en = "This date was not recognised. Enter a date with its year, such as 2026-03-01."
 
 
 class DayUnclear(Invalid):
-    """Raised where a text may mean several days: 01/02/2026, 27-3-12, 2027年3月."""
+    """Raised for an ambiguous date: 01/02/2026, 27-3-12, 2027年3月."""
 
     zh = "可能是 {first}，也可能是 {second}，请写成 2026-03-01 的形式。"
-    en = "This may be {first} or {second}. Write it as 2026-03-01."
+    en = "This could be {first} or {second}. Use the format 2026-03-01."
 
 
 def _year_first(year: int, month: int, day: int) -> Iterator[Numbers]:
@@ -46,7 +46,7 @@ def _year_first(year: int, month: int, day: int) -> Iterator[Numbers]:
 
 
 def _year_last(first: int, second: int, year: int) -> Iterator[Numbers]:
-    """Only a country knows whether the month comes first."""
+    """Yield both the day-first and the month-first reading."""
     yield year, second, first
     yield year, first, second
 
@@ -61,22 +61,22 @@ def _whole_month(year: int, month: int) -> Iterator[Numbers]:
 
 
 def _point_one(year: int) -> Iterator[Numbers]:
-    """1979.1 is what a spreadsheet makes of 1979.10."""
+    """Yield January and October, since spreadsheets shorten 1979.10 to 1979.1."""
     yield from _whole_month(year, 1)
     yield from _whole_month(year, 10)
 
 
 def _six_digits(first: int, second: int, third: int) -> Iterator[Numbers]:
-    """270312, or 197908: a month without its day."""
+    """Yield the readings as YYMMDD (270312) and as YYYYMM (197908)."""
     yield first, second, third
     if first * 100 + second >= _FIRST_YEAR:
         yield from _whole_month(first * 100 + second, third)
 
 
-# How days are written, and which (year, month, day) that can be. The first form that fits decides.
+# Date patterns, each with a function that yields its (year, month, day) readings. First match wins.
 _FORMS: tuple[tuple[re.Pattern[str], Callable[..., Iterator[Numbers]]], ...] = tuple(
-    (re.compile(f"{form}(?!\\d)"), meaning)
-    for form, meaning in (
+    (re.compile(f"{form}(?!\\d)"), readings)
+    for form, readings in (
         (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", _year_first),
         (r"(\d{4})(\d\d)(\d\d)", _year_first),
         (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", _year_first),
@@ -90,23 +90,23 @@ _FORMS: tuple[tuple[re.Pattern[str], Callable[..., Iterator[Numbers]]], ...] = t
 
 
 def days_of(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
-    """All days that ``text`` can begin with, and what stands behind them.
+    """Return the possible dates at the start of ``text``, and the remaining text.
 
-    ``formats`` (``strptime``) go first and leave no doubt. A day of the week is held against the
-    days. Raises DayUnreadable.
+    ``formats`` (``strptime``) are tried first and are unambiguous. A weekday in the text narrows
+    the candidates. Raises DayUnreadable.
     """
-    folded = _normalise(text)
+    normalised = _normalise(text)
     for pattern in formats:
-        if (told := _told(folded, pattern)) is not None:
-            clock = f"{told:%H:%M}{told:%z}" if told.hour or told.minute else ""
-            return [told.date()], f"t{clock}" if clock else ""
-    folded = _in_numbers(folded.casefold())
-    fits = ((form.match(folded), meaning) for form, meaning in _FORMS)
-    found, meaning = next((pair for pair in fits if pair[0]), (None, None))
-    if found is None or meaning is None:
+        if (parsed := _told(normalised, pattern)) is not None:
+            clock = f"{parsed:%H:%M}{parsed:%z}" if parsed.hour or parsed.minute else ""
+            return [parsed.date()], f"t{clock}" if clock else ""
+    normalised = _in_numbers(normalised.casefold())
+    matches = ((form.match(normalised), readings) for form, readings in _FORMS)
+    match, readings = next((pair for pair in matches if pair[0]), (None, None))
+    if match is None or readings is None:
         raise DayUnreadable
-    days = [day for numbers in meaning(*map(int, found.groups())) for day in _days(*numbers)]
-    rest = folded[found.end() :]
+    days = [day for numbers in readings(*map(int, match.groups())) for day in _days(*numbers)]
+    rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
         name, rest = weekday[1] or weekday[2], rest[weekday.end() :]
         days = [day for day in days if name in _WEEKDAYS[day.weekday()]]
@@ -116,7 +116,7 @@ def days_of(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
 
 
 def days_meant(text: str, formats: Sequence[str] = ()) -> list[date]:
-    """All the days a whole text can mean, for whoever knows more. Raises DayUnreadable."""
+    """Return every date that the whole text could mean. Raises DayUnreadable."""
     days, rest = days_of(text, formats)
     if rest and not fits_format(text, formats) and not MIDNIGHT.fullmatch(rest):
         raise DayUnreadable
@@ -124,12 +124,12 @@ def days_meant(text: str, formats: Sequence[str] = ()) -> list[date]:
 
 
 def a_date(text: str, formats: Sequence[str] = ()) -> date:
-    """The one day a text means. Raises DayUnreadable, DayUnclear."""
+    """Parse an unambiguous date. Raises DayUnreadable, DayUnclear."""
     return the_one(days_meant(text, formats))
 
 
 def the_one(days: Sequence[date]) -> date:
-    """The day that is meant; of two centuries the nearer one. Raises DayUnclear."""
+    """Return the single candidate, preferring the years 1970 to 2069. Raises DayUnclear."""
     near = [day for day in days if 0 <= day.year - _FROM_HERE < 100]
     first, *others = near if len(days) > 1 and near else days
     if others:
@@ -148,21 +148,22 @@ def _normalise(text: str) -> str:
 
 def _told(text: str, pattern: str) -> datetime | None:
     try:
-        told = datetime.strptime(text, pattern)  # noqa: DTZ007  a day has no zone
+        parsed = datetime.strptime(text, pattern)  # noqa: DTZ007  dates have no time zone
     except ValueError:
         return None
-    # strptime reads 2027111 as 2027-11-01 and as 2027-01-11, whichever comes first.
-    return None if text.isdigit() and told.strftime(pattern) != text else told
+    # Digits must round-trip: 2027111 could be 2027-11-01 or 2027-01-11, and strptime just picks
+    # one.
+    return None if text.isdigit() and parsed.strftime(pattern) != text else parsed
 
 
 def _in_numbers(text: str) -> str:
-    """Month names, Chinese numerals and a spreadsheet's count of days, as _FORMS know them."""
+    """Convert month names, Chinese numerals and spreadsheet serial dates to numeric dates."""
     if _SERIAL.match(text):
         moment = _SERIAL_0 + timedelta(minutes=round(float(text) * 24 * 60))
         return f"{moment:%Y-%m-%d} {moment.hour}:{moment:%M}"
-    text = _NUMERAL.sub(lambda found: numeral(found[0]), text)
-    text = _DAY_MONTH.sub(lambda found: f"{found[3]}年{_month(found[2])}月{found[1]}日", text)
-    return _MONTH_DAY.sub(lambda found: f"{found[3]}年{_month(found[1])}月{found[2]}日", text)
+    text = _NUMERAL.sub(lambda match: numeral(match[0]), text)
+    text = _DAY_MONTH.sub(lambda match: f"{match[3]}年{_month(match[2])}月{match[1]}日", text)
+    return _MONTH_DAY.sub(lambda match: f"{match[3]}年{_month(match[1])}月{match[2]}日", text)
 
 
 def _month(name: str) -> int:
@@ -170,7 +171,7 @@ def _month(name: str) -> int:
 
 
 def numeral(text: str) -> str:
-    """A Chinese number up to 99, or a year said digit by digit, in digits."""
+    """Convert a Chinese number up to 99, or a year written digit by digit, to digits."""
     if "十" not in text:
         return "".join(_DIGITS[sign] for sign in text)
     number = number_in(text)
@@ -178,7 +179,7 @@ def numeral(text: str) -> str:
 
 
 def _days(year: int, month: int, day: int) -> Iterator[date]:
-    """The day, if there is one; of a year of two digits, in both centuries."""
+    """Yield the date if it is valid, in both centuries for a two-digit year."""
     for full in (1900 + year, 2000 + year) if year < 100 else (year,):
         with suppress(ValueError):
             if _FIRST_YEAR <= full <= _LAST_YEAR:

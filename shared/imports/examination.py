@@ -1,4 +1,4 @@
-"""Reading the rows of an import one by one: what comes in, what was there, what is wrong."""
+"""Validate the rows of an import and classify them as new, already imported or invalid."""
 
 import time
 from collections.abc import Callable
@@ -17,28 +17,28 @@ STEP = 200
 
 
 class MoreCells(Conflict):
-    zh, en = "单元格比表头多，可能有未加引号的逗号。", "There are more cells than the header has."
+    zh, en = "单元格比表头多，可能有未加引号的逗号。", "This row has more cells than the header."
 
 
 class SameAgain(Conflict):
-    zh, en = "与第 {row} 行是同一条记录。", "This is the same record as row {row}."
+    zh, en = "与第 {row} 行是同一条记录。", "This row duplicates row {row}."
 
 
 class OthersWrong(Conflict):
-    """Raised for the right rows of a record of which another row is wrong."""
+    """Raised for a valid row when another row of the same record is invalid."""
 
-    zh, en = "同一记录的第 {row} 行有误。", "Row {row} of the same record is wrong."
+    zh, en = "同一记录的第 {row} 行有误。", "Row {row} of the same record has an error."
 
 
 class NearlyEmpty(Invalid):
-    zh = "只有一格有内容：若是标题或备注，可以不理会。"
-    en = "Only one cell is filled: if it is a heading or a note, never mind."
+    zh = "该行只有一个单元格有内容。如为标题或备注，可忽略。"
+    en = "Only one cell is filled in. Ignore this if the row is a heading or a note."
 
 
 class Impossible(Invalid):
-    """Raised where a value goes beyond what can be reckoned with."""
+    """Raised when a value is too far out of range to process."""
 
-    zh, en = "数值超出范围，无法处理。", "A value here is beyond all bounds."
+    zh, en = "数值超出范围，无法处理。", "A value in this row is out of range."
 
 
 Group = list[tuple[Row, Given | None]]
@@ -46,7 +46,7 @@ Group = list[tuple[Row, Given | None]]
 
 @dataclass
 class Examination:
-    """``read`` each row, then ``close``."""
+    """The validation state of one import. Call ``read`` for each row, then ``close``."""
 
     importer: Importer
     job: Document
@@ -59,72 +59,74 @@ class Examination:
     _order: dict[tuple[str, int], int] = field(default_factory=dict)
 
     def read(self, row: Row) -> None:
-        """Take one row; a green worker breathes between two of them."""
+        """Parse one row, first yielding to other green threads."""
         time.sleep(0)
-        how = row.field_map
+        field_map = row.field_map
         self._order[row.key] = len(self._order)
-        if not how.takes(row.cells):
+        if not field_map.takes(row.cells):
             self.skipped += 1
             return
         values: dict[str, Any] = {}
-        wrong: list[Refusal] = [MoreCells()] if "" in row.cells else []
+        errors: list[Refusal] = [MoreCells()] if "" in row.cells else []
         for column in self.importer.columns:
             try:
-                values[column.name] = column.value(how.text(column.name, row.cells), how.dates)
-            except Refusal as no:
-                wrong.append(no)
-        if len(wrong) > 1 and row.nearly_empty():
-            wrong = [NearlyEmpty()]
-        for reason in wrong:
+                values[column.name] = column.value(
+                    field_map.text(column.name, row.cells), field_map.dates
+                )
+            except Refusal as error:
+                errors.append(error)
+        if len(errors) > 1 and row.nearly_empty():
+            errors = [NearlyEmpty()]
+        for reason in errors:
             self._refuse(row, reason)
-        given = None if wrong else Given(row.number, values)
+        parsed = None if errors else Given(row.number, values)
         group = values.get(self.importer.group_by or "")
         key = f"row {row.place}" if group is None else f"of {group}"
-        self._groups.setdefault(key, []).append((row, given))
+        self._groups.setdefault(key, []).append((row, parsed))
 
     def close(self, progress: Callable[[int], object]) -> None:
-        """Make the records, and part what is new from what is known.
+        """Build the records and separate new ones from those already stored.
 
-        ``progress`` hears how many rows are done, every STEP groups.
+        ``progress`` is called with the number of processed rows after each batch of groups.
         """
-        made: list[Entry] = []
-        rows_of: dict[str, str] = {}
+        entries: list[Entry] = []
+        row_by_key: dict[str, str] = {}
         groups, done = list(self._groups.values()), self.skipped
         for start in range(0, len(groups), STEP):
-            some = groups[start : start + STEP]
-            self.importer.look_up([given for group in some for _, given in group if given])
-            for group in some:
-                self._make(group, made, rows_of)
-            done += sum(map(len, some))
+            batch = groups[start : start + STEP]
+            self.importer.look_up([parsed for group in batch for _, parsed in group if parsed])
+            for group in batch:
+                self._make(group, entries, row_by_key)
+            done += sum(map(len, batch))
             progress(done)
-        known = self.importer.known(list(rows_of))
-        self.entries = [entry for entry in made if known.isdisjoint(entry.keys)]
-        self.repeated = sum(entry.rows for entry in made) - sum(e.rows for e in self.entries)
+        existing = self.importer.known(list(row_by_key))
+        self.entries = [entry for entry in entries if existing.isdisjoint(entry.keys)]
+        self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
 
-    def _make(self, group: Group, made: list[Entry], rows_of: dict[str, str]) -> None:
-        """Add the group's record to ``made``, or refuse its rows: all of them, or none."""
+    def _make(self, group: Group, entries: list[Entry], row_by_key: dict[str, str]) -> None:
+        """Append the group's record to ``entries``, or reject all of the group's rows."""
         time.sleep(0)
-        rows, (first, _) = [given for _, given in group if given], group[0]
+        rows, (first, _) = [parsed for _, parsed in group if parsed], group[0]
         try:
             if len(rows) == len(group):
                 entry = self.importer.entry(rows, self.job)
-                for twin in filter(rows_of.__contains__, entry.keys):
-                    raise SameAgain(row=rows_of[twin])
-                rows_of |= dict.fromkeys(entry.keys, first.place)
-                made.append(entry)
+                for duplicate in filter(row_by_key.__contains__, entry.keys):
+                    raise SameAgain(row=row_by_key[duplicate])
+                row_by_key |= dict.fromkeys(entry.keys, first.place)
+                entries.append(entry)
                 return
-        except Refusal as no:
-            self._refuse(first, no)
-        except (ArithmeticError, ValueError) as trouble:
-            logger().warning("row beyond all bounds", reason=repr(trouble)[:300])
+        except Refusal as error:
+            self._refuse(first, error)
+        except (ArithmeticError, ValueError) as overflow:
+            logger().warning("row beyond all bounds", reason=repr(overflow)[:300])
             self._refuse(first, Impossible())
-        wrong = next(row for row, _ in group if row.key in self.refused)
+        invalid_row = next(row for row, _ in group if row.key in self.refused)
         for row, _ in group:
             if row.key not in self.refused:
-                self._refuse(row, OthersWrong(row=wrong.place))
+                self._refuse(row, OthersWrong(row=invalid_row.place))
 
     def outcome(self) -> Document:
-        """The end of the job, as its document says it."""
+        """Return the counts and errors to store in the job document."""
 
         def place(problem: Document) -> int:
             return self._order[problem.get("sheet", ""), problem["row"]]
@@ -137,20 +139,22 @@ class Examination:
             "problems": sorted(self.problems, key=place),
         }
 
-    def _refuse(self, row: Row, no: Refusal) -> None:
+    def _refuse(self, row: Row, error: Refusal) -> None:
         self.refused.add(row.key)
         if len(self.problems) >= MOST_PROBLEMS:
             return
-        column = self._column((no.field or "").replace(".", "_"))
-        places = row.field_map.names(column.name) if column else []
-        value = " ".join(row.cells[place] for place in places)[:80]
+        column = self._column((error.field or "").replace(".", "_"))
+        headings = row.field_map.names(column.name) if column else []
+        value = " ".join(row.cells[place] for place in headings)[:80]
         if column and column.secret:
             value = "*" * (len(value) - 2) + value[-2:] if len(value) > 6 else "*" * len(value)
-        title = ", ".join(places) or (column.zh if column else no.field or "")
-        told = {"zh": no.text("zh"), "en": no.text("en")}
-        told |= {"sheet": row.sheet} if row.sheet else {}
-        self.problems.append({"row": row.number, "column": title, "value": masked(value), **told})
+        title = ", ".join(headings) or (column.zh if column else error.field or "")
+        details = {"zh": error.text("zh"), "en": error.text("en")}
+        details |= {"sheet": row.sheet} if row.sheet else {}
+        self.problems.append(
+            {"row": row.number, "column": title, "value": masked(value), **details}
+        )
 
     def _column(self, name: str) -> Column | None:
-        """The column a refusal is about: "guardian" is about guardian_name too."""
+        """Find the column of an error by prefix: "guardian" matches guardian_name."""
         return next((c for c in self.importer.columns if name and c.name.startswith(name)), None)

@@ -1,4 +1,4 @@
-"""The routes of an import, the same for every service that has one."""
+"""The import API routes, shared by every service that imports tables."""
 
 from collections.abc import Callable
 from typing import Any
@@ -23,7 +23,7 @@ ScopeOf = Callable[[str], str]
 
 
 class Multipart(FlaskParser):
-    """Reads the fields and files of a form as one, so that one schema describes the body."""
+    """A parser that merges form fields and files, so that one schema describes the body."""
 
     def load_files(self, req: Request, schema: Schema) -> Any:
         return self._makeproxy(CombinedMultiDict([req.files, req.form]), schema)
@@ -34,7 +34,7 @@ class Routes(Blueprint):  # type: ignore[misc]
 
 
 class File(Upload):  # type: ignore[misc]
-    """A file; a mere text in its place is refused."""
+    """An uploaded file. A plain text value is rejected."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **more: Any) -> FileStorage:
         if not isinstance(value, FileStorage):
@@ -43,7 +43,7 @@ class File(Upload):  # type: ignore[misc]
 
 
 class List(Input):
-    """A table, and how it is to be read."""
+    """The file to import and the import options."""
 
     file = File(required=True)
     mapping = File(load_default=None)
@@ -51,13 +51,13 @@ class List(Input):
     dry_run = fields.Boolean(load_default=False)
     preview = fields.Boolean(
         load_default=False,
-        metadata={"description": "A dry run whose file is kept a day, for a decision upon it."},
+        metadata={"description": "A dry run whose file is kept for a day so it can be confirmed."},
     )
     accept_valid = fields.Boolean(load_default=False)
 
 
 class Decision(Input):
-    """``accept_valid``: bring in the right rows without the rest."""
+    """The confirmation of a preview. ``accept_valid`` imports valid rows and skips the rest."""
 
     accept_valid = fields.Boolean(load_default=False)
 
@@ -67,41 +67,41 @@ class Format(Input):
 
 
 class Job(Input):
-    """The state of an import; the first 100 problems stand here, all of them in the sheet."""
+    """The status of an import with its first 100 errors. The error report lists the rest."""
 
     id = fields.String(attribute="_id")
     state = fields.String(
         validate=validate.OneOf(("waiting", "writing", "done", "refused", "failed")),
-        metadata={"description": "refused: some rows are wrong, nothing came in"},
+        metadata={"description": "refused: some rows are invalid and nothing was imported"},
     )
     dry_run = fields.Boolean()
     accept_valid = fields.Boolean()
     organisation_id = fields.String()
     file_name = fields.String()
-    done = fields.Integer(metadata={"description": "rows examined so far"})
+    done = fields.Integer(metadata={"description": "rows validated so far"})
     total = fields.Integer()
-    written = fields.Integer(metadata={"description": "rows brought in since it was decided"})
-    accepted = fields.Integer(metadata={"description": "in a dry run: would come in"})
-    repeated = fields.Integer(metadata={"description": "rows that are here already"})
+    written = fields.Integer(metadata={"description": "rows imported so far"})
+    accepted = fields.Integer(metadata={"description": "new valid rows, also in a dry run"})
+    repeated = fields.Integer(metadata={"description": "rows that already exist"})
     refused = fields.Integer()
-    skipped = fields.Integer(metadata={"description": "rows the mapping does not mean"})
-    ignored = fields.List(fields.String(), metadata={"description": "columns nobody reads"})
+    skipped = fields.Integer(metadata={"description": "rows filtered out by the mapping"})
+    ignored = fields.List(fields.String(), metadata={"description": "unused columns"})
     left_out = fields.List(
         fields.Dict(),
-        metadata={"description": "what else was not read: sheets, hidden rows, totals; {zh, en}"},
+        metadata={"description": "skipped sheets, hidden rows and totals, as {zh, en}"},
     )
     problems = fields.Function(lambda job: job["problems"][:100])
     mistakes = fields.Function(
         lambda job: sheets.said_once(job["problems"])[:100],
-        metadata={"description": "each problem once, with all its rows"},
+        metadata={"description": "identical errors grouped, with their rows"},
     )
     created_at = Instant()
     finished_at = Instant()
-    kept_until = Instant(metadata={"description": "so long a preview may be decided upon"})
+    kept_until = Instant(metadata={"description": "deadline for confirming a preview"})
 
 
 def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clock) -> Blueprint:
-    """``scope_of`` gives the path of an organisation, or raises NotFound."""
+    """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
     name = importer.name
     routes = Routes(f"imports_{name}", __name__, url_prefix=f"/api/v1/imports/{name}")
     routes.before_request(_widen)
@@ -111,17 +111,17 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     @allow("coordinator")
     @routes.arguments(List(), location="files", unknown=None)
     @routes.response(202, Job())
-    def begin(given: dict[str, Any]) -> Document:
-        """Put a table in line; ask its job until ``state`` is no longer waiting."""
-        path, who = scope_of(given["organisation_id"]), current()
-        who.must_reach("coordinator", path)
-        upload, mapping = given.pop("file"), given.pop("mapping")
-        given["dry_run"] = given["dry_run"] or given["preview"]
+    def begin(args: dict[str, Any]) -> Document:
+        """Queue an import and return a job to poll."""
+        path, caller = scope_of(args["organisation_id"]), current()
+        caller.must_reach("coordinator", path)
+        upload, mapping = args.pop("file"), args.pop("mapping")
+        args["dry_run"] = args["dry_run"] or args["preview"]
         return jobs.start(
             importer,
             (upload.filename or "table", upload.read()),
             mapping.read() if mapping else None,
-            {**given, "organisation_path": path, "by": who.volunteer_id},
+            {**args, "organisation_path": path, "by": caller.volunteer_id},
             database=database,
             now=clock(),
         )
@@ -130,11 +130,11 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     @allow("coordinator")
     @routes.arguments(Decision())
     @routes.response(202, Job())
-    def decide(given: dict[str, bool], job_id: str) -> Document:
-        """Bring in what a preview showed; a repeat, or a second person, changes nothing."""
+    def decide(args: dict[str, bool], job_id: str) -> Document:
+        """Confirm a previewed import. Repeating this has no effect."""
         _visible(database, name, job_id)
         by, now = current().volunteer_id, clock()
-        return jobs.decide(job_id, given["accept_valid"], by, name=name, database=database, now=now)
+        return jobs.decide(job_id, args["accept_valid"], by, name=name, database=database, now=now)
 
     return routes
 
@@ -144,37 +144,37 @@ def _widen() -> None:
 
 
 def _reading(routes: Blueprint, importer: Importer, database: Db) -> None:
-    """What changes nothing: the empty table, how a job stands, what is wrong with its rows."""
+    """Add the read-only routes: template, job status and error report."""
 
     @routes.get("/template")
     @allow("coordinator")
     @routes.arguments(Format(), location="query")
     @sends(routes, sheets.CSV, sheets.XLSX)
-    def template(given: dict[str, str]) -> Response:
-        """An empty table to fill; as XLSX with drop-downs and a guide."""
-        data = sheets.template(importer.columns, language(), given["format"])
-        return _file(data, importer.name, given["format"])
+    def template(args: dict[str, str]) -> Response:
+        """Download the import template."""
+        data = sheets.template(importer.columns, language(), args["format"])
+        return _file(data, importer.name, args["format"])
 
     @routes.get("/<job_id>")
     @allow("coordinator")
     @routes.response(200, Job())
     def one(job_id: str) -> Document:
-        """How far an import is, and how it ended."""
+        """Get the progress and result of an import."""
         return _visible(database, importer.name, job_id)
 
     @routes.get("/<job_id>/problems")
     @allow("coordinator")
     @routes.arguments(Format(), location="query")
     @sends(routes, sheets.CSV, sheets.XLSX)
-    def problems(given: dict[str, str], job_id: str) -> Response:
-        """The error sheet: row, column, value, reason."""
+    def problems(args: dict[str, str], job_id: str) -> Response:
+        """Download the error report."""
         job = _visible(database, importer.name, job_id)
-        data = sheets.problem_sheet(job["problems"], given["format"])
-        return _file(data, f"{importer.name}-problems", given["format"])
+        data = sheets.problem_sheet(job["problems"], args["format"])
+        return _file(data, f"{importer.name}-problems", args["format"])
 
 
 def _visible(database: Db, name: str, job_id: str) -> Document:
-    """The job, for coordinators of its organisation. Raises NotFound, OutOfScope."""
+    """Return the job if the caller coordinates its organisation. Raises NotFound, OutOfScope."""
     job = jobs.get(database, name, job_id)
     current().must_reach("coordinator", job["organisation_path"])
     return job

@@ -1,4 +1,4 @@
-"""What a service that takes lists gives the import: its columns, and what it does with a row."""
+"""The interface that a service implements to import records from tables."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
@@ -10,14 +10,14 @@ from shared.storage.mongo import Document
 
 
 class Given(NamedTuple):
-    """A row: its number in the file, and what it says by our columns (None where empty)."""
+    """A parsed row: its number in the file and its values by column name (None if empty)."""
 
     number: int
     values: Mapping[str, Any]
 
 
 class Entry(NamedTuple):
-    """What one or several rows became; ``keys`` name it, each of them alike at every import."""
+    """A record built from one or more rows. ``keys`` identify it across repeated imports."""
 
     keys: list[str]
     record: Document
@@ -25,7 +25,7 @@ class Entry(NamedTuple):
 
 
 class Importer(Protocol):
-    """What a service takes, and what it does with it.
+    """A service's import columns and its logic for building and storing records.
 
     Rows with the same value in the column ``group_by`` belong to one record.
     """
@@ -40,19 +40,19 @@ class Importer(Protocol):
     def group_by(self) -> str | None: ...
 
     def look_up(self, rows: Sequence[Given]) -> None:
-        """Read at once what the entries of these rows are going to ask for."""
+        """Prefetch the data needed to build the entries for these rows."""
 
     def entry(self, rows: Sequence[Given], job: Document) -> Entry:
-        """The record of these rows. Raises a Refusal whose field is one of our columns."""
+        """Build the record for these rows. Raises a Refusal whose field names a column."""
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """Which of these keys belong to a record that is here already."""
+        """Return the keys that belong to records already stored."""
 
     def write(self, records: Sequence[Any], job: Document, session: ClientSession) -> None:
-        """Write records that entries were made with, and their events."""
+        """Store the entries' records and their events."""
 
     def seal(self, data: bytes, job_id: str) -> bytes:
-        """Make a waiting file unreadable for whoever sees the database."""
+        """Prepare an uploaded file for storage, encrypting it if it holds personal data."""
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
-        """The inverse of seal."""
+        """Restore the original bytes of a stored file."""

@@ -1,24 +1,24 @@
-"""Import jobs: a file waits in MongoDB until a worker's job has brought all of it in, or none.
+"""Import jobs: uploaded files queued in MongoDB for a worker to validate and import.
 
 A job's document:
 
-    _id, name, state   state: waiting | writing | done | refused (rows are wrong, nothing came in)
+    _id, name, state   state: waiting | writing | done | refused (invalid rows, nothing imported)
                        | failed
-    by                 the volunteer who asked; {organisation_id, organisation_path}: its scope
-    file, mapping      bytes, packed and sealed until all is examined; then gone
+    by                 the uploader's id; {organisation_id, organisation_path}: its scope
+    file, mapping      bytes, encrypted if personal (file compressed); removed after validation
     dry_run, accept_valid   bool
-    done, total        rows examined, rows in the file
-    written            rows brought in since it was decided
-    accepted, repeated, refused, skipped   rows that come in, are here already, are wrong, are
-                       not meant by the mapping
-    tries              how often a worker began to examine it
-    staged             what the decision was made on, while writing; see working.py
-    request_id         the request that began it, for the events
-    problems           [{row, column, value, zh, en, sheet?}], at most MOST_PROBLEMS
-    ignored            [str], columns of the file that nothing was read from
-    left_out           [{zh, en}], what else of it was not read: sheets, hidden rows, totals
-    preview            True where a dry run waits for somebody to decide upon it; kept_until: so
-                       long its file is kept for that
+    done, total        rows validated, rows in the file
+    written            rows imported so far
+    accepted, repeated, refused, skipped   counts of rows that are new, already stored, invalid
+                       or filtered out by the mapping
+    tries              number of validation attempts
+    staged             id of the attempt whose staged records are being written
+    request_id         the request that started the job, copied into its events
+    problems           [{row, column, value, zh, en, sheet?}], at most MAX_PROBLEMS
+    ignored            [str], unused columns of the file
+    left_out           [{zh, en}], skipped sheets, hidden rows and totals
+    preview            True for a dry run that awaits confirmation
+    kept_until         when the file of an unconfirmed preview is deleted
 """
 
 import zlib
@@ -53,11 +53,11 @@ INDEXES: Indexes = {
 
 class PreviewGone(Conflict):
     zh = "这份预览已超过一天，文件已删除。请重新上传。"
-    en = "This preview is older than a day, and its file is gone. Please upload it again."
+    en = "This preview is more than a day old and has expired. Upload the file again."
 
 
 class StillExamined(Conflict):
-    zh, en = "表格还在检查，请稍后再决定。", "The table is still being examined. Wait a moment."
+    zh, en = "表格正在检查，请稍后再确认。", "The file is still being checked. Try again shortly."
 
 
 def start(
@@ -69,12 +69,12 @@ def start(
     database: Db,
     now: datetime,
 ) -> Document:
-    """Put a file (its name and bytes) in line. ``facts``: by, dry_run, accept_valid, the scope.
-    A repeated command finds the job of the first.
+    """Queue a file (name and bytes). ``facts`` holds by, dry_run, accept_valid and the scope.
 
-    Raises what read_list raises: a file nobody can read is refused at once.
+    A retried command returns the original job. An unreadable file is rejected immediately with
+    NotATable, TableTooLarge, BadMapping or ColumnsMissing.
     """
-    found = read_list(importer.columns, mapping, file)
+    table = read_list(importer.columns, mapping, file)
     job_id = command_id()
     job = {
         "_id": job_id,
@@ -87,10 +87,10 @@ def start(
         **dict.fromkeys(
             ("done", "written", "accepted", "repeated", "refused", "skipped", "tries"), 0
         ),
-        "total": len(found.rows),
+        "total": len(table.rows),
         "problems": [],
-        "ignored": found.ignored,
-        "left_out": found.left_out,
+        "ignored": table.ignored,
+        "left_out": table.left_out,
         "request_id": request_id.get(),
         "created_at": now,
         "finished_at": None,
@@ -100,7 +100,7 @@ def start(
 
 
 def get(database: Db, name: str, job_id: str) -> Document:
-    """A job without its file. Raises NotFound."""
+    """Return a job without its file. Raises NotFound."""
     job = database[COLLECTION].find_one({"_id": job_id, "name": name}, _UNSEEN)
     if job is None:
         raise NotFound
@@ -110,7 +110,7 @@ def get(database: Db, name: str, job_id: str) -> Document:
 def decide(
     job_id: str, accept_valid: bool, by: str, *, name: str, database: Db, now: datetime
 ) -> Document:
-    """Put a preview in line to be brought in; a repeat, or a second person, changes nothing.
+    """Confirm a preview and queue it for import. Repeating this has no effect.
 
     Raises NotFound, StillExamined, PreviewGone.
     """
@@ -131,19 +131,19 @@ def decide(
     return job
 
 
-def latest(database: Db, name: str, scopes: Sequence[str], most: int = 20) -> list[Document]:
-    """The newest jobs within these subtrees, without their files and problems."""
-    wanted = {"name": name, "$or": _within(scopes)}
+def latest(database: Db, name: str, scopes: Sequence[str], limit: int = 20) -> list[Document]:
+    """Return the newest jobs in these subtrees, without their files and errors."""
+    query = {"name": name, "$or": _within(scopes)}
     if not scopes:
         return []
-    found = database[COLLECTION].find(wanted, {**_UNSEEN, "problems": 0}, limit=most)
-    return list(found.sort("created_at", DESCENDING))
+    cursor = database[COLLECTION].find(query, {**_UNSEEN, "problems": 0}, limit=limit)
+    return list(cursor.sort("created_at", DESCENDING))
 
 
 def undecided(database: Db, name: str, scopes: Sequence[str], now: datetime) -> int:
-    """How many previews within these subtrees wait for a decision."""
-    wanted = {"kept_until": {"$gt": now}, "name": name, "$or": _within(scopes)}
-    return database[COLLECTION].count_documents(wanted) if scopes else 0
+    """Count the previews in these subtrees that await confirmation."""
+    query = {"kept_until": {"$gt": now}, "name": name, "$or": _within(scopes)}
+    return database[COLLECTION].count_documents(query) if scopes else 0
 
 
 def _within(scopes: Sequence[str]) -> list[Document]:
@@ -151,6 +151,6 @@ def _within(scopes: Sequence[str]) -> list[Document]:
 
 
 def forget_previews(database: Db, now: datetime) -> None:
-    """Forget the files of previews nobody decided upon in time."""
-    late = {"kept_until": {"$lte": now}}
-    database[COLLECTION].update_many(late, {"$unset": {**_UNSEEN, "kept_until": ""}})
+    """Delete the files of expired previews."""
+    expired = {"kept_until": {"$lte": now}}
+    database[COLLECTION].update_many(expired, {"$unset": {**_UNSEEN, "kept_until": ""}})

@@ -1,4 +1,4 @@
-"""The list in a file: which rows of which sheets are read, and what is not."""
+"""Extract the data rows from the sheets of an uploaded file, and report what was skipped."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -27,8 +27,11 @@ from shared.tables.sheets import MAX_ROWS, too_large
 
 @dataclass
 class Listing:
-    """``ignored`` are columns nobody reads; ``left_out`` says what else is not read, and why, in
-    Chinese and English."""
+    """The data rows of a file.
+
+    ``ignored`` lists unused columns. ``left_out`` explains skipped rows and sheets in Chinese and
+    English.
+    """
 
     rows: list[Row] = field(default_factory=list)
     ignored: list[str] = field(default_factory=list)
@@ -37,78 +40,80 @@ class Listing:
     def leave_out(
         self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
     ) -> None:
-        """Note rows that are not read, and how they begin; without ``numbers`` a whole sheet."""
+        """Record skipped rows and their first text, or a whole sheet if ``numbers`` is empty."""
         rows, text = ranges(numbers), masked(text[:30])
         zh = [f"工作表“{sheet}”"] * bool(sheet) + [f"第 {rows} 行"] * bool(rows)
         en = [f"sheet “{sheet}”"] * bool(sheet) + [f"row {rows}"] * bool(rows)
-        shown = f" “{text}”" if text else ""
-        told = {"zh": f"{''.join(zh)}{shown}：{reason[0]}"}
-        self.left_out.append(told | {"en": f"{', '.join(en)}{shown}: {reason[1]}"})
+        excerpt = f" “{text}”" if text else ""
+        note = {"zh": f"{''.join(zh)}{excerpt}：{reason[0]}"}
+        self.left_out.append(note | {"en": f"{', '.join(en)}{excerpt}: {reason[1]}"})
 
 
 def read_list(columns: Sequence[Column], mapping: bytes | None, file: tuple[str, bytes]) -> Listing:
-    """The rows of all sheets that have the columns needed.
+    """Read the rows of every sheet that has the required columns.
 
-    Raises NotATable and TableTooLarge, and where no sheet will do, BadMapping or ColumnsMissing.
+    Raises NotATable, TableTooLarge and, if no sheet is usable, BadMapping or ColumnsMissing.
     """
-    how = read_mapping(mapping, columns) if mapping else None
-    found, troubles, headers = Listing(), list[Invalid](), 0
+    custom_map = read_mapping(mapping, columns) if mapping else None
+    table, errors, headers = Listing(), list[Invalid](), 0
     sheets = read_sheets(*file)
     several = sum(bool(sheet.lines) for sheet in sheets) > 1
     for sheet in sheets:
         if sheet.hidden:
-            found.leave_out(sheet.name, HIDDEN_SHEET)
+            table.leave_out(sheet.name, HIDDEN_SHEET)
         elif sheet.lines:
             try:
-                _read_sheet(found, sheet, sheet.name if several else "", columns, how)
+                _read_sheet(table, sheet, sheet.name if several else "", columns, custom_map)
                 headers += 1
-            except Invalid as no:
-                troubles.append(no)
-                found.leave_out(sheet.name, (no.text("zh"), no.text("en")))
-    if len(found.rows) > MAX_ROWS:
+            except Invalid as error:
+                errors.append(error)
+                table.leave_out(sheet.name, (error.text("zh"), error.text("en")))
+    if len(table.rows) > MAX_ROWS:
         raise too_large(zh=f"超过 {MAX_ROWS} 行", en=f"it has more than {MAX_ROWS:,} rows")
-    if troubles and not headers:
-        raise min(troubles, key=lambda no: len(str(no)))  # of the sheet that lacks least
-    if not found.rows:
-        raise NotATable(name=file[0], zh="没有数据行", en="it has no row of data", field="file")
-    return found
+    if errors and not headers:
+        raise min(errors, key=lambda error: len(str(error)))  # the closest sheet
+    if not table.rows:
+        raise NotATable(name=file[0], zh="没有数据行", en="it has no data rows", field="file")
+    return table
 
 
 def _read_sheet(
-    found: Listing, sheet: Sheet, called: str, columns: Sequence[Column], how: FieldMap | None
+    table: Listing, sheet: Sheet, label: str, columns: Sequence[Column], custom_map: FieldMap | None
 ) -> None:
-    """Add the sheet's rows to ``found``; ``called`` is its name where there are several. Raises
-    BadMapping, ColumnsMissing."""
-    words, used = words_of(columns), how.used if how else set()
+    """Add the sheet's rows to ``table``. ``label`` is its name if the file has several sheets.
+
+    Raises BadMapping, ColumnsMissing.
+    """
+    headings, used = words_of(columns), custom_map.used if custom_map else set()
 
     def column_of(title: str) -> str | None:
-        if how:
+        if custom_map:
             return title if title in used else None
-        return words.get(folded_title(title), (0, None))[1]
+        return headings.get(folded_title(title), (0, None))[1]
 
     header = find_header(sheet.lines, column_of)
     names = named(header.titles, sheet)
-    if how:
-        check_header(how, names)
-    field_map = how or by_titles(columns, names)
+    if custom_map:
+        check_header(custom_map, names)
+    field_map = custom_map or by_titles(columns, names)
     above, below = sheet.lines[: header.first], sheet.lines[header.last + 1 :]
     if above:
         title = next(filter(None, above[0].cells))
-        found.leave_out(called, ABOVE, [line.number for line in above], title)
+        table.leave_out(label, ABOVE, [line.number for line in above], title)
     if hidden := [line.number for line in below if line.hidden]:
-        found.leave_out(called, HIDDEN, hidden)
-    shown = (line for line in below if not line.hidden)
-    records, notes = without_notes([row_of(called, line, names, field_map) for line in shown])
-    if WENJUANXING_MARK in names and not how:
+        table.leave_out(label, HIDDEN, hidden)
+    visible = (line for line in below if not line.hidden)
+    records, notes = without_notes([row_of(label, line, names, field_map) for line in visible])
+    if WENJUANXING_MARK in names and not custom_map:
         _refuse_option_numbers(records, columns, field_map)
-    for reason, some in groupby(notes, key=lambda note: note[1]):
-        rows = [row for row, _ in some]
-        found.leave_out(called, reason, [row.number for row in rows], rows[0].beginning())
-    found.rows += records
-    found.ignored += [
+    for reason, group in groupby(notes, key=lambda note: note[1]):
+        rows = [row for row, _ in group]
+        table.leave_out(label, reason, [row.number for row in rows], rows[0].beginning())
+    table.rows += records
+    table.ignored += [
         name
         for name, title in zip_longest(names, header.titles[: len(names)])
-        if name not in field_map.used and name not in found.ignored
+        if name not in field_map.used and name not in table.ignored
         if title or any(row.cells[name] for row in records)
     ]
 

@@ -1,4 +1,4 @@
-"""The pages of an import: upload, look at what would come in, decide, see it come in."""
+"""The import pages: upload, preview, confirmation and progress."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -21,24 +21,27 @@ from shared.web.schemas import Id, Input
 
 _FORMS = ("xlsx", "csv")
 STATES = {
-    "waiting": Both("正在检查", "Being examined"),
-    "writing": Both("正在导入", "Coming in"),
-    "done": Both("已完成", "Done"),
-    "refused": Both("有错误，未导入", "Has mistakes, nothing came in"),
+    "waiting": Both("正在检查", "Checking"),
+    "writing": Both("正在导入", "Importing"),
+    "done": Both("已完成", "Completed"),
+    "refused": Both("有错误，未导入", "Errors found, nothing imported"),
     "failed": Both("未能完成", "Failed"),
 }
 
 
 class Begin(Input):
-    """What is sent beside the files."""
+    """The upload form's fields other than the files."""
 
     organisation_id = Id(required=True)
 
 
 @dataclass(frozen=True)
 class Desk:
-    """One import and its page. ``scope_of`` gives the path of an organisation or raises NotFound;
-    ``organisations`` lists (id, name) of those the reader may choose."""
+    """The configuration and dependencies of one importer's pages.
+
+    ``scope_of`` returns an organisation's path or raises NotFound. ``organisations`` lists the (id,
+    name) options available to the caller.
+    """
 
     importer: Importer
     href: str
@@ -50,35 +53,35 @@ class Desk:
     clock: Clock
 
     def job(self, job_id: str) -> Document:
-        """The job, for coordinators of its organisation. Raises NotFound, OutOfScope."""
+        """Return the job if it is in the caller's scope. Raises NotFound, OutOfScope."""
         job = jobs.get(self.database, self.importer.name, job_id)
         current().must_reach("coordinator", job["organisation_path"])
         return job
 
     def begin(self, form: Form) -> Document:
-        """A preview of the uploaded list. Raises what reading it raises."""
-        given = form.load(Begin())
-        path, who = self.scope_of(given["organisation_id"]), current()
-        who.must_reach("coordinator", path)
+        """Queue a preview of the uploaded file. Raises Invalid if the file is unreadable."""
+        values = form.load(Begin())
+        path, caller = self.scope_of(values["organisation_id"]), current()
+        caller.must_reach("coordinator", path)
         upload, mapping = request.files.get("file"), request.files.get("mapping")
         return jobs.start(
             self.importer,
             ((upload and upload.filename) or "table", upload.read() if upload else b""),
             (mapping.read() or None) if mapping else None,
-            {**given, "organisation_path": path, "by": who.volunteer_id}
+            {**values, "organisation_path": path, "by": caller.volunteer_id}
             | {"dry_run": True, "accept_valid": False, "preview": True},
             database=self.database,
             now=self.clock(),
         )
 
 
-def pages(desk: Desk) -> Pages:
-    """``href`` itself, and below it the template, each list, its error sheet and the decision."""
-    routes = Pages(f"imports_{desk.importer.name}", __name__, url_prefix=desk.href)
-    # Before the kernel reads the form, which it does to know that it is ours.
+def pages(config: Desk) -> Pages:
+    """Build the upload page at ``href`` and the template, job and error report pages below it."""
+    routes = Pages(f"imports_{config.importer.name}", __name__, url_prefix=config.href)
+    # Must run before the CSRF check, which reads the form.
     routes.before_request_funcs.setdefault(None, []).insert(0, _widen)
-    _uploading(routes, desk)
-    _deciding(routes, desk)
+    _uploading(routes, config)
+    _deciding(routes, config)
     return routes
 
 
@@ -86,63 +89,63 @@ def _widen() -> None:
     request.max_content_length = MAX_UPLOAD_BYTES
 
 
-def _uploading(routes: Pages, desk: Desk) -> None:
+def _uploading(routes: Pages, config: Desk) -> None:
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def begin() -> Response:
-        units = desk.organisations()
-        form = Form({"organisation_id": units[0][0]} if units else {})
+        organisations = config.organisations()
+        form = Form({"organisation_id": organisations[0][0]} if organisations else {})
         if form.sent and not (request.files.get("file") and request.files["file"].filename):
-            form.wrong("file", t("请选择要导入的表格。", "Choose the table to bring in."))
-        elif form.sent and form.attempt(lambda: desk.begin(form)):
-            return done(f"{desk.href}/{form.result['_id']}", "已上传。", "It is uploaded.")
-        latest = jobs.latest(desk.database, desk.importer.name, current().paths("coordinator"))
+            form.wrong("file", t("请选择要导入的表格。", "Choose a file to import."))
+        elif form.sent and form.attempt(lambda: config.begin(form)):
+            return done(f"{config.href}/{form.result['_id']}", "已上传。", "File uploaded.")
+        latest = jobs.latest(config.database, config.importer.name, current().paths("coordinator"))
         return show(
-            "imports/begin.html", title=str(desk.title), status=form.status, form=form,
-            units=units, jobs=latest, desk=desk, states=STATES, back=_back(desk.back),
+            "imports/begin.html", title=str(config.title), status=form.status, form=form,
+            units=organisations, jobs=latest, desk=config, states=STATES, back=_back(config.back),
         )  # fmt: skip
 
     @routes.get("/template.<string:kind>")
     @allow("coordinator")
     def template(kind: str) -> Response:
         kind = kind if kind in _FORMS else "xlsx"
-        data = sheets.template(desk.importer.columns, language(), kind)
-        return _file(data, desk.importer.name, kind)
+        data = sheets.template(config.importer.columns, language(), kind)
+        return _file(data, config.importer.name, kind)
 
 
-def _deciding(routes: Pages, desk: Desk) -> None:
+def _deciding(routes: Pages, config: Desk) -> None:
     @routes.get("/<string:job_id>")
     @allow("coordinator")
     def one(job_id: str) -> Response:
-        job = desk.job(job_id)
+        job = config.job(job_id)
         running = job["state"] in ("waiting", "writing")
-        undecided = bool(job.get("kept_until", desk.clock()) > desk.clock())
-        seen: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
-        seen |= {"mistakes": sheets.said_once(job["problems"]), "job": job, "desk": desk}
-        title, back = f"{desk.title}：{job['file_name']}", _back((desk.href, desk.title))
-        return show("imports/job.html", title=title, back=back, **seen)
+        undecided = bool(job.get("kept_until", config.clock()) > config.clock())
+        view: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
+        view |= {"mistakes": sheets.said_once(job["problems"]), "job": job, "desk": config}
+        title, back = f"{config.title}：{job['file_name']}", _back((config.href, config.title))
+        return show("imports/job.html", title=title, back=back, **view)
 
     @routes.post("/<string:job_id>/decide")
     @allow("coordinator")
     def decide(job_id: str) -> Response:
-        desk.job(job_id)
+        config.job(job_id)
         jobs.decide(
             job_id, request.form.get("accept_valid") == "on", current().volunteer_id,
-            name=desk.importer.name, database=desk.database, now=desk.clock(),
+            name=config.importer.name, database=config.database, now=config.clock(),
         )  # fmt: skip
-        return done(f"{desk.href}/{job_id}", "开始导入。", "It is coming in.")
+        return done(f"{config.href}/{job_id}", "开始导入。", "Import started.")
 
     @routes.get("/<string:job_id>/problems.<string:kind>")
     @allow("coordinator")
     def problems(job_id: str, kind: str) -> Response:
-        job = desk.job(job_id)
+        job = config.job(job_id)
         kind = kind if kind in _FORMS else "xlsx"
         data = sheets.problem_sheet(job["problems"], kind)
-        return _file(data, f"{desk.importer.name}-problems", kind)
+        return _file(data, f"{config.importer.name}-problems", kind)
 
 
-def _back(way: tuple[str, Both]) -> tuple[str, str]:
-    return way[0], str(way[1])
+def _back(link: tuple[str, Both]) -> tuple[str, str]:
+    return link[0], str(link[1])
 
 
 def _file(data: bytes, name: str, kind: str) -> Response:

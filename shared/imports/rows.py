@@ -1,4 +1,4 @@
-"""The rows of a list, told from the totals, notes and signatures around them."""
+"""Separate the data rows of an imported table from totals, notes and signature lines."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -17,22 +17,22 @@ _LONG_NUMBER = re.compile(r"\d[\dxX \-]{10,}(?=[\dxX]{2})")
 _LABEL = re.compile(r"注|备注|说明|note\b|[^:：\d]{1,20}[:：]|.*(签字|签名|盖章|公章)[)）]?$", re.I)
 
 Reason = tuple[str, str]
-"""Why rows are not read, in Chinese and English."""
+"""The reason for skipping rows, in Chinese and English."""
 
 HIDDEN_SHEET = ("整张表被隐藏", "the sheet is hidden")
 HIDDEN = ("被隐藏或筛选掉", "hidden or filtered out")
 ABOVE = ("在表头上方", "above the header")
 _BELOW = ("在名单下方", "below the list")
-_SUM = ("是合计", "a total")
-_AGAIN = ("是重复的表头", "the header again")
-_ELSEWHERE = ("只在没有用到的列中有内容", "nothing but in columns nobody reads")
+_SUM = ("合计行", "total row")
+_AGAIN = ("重复的表头", "repeated header")
+_ELSEWHERE = ("仅未使用的列有内容", "only unused columns are filled in")
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """``number`` is the row's number as Excel shows it; ``cells`` are texts by their column.
+    """A table row, with its number as Excel shows it and its cell texts by heading.
 
-    What stands to the right of the last named column is under the name "".
+    Anything to the right of the last named column is stored under "".
     """
 
     sheet: str
@@ -46,38 +46,40 @@ class Row:
 
     @property
     def place(self) -> str:
-        """How people find it."""
+        """The sheet name and row number, for error messages."""
         return f"{self.sheet} {self.number}".strip()
 
     def nearly_empty(self) -> bool:
-        """Whether but one cell of several is filled."""
+        """Return whether only one of several mapped cells is filled in."""
         return len(self.said()) == 1 and len(self.field_map.used) > _A_FEW
 
     def said(self) -> dict[str, str]:
-        """The cells that are read and say something."""
+        """Return the non-empty cells of mapped columns."""
         cells, used = self.cells, self.field_map.used
         return {name: text for name, text in cells.items() if name in used and has_text(text)}
 
     def beginning(self) -> str:
-        """Its first text."""
+        """Return the text of the first non-empty cell."""
         return next(filter(None, self.cells.values()))
 
 
 def row_of(sheet: str, line: Line, names: Sequence[str], field_map: FieldMap) -> Row:
-    """The line with its cells by name."""
+    """Build a row by pairing the line's cells with the headings."""
     cells = dict(zip_longest(names, line.cells[: len(names)], fillvalue=""))
     beyond = " ".join(filter(None, line.cells[len(names) :]))
     return Row(sheet, line.number, cells | ({"": beyond} if beyond else {}), field_map)
 
 
 def masked(text: str) -> str:
-    """The text with all but the end of long numbers hidden: they may be identity numbers."""
-    return _LONG_NUMBER.sub(lambda found: "*" * len(found[0]), text)
+    """Mask all but the last two digits of long numbers, which may be ID numbers."""
+    return _LONG_NUMBER.sub(lambda match: "*" * len(match[0]), text)
 
 
 def without_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reason]]]:
-    """The records, and the rest with its reason. A row in doubt is a record: it will be refused
-    with what it lacks, but never be dropped."""
+    """Return the data rows, and the other rows with the reason for skipping each.
+
+    A doubtful row counts as data, so that it is reported as invalid instead of being dropped.
+    """
     notes: list[tuple[Row, Reason]] = []
     records: list[Row] = []
     for row in rows:
@@ -91,23 +93,25 @@ def without_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reaso
 
 
 def _reason(row: Row) -> Reason | None:
-    said = row.said()
-    if not said:
+    filled = row.said()
+    if not filled:
         return _ELSEWHERE if row.field_map.used and any(map(has_text, row.cells.values())) else None
-    if _TOTAL.fullmatch(next(iter(said.values()))):
+    if _TOTAL.fullmatch(next(iter(filled.values()))):
         return _SUM
-    return _AGAIN if all(name == text for name, text in said.items()) else None
+    return _AGAIN if all(name == text for name, text in filled.items()) else None
 
 
 def _is_note(row: Row, first: Row) -> bool:
-    """Of a last row: besides what begins as notes and signatures do, it says next to nothing of
-    what the ``first`` says. Of a template's twenty columns people fill five."""
-    plain = [text for text in row.said().values() if not _LABEL.match(text)]
-    return row.nearly_empty() or 4 * len(plain) <= len(first.said())
+    """Return whether a trailing row is a note or signature line.
+
+    It is compared with the ``first`` row, not the header, as most template columns are left empty.
+    """
+    values = [text for text in row.said().values() if not _LABEL.match(text)]
+    return row.nearly_empty() or 4 * len(values) <= len(first.said())
 
 
 def ranges(numbers: Iterable[int]) -> str:
-    """5–7, 9."""
+    """Format numbers as ranges: "5–7, 9"."""
     runs: list[list[int]] = []
     for number in sorted(numbers):
         if runs and number == runs[-1][1] + 1:

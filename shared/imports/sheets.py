@@ -1,4 +1,4 @@
-"""The sheets around an import: a template to fill, and a list of what was wrong."""
+"""Generate import templates and error reports as XLSX or CSV."""
 
 import io
 from collections.abc import Sequence
@@ -20,8 +20,8 @@ _PROBLEMS = ("行 Row", "列 Column", "内容 Value", "原因", "Reason")
 
 
 def template(columns: Sequence[Column], language: str, kind: str) -> bytes:
-    """The template as ``kind`` "xlsx" (drop-downs and a guide) or "csv" (the titles alone)."""
-    place = ("zh", "en").index(language)
+    """Build the template as "xlsx" (with drop-downs and a guide) or "csv" (headings only)."""
+    language_index = ("zh", "en").index(language)
     listed = [column for column in columns if column.listed]
     titles = [getattr(c, language) + ("*" if c.required else "") for c in listed]
     if kind == "csv":
@@ -29,24 +29,24 @@ def template(columns: Sequence[Column], language: str, kind: str) -> bytes:
     out = io.BytesIO()
     with workbook(out) as book:
         sheet = fill_sheet(book, _TITLES[language][0], titles, [])
-        text = book.add_format({"num_format": "@"})  # else Excel shortens long numbers
-        for at, column in enumerate(listed):
-            sheet.set_column(at, at, 18, text)
-            if labels := [words[place] for words in column.choices.values()]:
+        text = book.add_format({"num_format": "@"})  # stops Excel truncating long numbers
+        for index, column in enumerate(listed):
+            sheet.set_column(index, index, 18, text)
+            if labels := [names[language_index] for names in column.choices.values()]:
                 allowed = {"validate": "list", "source": labels}
-                sheet.data_validation(1, at, MAX_ROWS, at, allowed)
+                sheet.data_validation(1, index, MAX_ROWS, index, allowed)
         fill_sheet(book, _TITLES[language][1], _GUIDE[language], _guide(listed, language))
     return out.getvalue()
 
 
 def _guide(columns: Sequence[Column], language: str) -> list[list[str]]:
-    place = ("zh", "en").index(language)
+    language_index = ("zh", "en").index(language)
     return [
         [
             getattr(column, language),
-            ("是", "yes")[place] if column.required else "",
+            ("是", "yes")[language_index] if column.required else "",
             getattr(column, f"{language}_help"),
-            " / ".join(words[place] for words in column.choices.values()),
+            " / ".join(names[language_index] for names in column.choices.values()),
             column.example,
         ]
         for column in columns
@@ -54,25 +54,26 @@ def _guide(columns: Sequence[Column], language: str) -> list[list[str]]:
 
 
 def said_once(problems: Sequence[Document]) -> list[Document]:
-    """The same mistake of many rows as one: {rows, count, column, value, zh, en}, with the first
-    row's value."""
-    alike: dict[tuple[str, ...], list[Document]] = {}
-    for one in problems:
-        key = (one.get("sheet", ""), one["column"], one["zh"])
-        alike.setdefault(key, []).append(one)
+    """Group identical errors as {rows, count, column, value, zh, en}, using the first value."""
+    groups: dict[tuple[str, ...], list[Document]] = {}
+    for problem in problems:
+        key = (problem.get("sheet", ""), problem["column"], problem["zh"])
+        groups.setdefault(key, []).append(problem)
     return [
         {
-            "rows": f"{sheet} {ranges(one['row'] for one in some)}".strip(),
-            "count": len(some),
-            **{key: some[0][key] for key in ("column", "value", "zh", "en")},
+            "rows": f"{sheet} {ranges(problem['row'] for problem in group)}".strip(),
+            "count": len(group),
+            **{key: group[0][key] for key in ("column", "value", "zh", "en")},
         }
-        for (sheet, *_), some in alike.items()
+        for (sheet, *_), group in groups.items()
     ]
 
 
 def problem_sheet(problems: Sequence[Document], kind: str) -> bytes:
-    """What was wrong, row by row: row, column, value (masked where it is secret), and why in two
-    languages; the sheet where the list had several."""
+    """Build the error report: row, column, masked value and the reason in both languages.
+
+    A sheet column is added if the file had several sheets.
+    """
     keys, titles = ["row", "column", "value", "zh", "en"], [*_PROBLEMS]
     if any("sheet" in problem for problem in problems):
         keys, titles = [*keys, "sheet"], [*titles, "工作表 Sheet"]

@@ -1,4 +1,4 @@
-"""Finding a list's header among titles and notes, whatever words its columns have."""
+"""Locate the header of an imported table and match its headings to import columns."""
 
 import re
 import unicodedata
@@ -11,7 +11,7 @@ from shared.imports.columns import Column
 from shared.imports.surveys import question_subject
 from shared.tables import Line, Sheet
 
-_DEEPEST = 50  # lines a header may have above it
+_DEEPEST = 50  # lines searched for the header
 _REMARK = re.compile(
     r"\((?:必填|选填|可不填|必填项|可选|required|optional|\d+位.*|如.*|例.*|格式.*|单位.*|"
     r"e\.?g\.?.*|[yYmMdD年月日/.\-]+|[^()]{1,4}/[^()]{1,4}|小时|人|hours)\)"
@@ -19,7 +19,7 @@ _REMARK = re.compile(
 
 
 class Header(NamedTuple):
-    """``first`` and ``last`` are the places of its lines, ``titles`` its columns' names."""
+    """A table header: the indexes of its ``first`` and ``last`` lines, and its headings."""
 
     first: int
     last: int
@@ -27,13 +27,13 @@ class Header(NamedTuple):
 
 
 def folded_title(title: str) -> str:
-    """A title without what makes no difference: 姓 名*, 姓名（必填） and 姓名 are one."""
-    plain = "".join(unicodedata.normalize("NFKC", title).casefold().split())
-    return question_subject(_REMARK.sub("", plain)) or plain
+    """Normalise a heading, so that 姓 名*, 姓名（必填） and 姓名 are equal."""
+    normalised = "".join(unicodedata.normalize("NFKC", title).casefold().split())
+    return question_subject(_REMARK.sub("", normalised)) or normalised
 
 
 def words_of(columns: Sequence[Column]) -> dict[str, tuple[int, str]]:
-    """Which column a folded title means, and how well: our own words before those of others."""
+    """Map each normalised heading to (rank, column name). Standard names rank before synonyms."""
     known: dict[str, tuple[int, str]] = {}
     for column in columns:
         for rank, word in enumerate((column.zh, column.en, column.name, *column.also)):
@@ -42,29 +42,31 @@ def words_of(columns: Sequence[Column]) -> dict[str, tuple[int, str]]:
 
 
 def find_header(lines: Sequence[Line], column_of: Callable[[str], str | None]) -> Header:
-    """The line, or the two lines of which the lower one says more precisely what the upper one
-    groups, in which most columns are known. Without any, the first line."""
-    best, most = Header(0, 0, lines[0].cells), (0, False)
-    for at, line in enumerate(lines[:_DEEPEST]):
-        headers = [Header(at, at, line.cells)]
-        if at + 1 < len(lines):
-            joined = _joined(line.cells, lines[at + 1].cells, column_of)
-            headers.append(Header(at, at + 1, joined))
+    """Return the one- or two-line header that matches most columns, or else the first line."""
+    best, best_score = Header(0, 0, lines[0].cells), (0, False)
+    for index, line in enumerate(lines[:_DEEPEST]):
+        headers = [Header(index, index, line.cells)]
+        if index + 1 < len(lines):
+            joined = _joined(line.cells, lines[index + 1].cells, column_of)
+            headers.append(Header(index, index + 1, joined))
         for header in headers:
             known = {column_of(title) for title in header.titles} - {None}
-            if known and (found := (len(known), header.first == header.last)) > most:
-                best, most = header, found
+            if known and (score := (len(known), header.first == header.last)) > best_score:
+                best, best_score = header, score
     return best
 
 
 def _joined(
     upper: Sequence[str], lower: Sequence[str], column_of: Callable[[str], str | None]
 ) -> list[str]:
-    """监护人 over 姓名 is 监护人姓名; 联系方式 over 手机号 is 手机号; 姓名 over nothing is 姓名."""
+    """Merge a two-line header into single headings.
+
+    监护人 over 姓名 gives 监护人姓名; 联系方式 over 手机号 gives 手机号.
+    """
     titles, group = [], ""
-    for place in range(max(len(upper), len(lower))):
-        above = upper[place] if place < len(upper) else ""
-        below = lower[place] if place < len(lower) else ""
+    for index in range(max(len(upper), len(lower))):
+        above = upper[index] if index < len(upper) else ""
+        below = lower[index] if index < len(lower) else ""
         group = above or group
         known = (title for title in (group + below, below) if below and column_of(title))
         titles.append(next(known, below or above))
@@ -72,18 +74,18 @@ def _joined(
 
 
 def named(titles: Sequence[str], sheet: Sheet) -> tuple[str, ...]:
-    """Each column's name: a second one of the same title is "title (2)", one without its letter.
+    """Return unique column names: "title (2)" for a duplicate, the column letter if untitled.
 
-    A workbook's cells all belong to a column, titled or not; in a CSV file, what stands beyond the
-    titles came there by a comma too many.
+    In a workbook every cell belongs to a column. In a CSV file, cells beyond the header come from a
+    stray comma and get no name.
     """
-    width = max((place for place, title in enumerate(titles, 1) if title), default=0)
+    width = max((index for index, title in enumerate(titles, 1) if title), default=0)
     if sheet.name:
         width = max(len(line.cells) for line in sheet.lines)
     names: list[str] = []
-    for place, title in enumerate([*titles, *[""] * width][:width]):
-        name, again = title or xl_col_to_name(place), 2
+    for index, title in enumerate([*titles, *[""] * width][:width]):
+        name, occurrence = title or xl_col_to_name(index), 2
         while name in names:
-            name, again = f"{title} ({again})", again + 1
+            name, occurrence = f"{title} ({occurrence})", occurrence + 1
         names.append(name)
     return tuple(names)

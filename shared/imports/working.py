@@ -1,11 +1,9 @@
-"""A worker brings a waiting list in: it examines, decides, and carries out what is decided.
+"""Process queued import jobs in a worker: validate the file, stage its records and write them.
 
-Whoever works on a job may die at any moment. Until the decision nothing is written but records
-put aside (``imports_staged``), which nobody sees; the next worker begins again. The decision is one
-write. From then on the records put aside are brought in, a step in a transaction, by whoever comes
-next, until all are there. A list of one step comes in at once; one transaction for thousands of
-records would outgrow the store's cache and its patience, and so may a step on a busy machine: it is
-halved then.
+A worker may crash at any point. Validation writes only to ``imports_staged``, so the next worker
+can start again. A single write then moves the job to "writing", after which any worker can import
+the staged records, one batch per transaction. One transaction for thousands of records would exceed
+MongoDB's cache and time limits. A batch that exceeds them on a busy machine is halved.
 
     imports_staged: {_id: <attempt>:<number>, job_id, attempt, keys, rows, record}
 """
@@ -33,10 +31,10 @@ STEP = 500
 
 
 def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
-    """The job: take the oldest job to its end. False when there is none."""
+    """Run the oldest queued job to completion. Return False if there is none."""
     jobs = database[COLLECTION]
-    wanted = {"name": importer.name, "state": {"$in": ["waiting", "writing"]}}
-    job = jobs.find_one(wanted, sort=[("_id", ASCENDING)])
+    query = {"name": importer.name, "state": {"$in": ["waiting", "writing"]}}
+    job = jobs.find_one(query, sort=[("_id", ASCENDING)])
     if job is None:
         forget_previews(database, clock())
         return False
@@ -50,104 +48,108 @@ def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
 
 
 def _decide(importer: Importer, job: Document, database: Db, clock: Clock) -> Document:
-    """The job after its file was examined: writing, or at its end."""
-    jobs, this = database[COLLECTION], {"_id": job["_id"]}
-    begun = jobs.find_one_and_update(
-        {**this, "state": "waiting"}, {"$inc": {"tries": 1}}, return_document=ReturnDocument.AFTER
+    """Validate the file and return the job, now either finished or in the state "writing"."""
+    jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
+    claimed = jobs.find_one_and_update(
+        {**job_filter, "state": "waiting"},
+        {"$inc": {"tries": 1}},
+        return_document=ReturnDocument.AFTER,
     )
-    if begun is None:
+    if claimed is None:
         return job | {"state": "another worker was quicker"}
-    if begun["tries"] > MOST_TRIES:
+    if claimed["tries"] > MOST_TRIES:
         return _end(job, {"state": "failed"}, database, clock)
     try:
-        found = _examine(importer, job, database)
-        if found.problems and not job["accept_valid"]:
-            return _end(job, {"state": "refused", **found.outcome()}, database, clock)
-        if job["dry_run"] or not found.entries:
-            return _end(job, {"state": "done", **found.outcome()}, database, clock)
-        staged = _stage(job, found.entries, database)
-    except (Busy, PyMongoError) as trouble:
-        if not is_of_the_data(trouble):  # not the list's fault, so it counts no try
-            jobs.update_one(this, {"$inc": {"tries": -1}})
+        validation = _examine(importer, job, database)
+        if validation.problems and not job["accept_valid"]:
+            return _end(job, {"state": "refused", **validation.outcome()}, database, clock)
+        if job["dry_run"] or not validation.entries:
+            return _end(job, {"state": "done", **validation.outcome()}, database, clock)
+        staged = _stage(job, validation.entries, database)
+    except (Busy, PyMongoError) as error:
+        if not is_of_the_data(error):  # infrastructure errors do not count as attempts
+            jobs.update_one(job_filter, {"$inc": {"tries": -1}})
         raise
-    decided = {"state": "writing", "staged": staged, "done": job["total"], **found.outcome()}
+    decided = {"state": "writing", "staged": staged, "done": job["total"], **validation.outcome()}
     return _close(job, decided, database)
 
 
 def _examine(importer: Importer, job: Document, database: Db) -> Examination:
     data = zlib.decompress(importer.unseal(job["file"], job["_id"]))
     mapping = job["mapping"] and importer.unseal(job["mapping"], job["_id"])
-    found = Examination(importer, job)
+    validation = Examination(importer, job)
     for row in read_list(importer.columns, mapping, (job["file_name"], data)).rows:
-        found.read(row)
-    jobs, this = database[COLLECTION], {"_id": job["_id"]}
-    found.close(lambda done: jobs.update_one(this, {"$set": {"done": done}}))
-    return found
+        validation.read(row)
+    jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
+    validation.close(lambda done: jobs.update_one(job_filter, {"$set": {"done": done}}))
+    return validation
 
 
 def _stage(job: Document, entries: Sequence[Entry], database: Db) -> str:
-    """Put the records aside under a name of this attempt's own, which is returned."""
+    """Stage the records under a new attempt id and return that id."""
     attempt = new_id()
     common = {"job_id": job["_id"], "attempt": attempt}
     for start in range(0, len(entries), STEP):
         database[STAGED].insert_many(
-            {"_id": f"{attempt}:{number:06}", **common, **one._asdict()}
-            for number, one in enumerate(entries[start : start + STEP], start)
+            {"_id": f"{attempt}:{number:06}", **common, **entry._asdict()}
+            for number, entry in enumerate(entries[start : start + STEP], start)
         )
     return attempt
 
 
 def _bring_in(importer: Importer, job: Document, database: Db) -> None:
-    step, more = STEP, True
-    while more:
+    batch_size, has_more = STEP, True
+    while has_more:
         try:
-            more = _bring_in_some(importer, job, database, step)
+            has_more = _bring_in_some(importer, job, database, batch_size)
         except Busy:
-            if step == 1:
+            if batch_size == 1:
                 raise
-            step //= 2
+            batch_size //= 2
 
 
-def _bring_in_some(importer: Importer, job: Document, database: Db, step: int) -> bool:
-    """Turn so many of those put aside into real records; False when nothing is left."""
-    wanted = {"job_id": job["_id"], "attempt": job["staged"]}
-    some = list(database[STAGED].find(wanted, sort=[("_id", ASCENDING)], limit=step))
+def _bring_in_some(importer: Importer, job: Document, database: Db, batch_size: int) -> bool:
+    """Import one batch of staged records. Return False if none were left."""
+    query = {"job_id": job["_id"], "attempt": job["staged"]}
+    batch = list(database[STAGED].find(query, sort=[("_id", ASCENDING)], limit=batch_size))
 
     def work(session: ClientSession) -> None:
-        mine = {"_id": {"$in": [row["_id"] for row in some]}}
-        if not database[STAGED].delete_many(mine, session=session).deleted_count:
+        batch_filter = {"_id": {"$in": [row["_id"] for row in batch]}}
+        if not database[STAGED].delete_many(batch_filter, session=session).deleted_count:
             return  # another worker has just done it
-        known = importer.known([key for row in some for key in row["keys"]])
-        fresh = [row for row in some if known.isdisjoint(row["keys"])]
+        existing = importer.known([key for row in batch for key in row["keys"]])
+        fresh = [row for row in batch if existing.isdisjoint(row["keys"])]
         if fresh:
             importer.write([row["record"] for row in fresh], job, session)
-        counts = {"written": sum(row["rows"] for row in some)}
-        if late := counts["written"] - sum(row["rows"] for row in fresh):
-            counts |= {"accepted": -late, "repeated": late}  # brought since the decision
+        counts = {"written": sum(row["rows"] for row in batch)}
+        if duplicates := counts["written"] - sum(row["rows"] for row in fresh):
+            counts |= {"accepted": -duplicates, "repeated": duplicates}  # stored since validation
         database[COLLECTION].update_one({"_id": job["_id"]}, {"$inc": counts}, session=session)
 
-    if some:
+    if batch:
         transaction(database, work)
-    return bool(some)
+    return bool(batch)
 
 
 def _end(job: Document, end: Mapping[str, Any], database: Db, clock: Clock) -> Document:
-    """The job at its end; nothing put aside for it stays, unless another worker decided else."""
+    """Finish the job and delete its staged records, unless another worker changed its state."""
     now = clock()
-    kept = {"kept_until": now + PREVIEW_KEPT} if job["dry_run"] and job.get("preview") else {}
-    ended = _close(job, {"done": job["total"], **end, "finished_at": now, **kept}, database)
+    expiry = {"kept_until": now + PREVIEW_KEPT} if job["dry_run"] and job.get("preview") else {}
+    ended = _close(job, {"done": job["total"], **end, "finished_at": now, **expiry}, database)
     if ended["state"] == end["state"]:
         database[STAGED].delete_many({"job_id": job["_id"]})
     return ended
 
 
 def _close(job: Document, changes: Mapping[str, Any], database: Db) -> Document:
-    """Change the job if nobody was quicker, and forget a file that is needed no more; the job as
-    it is then."""
-    forgotten = {} if "kept_until" in changes else {"$unset": {"file": "", "mapping": ""}}
-    found = database[COLLECTION].find_one_and_update(
+    """Update and return the job unless another worker changed its state first.
+
+    The uploaded file is deleted, except for a preview that awaits confirmation.
+    """
+    cleanup = {} if "kept_until" in changes else {"$unset": {"file": "", "mapping": ""}}
+    updated = database[COLLECTION].find_one_and_update(
         {"_id": job["_id"], "state": job["state"]},
-        {"$set": dict(changes), **forgotten},
+        {"$set": dict(changes), **cleanup},
         return_document=ReturnDocument.AFTER,
     )
-    return found or job | {"state": "another worker was quicker"}
+    return updated or job | {"state": "another worker was quicker"}

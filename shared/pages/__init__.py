@@ -1,4 +1,4 @@
-"""Pages: what the services' HTML has in common. One look, one sign-in, two languages."""
+"""The shared framework for HTML pages: layout, forms, sessions and translation."""
 
 from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form

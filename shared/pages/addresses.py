@@ -1,17 +1,17 @@
-"""Addresses within this site, for trips that come back."""
+"""Validate return URLs to prevent open redirects."""
 
 from urllib.parse import quote, urlsplit
 
 
-def inside(address: str) -> str:
-    """``address`` as a query value; "/" where it leads away from here."""
-    return quote(own(address), safe="/")
+def inside(url: str) -> str:
+    """Return ``url`` quoted for a query string, or "/" if it points to another site."""
+    return quote(own(url), safe="/")
 
 
-def own(address: str | None) -> str:
-    """``address`` when it is a path of this site, else "/"."""
-    address = (address or "").rstrip("?")
-    parts = urlsplit(address)
-    plain = not parts.scheme and not parts.netloc and "\\" not in address
-    clean = address.isprintable() and not address.startswith("//")
-    return address if plain and clean and address.startswith("/") else "/"
+def own(url: str | None) -> str:
+    """Return ``url`` if it is a path on this site, otherwise "/"."""
+    url = (url or "").rstrip("?")
+    parts = urlsplit(url)
+    is_relative = not parts.scheme and not parts.netloc and "\\" not in url
+    is_clean = url.isprintable() and not url.startswith("//")
+    return url if is_relative and is_clean and url.startswith("/") else "/"

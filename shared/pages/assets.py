@@ -1,4 +1,4 @@
-"""Style, script and icon: Bootstrap out of its wheel, ours beside it, each under its own hash."""
+"""Serve static files (Bootstrap, styles, scripts and icons) under content-hashed URLs."""
 
 import hashlib
 from functools import lru_cache
@@ -20,8 +20,8 @@ _KINDS = {
 }
 
 
-def blueprint(service: str, own: Path) -> Blueprint:
-    """/assets/<hash>/<name>: of all; /<service>/assets/<hash>/<name>: of this service."""
+def blueprint(service: str, service_folder: Path) -> Blueprint:
+    """Serve shared files at /assets/<hash>/<name> and the service's under /<service>/assets/."""
     routes = Blueprint("assets", __name__)
 
     @routes.get("/assets/<string:version>/<string:name>")
@@ -30,23 +30,23 @@ def blueprint(service: str, own: Path) -> Blueprint:
 
     @routes.get("/assets/<string:_>/logo.png")
     def logo(_: str) -> Response:
-        """The office's own. Another one has another address (shared/site.py)."""
-        found = logo_of(current_app.extensions["kindhours"].database)
-        return _lasting(Response(found, mimetype="image/png")) if found else abort(404)
+        """Serve the office's logo. Its URL changes with each version (shared/site.py)."""
+        image = logo_of(current_app.extensions["kindhours"].database)
+        return _lasting(Response(image, mimetype="image/png")) if image else abort(404)
 
     @routes.get(f"/{service}/assets/<string:version>/<string:name>")
     def particular(version: str, name: str) -> Response:
-        return _served(_within(own, name), version)
+        return _served(_within(service_folder, name), version)
 
     return routes
 
 
 def asset(name: str) -> str:
-    """The address of a file: the service's own if it has one of that name, else everybody's."""
-    service, own = current_app.extensions["pages"]
-    found = _within(own, name)
-    if found:
-        return f"/{service}/assets/{_hash(found)}/{name}"
+    """Return a static file's URL, preferring the service's own file to the shared one."""
+    service, service_folder = current_app.extensions["pages"]
+    path = _within(service_folder, name)
+    if path:
+        return f"/{service}/assets/{_hash(path)}/{name}"
     shared = _common(name)
     if not shared:
         raise LookupError(f"no such asset: {name}")
@@ -58,8 +58,8 @@ def _common(name: str) -> Path | None:
 
 
 def _within(folder: Path, name: str) -> Path | None:
-    found = folder / name
-    return found if found.suffix in _KINDS and found.parent == folder and found.is_file() else None
+    path = folder / name
+    return path if path.suffix in _KINDS and path.parent == folder and path.is_file() else None
 
 
 @lru_cache(maxsize=200)
@@ -73,16 +73,16 @@ def _hash(path: Path) -> str:
 
 
 def _served(path: Path | None, version: str) -> Response:
-    """For a year where the hash is right; an older page asking gets what there is, for now."""
+    """Serve the file, cached for a year if the hash matches and uncached otherwise."""
     if path is None:
         abort(404)
-    answer = Response(_read(path), mimetype=_KINDS[path.suffix])
+    response = Response(_read(path), mimetype=_KINDS[path.suffix])
     if version == _hash(path):
-        return _lasting(answer)
-    answer.headers["Cache-Control"] = "no-cache"
-    return answer
+        return _lasting(response)
+    response.headers["Cache-Control"] = "no-cache"
+    return response
 
 
-def _lasting(answer: Response) -> Response:
-    answer.headers["Cache-Control"] = "public, max-age=31536000, immutable"
-    return answer
+def _lasting(response: Response) -> Response:
+    response.headers["Cache-Control"] = "public, max-age=31536000, immutable"
+    return response

@@ -1,12 +1,12 @@
-"""The cookies of the pages: their names, and how each is set."""
+"""Cookie names, and helpers to read, set and delete cookies."""
 
 from flask import Response, current_app, request
 
 from shared.web.door import is_https
 
-SESSION = "session"  # the access token: everywhere, for as long as it can be renewed
+SESSION = "session"  # the access token: site-wide, kept while it can be renewed
 RENEWAL = "renewal"  # the refresh token: sent to /session only
-SIGNED = "signed"  # says that a session was begun here
+SIGNED = "signed"  # marks a browser that has signed in
 LANGUAGE = "language"
 SIZE = "size"
 CSRF = "csrf"
@@ -16,22 +16,21 @@ _PREFIXES = {
     SESSION: "__Host-",
     SIGNED: "__Host-",
     CSRF: "__Host-",
-    RENEWAL: "__Secure-",  # the other one is only for cookies of the whole site
+    RENEWAL: "__Secure-",  # __Host- requires the path "/"
 }
 _YEAR = 365 * 24 * 3600
 _CHOICES = {LANGUAGE: ("zh", "en"), SIZE: ("normal", "large")}
 
 
 def get(name: str) -> str | None:
-    """What the browser keeps. A session begun before cookies had their prefixes goes on: at its
-    next renewal it gets them."""
+    """Return a cookie, falling back to the unprefixed name used by earlier releases."""
     return request.cookies.get(_known_as(name)) or request.cookies.get(name)
 
 
 def put(
     response: Response, name: str, value: str, *, seconds: int | None = None, path: str = "/"
 ) -> None:
-    """Set a cookie no script reads and no other site sends along with a form."""
+    """Set an HttpOnly, SameSite=Lax cookie."""
     if _known_as(name) != name and name in request.cookies:
         response.delete_cookie(name, path=path)
     response.set_cookie(
@@ -46,27 +45,26 @@ def put(
 
 
 def drop(response: Response, name: str, *, path: str = "/") -> None:
-    """Take a cookie out of the browser, under either name."""
-    for one in {name, _known_as(name)}:
-        response.delete_cookie(one, path=path, httponly=True, samesite="Lax", secure=secure())
+    """Delete a cookie under both its prefixed and unprefixed names."""
+    for variant in {name, _known_as(name)}:
+        response.delete_cookie(variant, path=path, httponly=True, samesite="Lax", secure=secure())
 
 
 def secure() -> bool:
-    """Whether readers come by https: as PUBLIC_URL says it, whatever stands between, or nginx."""
+    """Return whether the site is served over HTTPS, according to PUBLIC_URL or nginx."""
     return is_https(current_app, request.environ)
 
 
 def _known_as(name: str) -> str:
-    """The name in the browser. By its prefix the browser knows that only this very site may have
-    set it, by https (RFC 6265bis, section 4.1.3)."""
+    """Return the cookie name with its security prefix under HTTPS (RFC 6265bis, 4.1.3)."""
     return _PREFIXES.get(name, "") + name if secure() else name
 
 
 def choice(name: str) -> str | None:
-    """What the reader chose: in this address, else before."""
-    for found in (request.args.get({LANGUAGE: "lang"}.get(name, name)), request.cookies.get(name)):
-        if found in _CHOICES[name]:
-            return found
+    """Return a language or text size preference from the query string, or else the cookie."""
+    for value in (request.args.get({LANGUAGE: "lang"}.get(name, name)), request.cookies.get(name)):
+        if value in _CHOICES[name]:
+            return value
     return None
 
 
@@ -76,7 +74,7 @@ def remember_language(response: Response, language: str) -> None:
 
 
 def keep_choices(response: Response) -> None:
-    """Remember for a year what this address chose."""
+    """Store the preferences given in the query string for a year."""
     for name in _CHOICES:
         chosen = choice(name)
         if chosen and chosen != request.cookies.get(name):

@@ -64,7 +64,7 @@ class _Label(NamedTuple):
 
 
 class _Values:
-    """Stored or submitted values, in one spelling so that the two can be compared."""
+    """Stored or submitted values, normalised so that the two can be compared."""
 
     def __init__(self, values: Mapping[str, Any]) -> None:
         self._by_pattern: dict[str, dict[str, list[str]]] = {}

@@ -1,4 +1,4 @@
-"""From the flat text of a form to what a schema takes."""
+"""Convert between flat HTML form data and the nested values that schemas load."""
 
 import re
 from collections.abc import Mapping
@@ -15,85 +15,89 @@ from shared.pages.words import zone
 from shared.web.schemas import Instant, Text
 
 Words = MultiDict[str, str]
-_MOST_ROWS, _DIGITS = 200, 6  # more than any form of ours; each row looks through all that was sent
+_MOST_ROWS, _DIGITS = 200, 6  # above any real form; each row scans all submitted fields
 
 
 def asked(schema: Schema) -> dict[str, Any]:
-    """The query of a page; what makes no sense in it is as if it were not there."""
-    typed = filled(schema, request.args)
+    """Load the page's query string, ignoring invalid parameters."""
+    values = filled(schema, request.args)
     try:
-        found: dict[str, Any] = schema.load(typed)
-    except ValidationError as wrong:
-        good = {key: value for key, value in typed.items() if key not in wrong.messages}
-        found = schema.load(good)
-    return found
+        query: dict[str, Any] = schema.load(values)
+    except ValidationError as error:
+        valid = {key: value for key, value in values.items() if key not in error.messages}
+        query = schema.load(valid)
+    return query
 
 
-def filled(schema: Schema, typed: Words, prefix: str = "") -> dict[str, Any]:
-    """The body ``schema`` would be sent in JSON. Fields of the form that it does not know are left
-    out. Empty ones are empty texts or null where that is allowed, else left out; a box that is not
-    ticked is false where the form names it in ``boxes``."""
+def filled(schema: Schema, form_data: Words, prefix: str = "") -> dict[str, Any]:
+    """Convert form data to the JSON body that ``schema`` expects.
+
+    Unknown fields are dropped. An empty field becomes "" or null where allowed and is otherwise
+    omitted. An unticked checkbox becomes False if the form lists it in ``boxes``.
+    """
     body: dict[str, Any] = {}
     for attribute, field in schema.fields.items():
         name = field.data_key or attribute
-        value = _value(field, typed, f"{prefix}{name}")
+        value = _value(field, form_data, f"{prefix}{name}")
         if value is not None:
             body[name] = value
-        elif field.allow_none and f"{prefix}{name}" in typed:
+        elif field.allow_none and f"{prefix}{name}" in form_data:
             body[name] = None
     return body
 
 
-def _value(field: fields.Field[Any], typed: Words, name: str) -> Any:
+def _value(field: fields.Field[Any], form_data: Words, name: str) -> Any:
     if isinstance(field, fields.Nested):
-        return _nested(field, typed, name)
+        return _nested(field, form_data, name)
     if isinstance(field, fields.List):
-        return _several(field, typed, name)
+        return _several(field, form_data, name)
     if isinstance(field, fields.Boolean):
-        return _box(typed, name)
-    text = typed.get(name)
+        return _box(form_data, name)
+    text = form_data.get(name)
     if text is not None and text.strip() == "":
         return "" if isinstance(field, Text) and field.may_be_empty else None
     return None if text is None else _one(field, text)
 
 
-def _nested(field: fields.Nested, typed: Words, name: str) -> Any:
-    if not any(key.startswith(f"{name}.") for key in typed):
+def _nested(field: fields.Nested, form_data: Words, name: str) -> Any:
+    if not any(key.startswith(f"{name}.") for key in form_data):
         return None
     if field.many:
-        return _rows(field.schema, typed, name)
-    inner = filled(field.schema, typed, f"{name}.")
+        return _rows(field.schema, form_data, name)
+    inner = filled(field.schema, form_data, f"{name}.")
     return inner if any(value not in (None, False) for value in inner.values()) else None
 
 
-def _rows(schema: Schema, typed: Words, name: str) -> list[dict[str, Any]]:
-    """Rows that bear numbers, in their order: shifts.0.start, shifts.1.start."""
+def _rows(schema: Schema, form_data: Words, name: str) -> list[dict[str, Any]]:
+    """Parse numbered rows in order: shifts.0.start, shifts.1.start."""
     numbers = {
-        key[len(name) + 1 :].partition(".")[0] for key in typed if key.startswith(f"{name}.")
+        key[len(name) + 1 :].partition(".")[0] for key in form_data if key.startswith(f"{name}.")
     }
-    plain = (one for one in numbers if one.isascii() and one.isdigit() and len(one) < _DIGITS)
-    ordered = sorted(plain, key=int)[:_MOST_ROWS]
-    return [filled(schema, typed, f"{name}.{number}.") for number in ordered]
+    indexes = (
+        index for index in numbers if index.isascii() and index.isdigit() and len(index) < _DIGITS
+    )
+    ordered = sorted(indexes, key=int)[:_MOST_ROWS]
+    return [filled(schema, form_data, f"{name}.{number}.") for number in ordered]
 
 
-def _several(field: fields.List[Any], typed: Words, name: str) -> Any:
-    """Ticked boxes or chosen options; one field of text holds one to a line, or between commas."""
+def _several(field: fields.List[Any], form_data: Words, name: str) -> Any:
+    """Parse a list from checkboxes, a multi-select, or text separated by lines or commas."""
     inner = field.inner
     if isinstance(inner, fields.Nested):
-        schema, found = inner.schema, any(key.startswith(f"{name}.") for key in typed)
-        return _rows(schema, typed, name) if found else None
-    if name not in typed:
-        return [] if name in typed.getlist("boxes") else None
-    texts = typed.getlist(name)
+        schema, has_rows = inner.schema, any(key.startswith(f"{name}.") for key in form_data)
+        return _rows(schema, form_data, name) if has_rows else None
+    if name not in form_data:
+        return [] if name in form_data.getlist("boxes") else None
+    texts = form_data.getlist(name)
     if len(texts) == 1:
         texts = split_list(texts[0])
     return [_one(inner, text.strip()) for text in texts if text.strip()]
 
 
-def _box(typed: Words, name: str) -> bool | None:
-    if name in typed:
-        return typed[name].lower() in ("on", "true", "yes", "1")
-    return False if name in typed.getlist("boxes") else None
+def _box(form_data: Words, name: str) -> bool | None:
+    if name in form_data:
+        return form_data[name].lower() in ("on", "true", "yes", "1")
+    return False if name in form_data.getlist("boxes") else None
 
 
 def _one(field: fields.Field[Any], text: str) -> Any:
@@ -117,7 +121,7 @@ def _number(field: fields.Field[Any], text: str) -> int | float | str:
 
 
 def _instant(text: str) -> str:
-    """A local day and time, as the browser's own field writes it, with the office's offset."""
+    """Add the office's UTC offset to the value of a datetime-local input."""
     try:
         moment = datetime.fromisoformat(text.strip())
     except ValueError:
@@ -128,17 +132,17 @@ def _instant(text: str) -> str:
 
 
 def flat(values: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
-    """A record as a form shows it first: nested names with dots, instants as local times."""
-    shown: dict[str, Any] = {}
+    """Flatten a record into initial form values, with dotted names and local times."""
+    flattened: dict[str, Any] = {}
     for key, value in values.items():
         name = f"{prefix}{key}"
         if isinstance(value, Mapping):
-            shown.update(flat(value, f"{name}."))
+            flattened.update(flat(value, f"{name}."))
         elif isinstance(value, list) and value and isinstance(value[0], Mapping):
             for number, row in enumerate(value):
-                shown.update(flat(row, f"{name}.{number}."))
+                flattened.update(flat(row, f"{name}.{number}."))
         elif isinstance(value, datetime):
-            shown[name] = f"{value.astimezone(zone()):%Y-%m-%dT%H:%M}"
+            flattened[name] = f"{value.astimezone(zone()):%Y-%m-%dT%H:%M}"
         elif value is not None:
-            shown[name] = value
-    return shown
+            flattened[name] = value
+    return flattened

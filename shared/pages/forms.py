@@ -1,4 +1,4 @@
-"""A form: what was typed stays, and what is wrong with it stands beside its field."""
+"""HTML form state: initial values, submitted input and validation errors."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
@@ -17,18 +17,18 @@ from shared.web.problems import flat_messages, language
 
 
 class Form:
-    """One form of a page, first shown or sent.
+    """A form on a page, before or after submission.
 
-    ``values`` is what it shows at first; nested records are written ``identity.number``. Several
-    forms on a page have each a ``name``, which is sent as the field ``form``.
+    ``values`` are the initial values; nested fields are named like ``identity.number``. If a page
+    has several forms, each has a ``name``, submitted in the field ``form``.
     """
 
     def __init__(self, values: Mapping[str, Any] | None = None, name: str = "") -> None:
         self.name = name
         self.first = flat(values or {})
         self.submitted: MultiDict[str, str] = request.form
-        mine = not name or request.form.get("form") == name
-        self.sent = request.method == "POST" and mine
+        is_this_form = not name or request.form.get("form") == name
+        self.sent = request.method == "POST" and is_this_form
         self.errors: dict[str, list[str]] = {}
         self.trouble: str | None = None
         self.status = 200
@@ -36,52 +36,52 @@ class Form:
         self.seconds: int | None = None
 
     def load(self, schema: Schema) -> dict[str, Any]:
-        """What was typed, as ``schema`` takes it. Raises marshmallow's ValidationError."""
+        """Validate the submitted data with ``schema``. Raises marshmallow's ValidationError."""
         loaded: dict[str, Any] = schema.load(filled(schema, self.submitted))
         return loaded
 
     def attempt(self, action: Callable[[], Any]) -> bool:
-        """Whether ``action`` did what was asked; if not, ``errors`` and ``trouble`` say why."""
+        """Run ``action`` and return whether it succeeded, recording any errors on the form."""
         try:
             self.result = action()
         except NotSignedIn:
             raise
-        except ValidationError as wrong:
+        except ValidationError as error:
             self.status = 422
-            for row in flat_messages(wrong.messages):
+            for row in flat_messages(error.messages):
                 self.wrong(row["field"], row["message"])
-        except Refusal as no:
-            self.status = status_of(no)
-            self.seconds = getattr(no, "seconds", None)
-            if no.field:
-                self.errors.setdefault(no.field, []).append(no.text(language()))
+        except Refusal as refusal:
+            self.status = status_of(refusal)
+            self.seconds = getattr(refusal, "seconds", None)
+            if refusal.field:
+                self.errors.setdefault(refusal.field, []).append(refusal.text(language()))
             else:
-                self.trouble = no.text(language())
+                self.trouble = refusal.text(language())
         return self.status == 200
 
     def wrong(self, field: str, message: str) -> None:
-        """Say that ``field`` is wrong; ``message`` is in the reader's language or marshmallow's."""
+        """Add a field error. ``message`` is already translated, or is one of marshmallow's."""
         self.status = 422
         if message.startswith("Missing data"):
-            message = t("必填，请填写。", "Please fill this in.")
+            message = t("必填，请填写。", "Fill in this field.")
         self.errors.setdefault(field, []).append(translate(message, language()))
 
     def value(self, name: str) -> str:
-        """What stands in the field."""
+        """Return the field's submitted or initial value."""
         if self.sent:
             return self.submitted.get(name, "")
         value = self.first.get(name, "")
         return "\n".join(map(str, value)) if isinstance(value, list) else str(value)
 
     def list(self, name: str) -> list[str]:
-        """What is chosen of several."""
+        """Return the selected values of a multiple-choice field."""
         if self.sent:
             return self.submitted.getlist(name)
         value = self.first.get(name, [])
-        return [str(one) for one in value] if isinstance(value, list) else [str(value)]
+        return [str(item) for item in value] if isinstance(value, list) else [str(value)]
 
     def ticked(self, name: str) -> bool:
-        """Whether the box is ticked."""
+        """Return whether the checkbox is ticked."""
         if self.sent:
             return name in self.submitted
         return bool(self.first.get(name))

@@ -1,4 +1,4 @@
-"""Pages are put up in an application once its API stands."""
+"""Register a service's HTML pages, templates and static files with its Flask application."""
 
 from collections.abc import Sequence
 from pathlib import Path
@@ -14,9 +14,9 @@ _HERE = Path(__file__).parent
 
 
 def put_up(app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder: Path) -> None:
-    """Add ``blueprints`` to ``app``; ``folder`` is the service's, with templates/ and static/.
+    """Register ``blueprints`` with ``app``. ``folder`` holds the service's templates/ and static/.
 
-    Raises RuntimeError when a page does not say who may see it.
+    Raises RuntimeError if a page has no access policy.
     """
     app.extensions["pages"] = (service, folder / "static")
     common = Blueprint("pages_kernel", __name__, template_folder=str(_HERE / "templates"))
@@ -27,9 +27,11 @@ def put_up(app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder:
     app.context_processor(showing.vocabulary)
     app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
     app.register_error_handler(HTTPException, nowhere)
-    for one in blueprints:
-        app.register_blueprint(one)
-    _refuse_unguarded(app, {one.name for one in blueprints if isinstance(one, Pages)})
+    for blueprint in blueprints:
+        app.register_blueprint(blueprint)
+    _refuse_unguarded(
+        app, {blueprint.name for blueprint in blueprints if isinstance(blueprint, Pages)}
+    )
 
 
 def _refuse_unguarded(app: Flask, names: set[str]) -> None:
@@ -38,4 +40,4 @@ def _refuse_unguarded(app: Flask, names: set[str]) -> None:
             continue
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}:
             if not policy_of(app, rule.endpoint, method):
-                raise RuntimeError(f"{method} {rule.rule} does not say who may see it")
+                raise RuntimeError(f"{method} {rule.rule} has no access policy")

@@ -1,4 +1,4 @@
-"""A "no" on a page: in the reader's words, with what to do next."""
+"""Error handlers that render exceptions as translated HTML error pages."""
 
 from typing import Any
 
@@ -19,60 +19,60 @@ from shared.web.messages import TITLES
 from shared.web.problems import STATUS, language
 
 
-def status_of(no: Refusal) -> int:
-    """The status a refusal has on a page, the one it has in the API."""
-    return next((code for kind, code in STATUS if isinstance(no, kind)), 409)
+def status_of(error: Refusal) -> int:
+    """Return the HTTP status of a refusal, which is the same as in the API."""
+    return next((code for kind, code in STATUS if isinstance(error, kind)), 409)
 
 
 def to_sign_in(_: NotSignedIn) -> Any:
-    """Sign in first, then come back; a form that was sent comes back to its page."""
+    """Redirect to the sign-in page, returning to the current page afterwards."""
     if "/parts/" in request.path:
         return nothing()
     if request.accept_mimetypes.best == "application/json":
         return problems.on_refusal(_)
-    here = request.full_path if request.method == "GET" else request.path
-    return redirect(f"/sign-in?next={inside(here)}", 303)
+    return_url = request.full_path if request.method == "GET" else request.path
+    return redirect(f"/sign-in?next={inside(return_url)}", 303)
 
 
-def on_refusal(no: Refusal) -> Any:
-    """A rule said no outside of a form."""
-    wait = no.seconds if isinstance(no, TooMany) else 2 if isinstance(no, NotYet) else None
-    return _told(no, status_of(no), no.text(language()), wait)
+def on_refusal(error: Refusal) -> Any:
+    """Render a refusal that no form has handled."""
+    wait = error.seconds if isinstance(error, TooMany) else 2 if isinstance(error, NotYet) else None
+    return _told(error, status_of(error), error.text(language()), wait)
 
 
-def on_http(fault: HTTPException) -> Any:
-    """The framework said no: no such page, too large a file."""
-    if fault.code and fault.code < 400:
-        return fault
-    status, words = fault.code or 500, TITLES[language()]
-    return _told(fault, status, words.get(404 if status == 405 else status, words[500]))
+def on_http(error: HTTPException) -> Any:
+    """Render a framework error, such as an unknown URL or an oversized upload."""
+    if error.code and error.code < 400:
+        return error
+    status, titles = error.code or 500, TITLES[language()]
+    return _told(error, status, titles.get(404 if status == 405 else status, titles[500]))
 
 
-def on_fault(fault: Exception) -> Any:
-    """A fault of ours, or trouble of MongoDB: logged with its trace, told without it."""
-    if isinstance(fault, PyMongoError) and not is_of_the_data(fault):
-        logger().warning("database trouble", reason=str(fault)[:300])
-        return _told(fault, 503, TITLES[language()][503], 2)
-    logger().error("fault", exc_info=fault, path=request.path)
-    return _told(fault, 500, TITLES[language()][500])
+def on_fault(error: Exception) -> Any:
+    """Log an unexpected exception or database error and render a generic message."""
+    if isinstance(error, PyMongoError) and not is_of_the_data(error):
+        logger().warning("database trouble", reason=str(error)[:300])
+        return _told(error, 503, TITLES[language()][503], 2)
+    logger().error("fault", exc_info=error, path=request.path)
+    return _told(error, 500, TITLES[language()][500])
 
 
-def _told(no: Exception, status: int, text: str, wait: int | None = None) -> Response:
+def _told(error: Exception, status: int, text: str, wait: int | None = None) -> Response:
     if "/parts/" in request.path:
         return nothing()
     if request.accept_mimetypes.best == "application/json":
-        if isinstance(no, Refusal):
-            return problems.on_refusal(no)
+        if isinstance(error, Refusal):
+            return problems.on_refusal(error)
         return problems.problem(status, "page", text)
     titles = {
-        403: t("您无权查看", "This is not open to you"),
-        404: t("没有找到", "Not found"),
-        405: t("没有找到", "Not found"),
-        429: t("请稍候", "One moment, please"),
-        503: t("请稍候", "One moment, please"),
-        500: t("系统出了问题", "Something went wrong"),
+        403: t("您无权查看", "You do not have permission"),
+        404: t("未找到相关内容", "Not found"),
+        405: t("未找到相关内容", "Not found"),
+        429: t("请稍候", "Try again shortly"),
+        503: t("请稍候", "Try again shortly"),
+        500: t("系统异常", "Something went wrong"),
     }
-    title = titles.get(status, t("无法完成", "This cannot be done"))
+    title = titles.get(status, t("操作未完成", "There is a problem"))
     response = show(
         "refused.html", title=title, status=status, text=text, wait=wait, name=request_id.get()
     )

@@ -1,4 +1,4 @@
-"""A blueprint of pages: who asks, forged forms, repeats, headers and refusals, once for all."""
+"""The base blueprint for pages: authentication, CSRF, idempotency, headers and error handling."""
 
 import hashlib
 import json
@@ -32,14 +32,14 @@ _HEADERS = {
 
 
 class FormNotOurs(Forbidden):
-    """Raised when a form does not come from a page of ours, or from one of another sign-in."""
+    """Raised when a form fails the CSRF check."""
 
     zh = "此页面已过期，请返回、刷新后再提交一次。"
-    en = "This page has expired. Go back, reload it and send it again."
+    en = "This page has expired. Go back, refresh the page and submit it again."
 
 
 class Pages(Blueprint):
-    """A Flask blueprint whose routes are for people with a browser."""
+    """A Flask blueprint for HTML pages."""
 
     def __init__(self, name: str, import_name: str, url_prefix: str | None = None) -> None:
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
@@ -66,7 +66,7 @@ def _enter() -> Any:
 
 
 def _greet() -> Response | None:
-    """Learn who asks and in which language; the way to a fresh session where hers is over."""
+    """Set the caller's identity and language. Return a redirect if the session needs renewal."""
     g.language_chosen = cookies.choice(cookies.LANGUAGE)
     g.identity, token = None, cookies.get(cookies.SESSION)
     if token:
@@ -79,46 +79,47 @@ def _greet() -> Response | None:
     return None
 
 
-def nowhere(fault: HTTPException) -> Any:
-    """What no room of pages answers: a page for people, a problem for programs."""
+def nowhere(error: HTTPException) -> Any:
+    """Handle an HTTP error outside any page blueprint: HTML for browsers, otherwise JSON."""
     if request.path.startswith("/api/") or not request.accept_mimetypes.accept_html:
-        return problems.on_http(fault)
-    return _leave(_greet() or refused.on_http(fault))
+        return problems.on_http(error)
+    return _leave(_greet() or refused.on_http(error))
 
 
 def _renewal() -> Response | None:
-    """A trip to where the session is renewed and back; 307 keeps what was typed."""
-    within = request.path.startswith("/session/") or "/parts/" in request.path
-    if within or not cookies.get(cookies.SIGNED):
+    """Redirect through session renewal. Status 307 preserves submitted form data."""
+    is_exempt = request.path.startswith("/session/") or "/parts/" in request.path
+    if is_exempt or not cookies.get(cookies.SIGNED):
         return None
     return redirect(f"/session/renew?next={inside(request.full_path)}", 307)  # type: ignore[return-value]
 
 
 def _must_be_ours() -> None:
-    """Raises FormNotOurs. The cookie is sent with forms of this site only, and no script reads it;
-    whoever forges a form knows neither it nor our address as its origin (OWASP: double submit)."""
+    """Check the Origin header and the double-submit cookie (OWASP). Raises FormNotOurs."""
     origin = request.headers.get("Origin")
     if origin and urlsplit(origin).netloc != request.host:
         raise FormNotOurs
-    sent = request.headers.get("X-CSRF") or request.form.get("csrf", "")
-    mine = cookies.get(cookies.CSRF) or ""
-    if not sent or not secrets.compare_digest(sent.encode(), mine.encode()):
+    submitted = request.headers.get("X-CSRF") or request.form.get("csrf", "")
+    expected = cookies.get(cookies.CSRF) or ""
+    if not submitted or not secrets.compare_digest(submitted.encode(), expected.encode()):
         raise FormNotOurs
 
 
 def _name_command(form: MultiDict[str, str]) -> None:
-    """The form's own mark, with what it was filled in with, is the name of the command: sent
-    twice it is one command, filled in anew another one."""
-    mark = request.headers.get("Idempotency-Key") or form.get("command", "")
-    if not mark:
+    """Derive the command id from the form's token and content.
+
+    Submitting the same content twice is one command; changed content is a new one.
+    """
+    form_token = request.headers.get("Idempotency-Key") or form.get("command", "")
+    if not form_token:
         return
-    # What a command creates bears this name. A form's "csrf", a secret of this browser, is in it:
-    # else the id of a person could be held against guesses at the document number that was typed.
+    # New records take this id. The hash includes the browser's secret CSRF token; without it, a
+    # person's id could be used to test guesses of the ID number in the form.
     fields = sorted(form.items(multi=True))
     files = [(key, file.filename) for key, file in request.files.items(multi=True)]
-    who = g.identity.volunteer_id if g.identity else "public"
-    told = json.dumps([who, request.path, mark, fields, files], ensure_ascii=False)
-    name = id_from("command", hashlib.sha256(told.encode()).hexdigest())
+    caller_id = g.identity.volunteer_id if g.identity else "public"
+    payload = json.dumps([caller_id, request.path, form_token, fields, files], ensure_ascii=False)
+    name = id_from("command", hashlib.sha256(payload.encode()).hexdigest())
     g.command_token = command_key.set(name)
 
 

@@ -1,4 +1,4 @@
-"""From a template to an answer."""
+"""Render pages and fragments, and provide the variables that all templates share."""
 
 import json
 import secrets
@@ -31,14 +31,17 @@ def show(
     back: tuple[str, str | Both] | None = None,
     **context: Any,
 ) -> Response:
-    """A whole page. ``back`` is address and label of the way back; without ``heading`` the
-    template writes its own <h1>."""
-    spoken = language()
+    """Render a full page.
+
+    ``back`` is the back link's URL and label. With ``heading=False`` the template supplies its
+    <h1>.
+    """
+    lang = language()
     body = render_template(
         template, title=title, heading=heading, back=back, notice=_notice(), **context
     )
     response = make_response(body, status)
-    response.headers["Content-Language"] = "zh-CN" if spoken == "zh" else "en"
+    response.headers["Content-Language"] = "zh-CN" if lang == "zh" else "en"
     if not cookies.get(cookies.CSRF):
         cookies.put(response, cookies.CSRF, csrf())
     if cookies.NOTICE in request.cookies:
@@ -47,54 +50,53 @@ def show(
 
 
 def fragment(template: str, **context: Any) -> Response:
-    """A piece that another service's page holds; see ``part``."""
+    """Render an HTML fragment for inclusion in another service's page."""
     return make_response(render_template(template, **context))
 
 
 def nothing() -> Response:
-    """An empty piece: its reader may not see it, or there is nothing to see."""
+    """Return an empty fragment, for when there is no content or access is denied."""
     return Response("", mimetype="text/html")
 
 
 def part(path: str) -> Markup:
-    """The piece another service answers under ``path``; nginx puts it there (SSI)."""
+    """Return an SSI directive that makes nginx include another service's fragment at ``path``."""
     if not set(path) <= set(_PART):
-        raise ValueError(f"no path of a piece: {path}")
+        raise ValueError(f"invalid fragment path: {path}")
     return Markup(f'<!--# include virtual="{path}" -->')  # noqa: S704 - letters checked above
 
 
 def done(href: str, zh: str, en: str) -> Response:
-    """On to another page, which says what was done: to where the way here began, if the address
-    says so (``?then=``)."""
+    """Redirect to ``href``, or to ``?then=`` if given, and show a success message there."""
     response = make_response(redirect(own(request.args.get("then") or href), 303))
-    told = urlsafe_b64encode(json.dumps([zh, en]).encode()).decode()
-    cookies.put(response, cookies.NOTICE, told[:2000], seconds=60)
+    payload = urlsafe_b64encode(json.dumps([zh, en]).encode()).decode()
+    cookies.put(response, cookies.NOTICE, payload[:2000], seconds=60)
     return response
 
 
 def answer(body: dict[str, Any], status: int = 200) -> Response:
-    """JSON for a script of ours."""
-    told = json.dumps(body, ensure_ascii=False)
-    return Response(told, status=status, mimetype="application/json")
+    """Return a JSON response for a page's script."""
+    payload = json.dumps(body, ensure_ascii=False)
+    return Response(payload, status=status, mimetype="application/json")
 
 
 def csrf() -> str:
-    """The mark that forms of this browser bear."""
+    """Return this browser's CSRF token, creating one if needed."""
     if "csrf" not in g:
         g.csrf = cookies.get(cookies.CSRF) or secrets.token_urlsafe(24)
     return str(g.csrf)
 
 
 def vocabulary() -> dict[str, Any]:
-    """What every template may say. A page has hundreds of texts: its language is asked once."""
-    spoken = language()
+    """Return the variables available to every template. The language is resolved once per page."""
+    lang = language()
     return {
         "me": g.get("identity"),
-        "language": spoken,
+        "language": lang,
         "large": cookies.choice(cookies.SIZE) == "large",
         "here": request.path,
         "there": _there,
-        "t": words.chosen(spoken),
+        "t": words.chosen(lang),
         "agree": agree,
         "when": words.when,
         "day": words.day,
@@ -113,22 +115,22 @@ def vocabulary() -> dict[str, Any]:
 
 
 def whose() -> Site:
-    """Whose site this is; read once a page."""
+    """Return the site settings, cached for the request."""
     if "site" not in g:
         g.site = site_of(current_app.extensions["kindhours"].database)
     return cast(Site, g.site)
 
 
 def _there(**changes: str) -> str:
-    """This page with other words in its query, as for the other language."""
-    kept = {key: value for key, value in request.args.items() if key not in changes}
-    return f"{request.path}?{urlencode({**kept, **changes})}"
+    """Return the current URL with some query parameters replaced."""
+    unchanged = {key: value for key, value in request.args.items() if key not in changes}
+    return f"{request.path}?{urlencode({**unchanged, **changes})}"
 
 
 def _notice() -> str | None:
-    """What the page before had to say; nobody else can have said it but this browser."""
+    """Return the success message that the previous request stored in a cookie, if any."""
     try:
-        told = json.loads(urlsafe_b64decode(request.cookies[cookies.NOTICE]))
-        return words.t(str(told[0]), str(told[1]))
+        payload = json.loads(urlsafe_b64decode(request.cookies[cookies.NOTICE]))
+        return words.t(str(payload[0]), str(payload[1]))
     except (LookupError, ValueError, TypeError):
         return None

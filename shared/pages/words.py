@@ -1,4 +1,4 @@
-"""Two languages beside each other at the place of use, and times as people write them."""
+"""Inline Chinese and English translations, and formatting of dates, times and durations."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ _DAYS = (
 
 @dataclass(frozen=True, slots=True)
 class Both:
-    """A text in both languages, for constants; shows itself in the reader's."""
+    """A bilingual text constant that renders in the user's language."""
 
     zh: str
     en: str
@@ -33,58 +33,60 @@ class Both:
 
 
 def t(zh: str, en: str) -> str:
-    """The text in the reader's language."""
+    """Return the text in the user's language."""
     return zh if language() == "zh" else en
 
 
-def chosen(spoken: str) -> Callable[[str, str], str]:
-    """``t`` for a reader whose language is known."""
-    return (lambda zh, _: zh) if spoken == "zh" else (lambda _, en: en)
+def chosen(lang: str) -> Callable[[str, str], str]:
+    """Return a version of ``t`` bound to one language."""
+    return (lambda zh, _: zh) if lang == "zh" else (lambda _, en: en)
 
 
 def zone() -> ZoneInfo:
-    """The zone in which days and clock times are shown."""
+    """Return the time zone in which dates and times are displayed."""
     return ZoneInfo(current_app.extensions["kindhours"].settings.timezone)
 
 
 def now() -> datetime:
-    """The instant the clock of the application shows; the same for all of a page."""
+    """Return the application's current time, fixed for the whole request."""
     if "now" not in g:
         g.now = current_app.extensions["kindhours"].clock()
     return cast(datetime, g.now)
 
 
 def day(at: datetime) -> str:
-    """11月22日 周日 · Sun 22 Nov; with the year where it is another one."""
+    """Format the local date as 11月22日 周日 or Sun 22 Nov, with the year if it differs."""
     return on_day(at.astimezone(zone()).date())
 
 
 def on_day(local: date | str) -> str:
-    """A local day, or "2026-11-22", as ``day`` writes it."""
-    found = date.fromisoformat(local) if isinstance(local, str) else local
-    week = t(*_DAYS[found.weekday()])
-    other = found.year != now().astimezone(zone()).year
-    year = t(f"{found.year}年", f" {found.year}") if other else ""
-    return t(f"{year}{found.month}月{found.day}日 {week}", f"{week} {found.day} {found:%b}{year}")
+    """Format a date or a YYYY-MM-DD string in the same way as ``day``."""
+    value = date.fromisoformat(local) if isinstance(local, str) else local
+    weekday = t(*_DAYS[value.weekday()])
+    is_other_year = value.year != now().astimezone(zone()).year
+    year = t(f"{value.year}年", f" {value.year}") if is_other_year else ""
+    return t(
+        f"{year}{value.month}月{value.day}日 {weekday}", f"{weekday} {value.day} {value:%b}{year}"
+    )
 
 
 def clock(at: datetime) -> str:
-    """09:02, local."""
+    """Format the local time as 09:02."""
     return f"{at.astimezone(zone()):%H:%M}"
 
 
 def when(at: datetime) -> str:
-    """Day and clock time, local."""
+    """Format the local date and time."""
     return f"{day(at)} {clock(at)}"
 
 
-def dial(written: str) -> str:
-    """What a phone is to dial of what people wrote: signs that command a phone are left out."""
-    return "".join(sign for sign in written if sign in "+0123456789")
+def dial(phone: str) -> str:
+    """Reduce a phone number to digits and + for a tel: link, dropping control codes."""
+    return "".join(char for char in phone if char in "+0123456789")
 
 
 def minutes(count: int) -> str:
-    """148 minutes as 2小时28分 · 2 h 28 min."""
+    """Format a duration: 148 becomes 2小时28分 or 2 h 28 min."""
     hours, rest = divmod(abs(count), 60)
     sign = "-" if count < 0 else ""
     parts = [t(f"{hours:,}小时", f"{hours:,} h")] if hours else []

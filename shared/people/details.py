@@ -62,33 +62,33 @@ _HAN_WORD = re.compile(f"[{HAN}]+")
 class WhoIsThat(Invalid):
     """Raised for a line with neither a name nor a number."""
 
-    zh = "请写姓名、手机号或志愿者编号。"
-    en = "Write a name, a phone number or a volunteer number."
+    zh = "请填写姓名、手机号或志愿者编号。"
+    en = "Enter a name, phone number or volunteer number."
 
 
 class LineTooLong(Invalid):
     zh = "每行最多{limit}个字，请每行只写一人。"
-    en = "A line holds at most {limit} characters. Write one person per line."
+    en = "Each line must be {limit} characters or fewer. Enter one person per line."
 
 
 class ConflictingDetails(Invalid):
     zh = "这一行的性别、年龄或号码前后不一致。请核对，每行只写一人。"
-    en = "This line gives two different sexes, ages or numbers. Write one person per line."
+    en = "This line has conflicting genders, ages or numbers. Enter one person per line."
 
 
 class InvalidNumber(Invalid):
     zh = "“{text}”不是有效的电话、志愿者编号、身份证号、年龄或出生日期，请核对。"
-    en = "“{text}” is not a valid phone, volunteer number, identity number, age or birth date."
+    en = "“{text}” is not a valid phone number, volunteer number, ID number, age or birth date."
 
 
 class InvalidIdentityNumber(Invalid):
     zh = "身份证号校验不通过，请核对或删去。"
-    en = "The identity number is not valid. Correct it or leave it out."
+    en = "The ID number is not valid. Correct it or leave it out."
 
 
 @dataclass(frozen=True, slots=True)
 class PersonDetails:
-    """Everything given about one person."""
+    """The details parsed from one line."""
 
     words: tuple[str, ...] = ()
     """The name, and any other text: a remark or a second name. Nothing is dropped."""

@@ -17,12 +17,12 @@ _NUMBERS = re.compile(r"[A-Za-z]*\d{5,12}(?:\s*[,、]\s*[A-Za-z]*\d{5,12})+[,、
 
 class TooManyPeople(Invalid):
     zh = "一次最多{limit}人。"
-    en = "At most {limit} people at once."
+    en = "Enter no more than {limit} people at a time."
 
 
 class EmptyList(Invalid):
-    zh = "请至少写一个人，每行一位。"
-    en = "Write at least one person, one per line."
+    zh = "请至少填写一人，每行一位。"
+    en = "Enter at least one person, one per line."
 
 
 @dataclass(slots=True)
@@ -65,7 +65,7 @@ def _heading_range(lines: list[str]) -> range:
 
 
 def _is_label(cell: str) -> bool:
-    """Return whether a column title names a detail of the person herself."""
+    """Return whether a column heading names a personal detail, such as name or phone."""
     title = re.sub(
         r"[(（][^()（）]*[)）]|^(?:您的|本人|志愿者|学员|参加者)|[*:：]", "", cell
     ).strip()

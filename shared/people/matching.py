@@ -1,4 +1,4 @@
-"""The matching rule: a person is matched only if she alone agrees with everything given."""
+"""Match entered details to a person. Exactly one record must agree with all the details."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ MAX_CANDIDATES = 20
 
 class PersonNotFound(Invalid):
     zh = "没有找到“{text}”，请核对姓名或志愿者编号。"
-    en = "Nobody has this name or number: {text}."
+    en = "No one was found for “{text}”. Check the name or volunteer number."
 
 
 class PersonUnclear(Invalid):

@@ -1,4 +1,4 @@
-"""Tables as people keep them: CSV and XLSX, read without trust and written without formulas."""
+"""Read untrusted CSV and XLSX files, and write them without formula injection."""
 
 from shared.tables.reading import read_sheets
 from shared.tables.sheets import Line, NotATable, Sheet, TableTooLarge

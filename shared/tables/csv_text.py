@@ -1,4 +1,4 @@
-"""Reading CSV as offices save it: any usual encoding, any usual separator."""
+"""Read CSV files, detecting the encoding and the separator."""
 
 import codecs
 import csv
@@ -16,18 +16,18 @@ _BEGINNING = 50_000
 _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
 
-def read_csv(data: bytes, no: No) -> list[Sheet]:
-    """The one sheet a text file is. Raises what ``no`` makes of a reason, and TableTooLarge."""
-    text = _decoded(data, no)
+def read_csv(data: bytes, make_error: No) -> list[Sheet]:
+    """Read a CSV file as one sheet. Raises NotATable (built by ``make_error``), TableTooLarge."""
+    text = _decoded(data, make_error)
     if _BINARY.search(text):
-        raise no("含有非文本内容", "it holds bytes that are no text")
+        raise make_error("含有非文本内容", "it contains binary data")
     first, _, rest = text.partition("\n")
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
-        separator, text = first[4:5].strip("\r") or ",", rest  # Excel's own first line, not shown
+        separator, text = first[4:5].strip("\r") or ",", rest  # Excel's separator hint
     else:
         separator = _separator(text)
     lines: list[Line] = []
-    for number, cells in enumerate(_split(text, separator, no), 1):
+    for number, cells in enumerate(_split(text, separator, make_error), 1):
         if any(cells):
             check_width(len(cells))
             check_length(len(lines))
@@ -35,55 +35,55 @@ def read_csv(data: bytes, no: No) -> list[Sheet]:
     return [Sheet("", lines)]
 
 
-def _decoded(data: bytes, no: No) -> str:
-    """UTF-8, UTF-16 with its mark, or GB18030: never two that would both do.
+def _decoded(data: bytes, make_error: No) -> str:
+    """Decode UTF-8, UTF-16 with a BOM, or GB18030, rejecting ambiguous input.
 
-    Western code pages look like GB18030 with rare characters whose second byte is a letter; where
-    those prevail, nobody can know.
+    Western code pages decode as rare GB18030 characters with an ASCII second byte. If most
+    characters are of that kind, the encoding cannot be determined.
     """
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         text = data.decode("utf-16", "replace")
     else:
         text = data.decode("utf-8-sig", "replace")
-        wrong = text.count("\ufffd")
-        right = sum(letter > "\x7f" for letter in text) - wrong
-        if wrong > right:
+        invalid = text.count("\ufffd")
+        valid = sum(letter > "\x7f" for letter in text) - invalid
+        if invalid > valid:
             text = data.decode("gb18030", "replace")
             pairs = [letter.encode("gb18030") for letter in text if letter > "\x7f"]
             if 2 * sum(pair[-1] < 0x80 for pair in pairs) > len(pairs):
-                raise no(
+                raise make_error(
                     "编码不明，请另存为“CSV UTF-8”",
-                    "its encoding is unclear, please save it as “CSV UTF-8”",
+                    "its encoding was not recognised; save it as “CSV UTF-8”",
                 )
     if "\ufffd" in text:
         line = text.count("\n", 0, text.index("\ufffd")) + 1
-        raise no(
+        raise make_error(
             f"第 {line} 行的编码有误，请另存为“CSV UTF-8”",
-            f"the encoding of line {line} is broken, please save it as “CSV UTF-8”",
+            f"line {line} has an encoding error; save it as “CSV UTF-8”",
         )
     return text
 
 
 def _separator(text: str) -> str:
-    """What parts most cells in lines of one length: titles and notes have others."""
+    """Choose the separator that yields the most cells in rows of equal width."""
 
-    def parted(separator: str) -> int:
+    def score(separator: str) -> int:
         widths: Counter[int] = Counter()
         try:
             for line in csv.reader(io.StringIO(text[:_BEGINNING], newline=""), delimiter=separator):
                 widths[len(line)] += 1
         except csv.Error:
-            pass  # said when all of it is read
+            pass  # reported when the whole file is parsed
         return max((count * (width - 1) for width, count in widths.items()), default=0)
 
-    return max(_SEPARATORS, key=parted)
+    return max(_SEPARATORS, key=score)
 
 
-def _split(text: str, separator: str, no: No) -> Iterator[list[str]]:
+def _split(text: str, separator: str, make_error: No) -> Iterator[list[str]]:
     try:
         yield from (cells for _, cells in split_rows(text, separator))
     except UnmatchedQuotes as error:
-        raise no(
+        raise make_error(
             f"第 {error.line} 行起引号不成对",
-            f"from line {error.line} on its quotes do not match ({error})",
+            f"there is an unmatched quote from line {error.line} ({error})",
         ) from None

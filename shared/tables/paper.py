@@ -1,4 +1,4 @@
-"""A4 sheets with one embedded Chinese font, whose text can be copied out by any reader."""
+"""Draw A4 PDF documents with an embedded Chinese font and selectable text."""
 
 import re
 import unicodedata
@@ -17,11 +17,11 @@ MARGIN, WIDTH = 16.0, 178.0  # millimetres
 INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)
 _NEVER_FIRST = frozenset("，。、；：！？）》」』”’％")
 _EMOJI_PART = re.compile("[\u25fb-\u25fe\ufe00-\ufe0f\U0001f000-\U0001faff\U000e0100-\U000e01ef]")
-_MISSING = "〓"  # what printers set for a character they do not have
+_MISSING = "〓"  # the conventional placeholder for a missing glyph
 
 
 class Sheet(FPDF):
-    """Millimetres from the upper left corner; ``foot`` is drawn on every page."""
+    """An A4 PDF document. Coordinates are millimetres from the top left corner."""
 
     def __init__(self) -> None:
         super().__init__(orientation="portrait", unit="mm", format="A4")
@@ -56,7 +56,7 @@ class Sheet(FPDF):
         width: float = 0,
         align: str = "L",
     ) -> None:
-        """One line whose upper edge is at ``y``; nothing where there is no text."""
+        """Draw one line of text with its top edge at ``y``."""
         if not text:
             return
         self.set_font(FONT, size=size)
@@ -64,35 +64,35 @@ class Sheet(FPDF):
         self.set_xy(x, y)
         self.cell(width or None, size * 0.5, text, align=align, new_x=XPos.RIGHT, new_y=YPos.TOP)
 
-    def head(self, whose: Letterhead) -> None:
-        """The logo and name of the office, in the upper left corner of the page."""
-        if whose.logo:
-            self.image(BytesIO(whose.logo), MARGIN, 7, h=8)
+    def head(self, letterhead: Letterhead) -> None:
+        """Draw the office's logo and name in the top left corner."""
+        if letterhead.logo:
+            self.image(BytesIO(letterhead.logo), MARGIN, 7, h=8)
         self.write_at(
-            MARGIN + (10 if whose.logo else 0), 9, self.clean(whose.name), 10, colour=GREY
+            MARGIN + (10 if letterhead.logo else 0), 9, self.clean(letterhead.name), 10, colour=GREY
         )
 
     def wrap(self, text: str, size: float, width: float) -> list[str]:
-        """Lines no wider than ``width``, broken between any two signs; Latin words stay whole."""
+        """Wrap text to ``width``, breaking between Chinese characters or Latin words."""
         self.set_font(FONT, size=size)
         lines, line, used = [], "", 0.0
         for part in _parts(self.clean(text)):
-            wide = self.get_string_width(part)
-            if used + wide > width and line:
+            part_width = self.get_string_width(part)
+            if used + part_width > width and line:
                 lines.append(line.rstrip())
                 line, used = "", 0.0
                 part = part.lstrip()  # noqa: PLW2901
-                wide = self.get_string_width(part)
-            while wide > width:  # a word longer than a line
-                fits = max(1, int(len(part) * width / wide) - 1)
+                part_width = self.get_string_width(part)
+            while part_width > width:  # a word longer than a line
+                fits = max(1, int(len(part) * width / part_width) - 1)
                 lines.append(part[:fits])
                 part = part[fits:]  # noqa: PLW2901
-                wide = self.get_string_width(part)
-            line, used = line + part, used + wide
+                part_width = self.get_string_width(part)
+            line, used = line + part, used + part_width
         return [*lines, line.rstrip()] if line.strip() or not lines else lines
 
     def qr(self, content: str, x: float, y: float, side: float, *, error: str) -> None:
-        """A QR code as an image of one bit a point."""
+        """Draw a QR code as a 1-bit image."""
         image = BytesIO()
         segno.make(content, error=error, micro=False, boost_error=False).save(
             image, kind="png", scale=6, border=0
@@ -100,27 +100,30 @@ class Sheet(FPDF):
         self.image(image, x, y, side, side)
 
     def rule(self, y: float, *, dark: bool = False) -> None:
-        """A thin line over the whole width."""
+        """Draw a horizontal rule between the margins."""
         self.set_draw_color(*(INK if dark else LINE))
         self.set_line_width(0.35 if dark else 0.15)
         self.line(MARGIN, y, MARGIN + WIDTH, y)
 
     def bytes(self) -> bytes:
-        """The finished file."""
-        found = bytes(self.output(output_producer_class=Output))
+        """Return the finished PDF."""
+        content = bytes(self.output(output_producer_class=Output))
         forget()
-        return found
+        return content
 
 
 def _parts(text: str) -> Sequence[str]:
-    """What may not be broken: runs of Latin letters and digits with the blank before them, and a
-    sign with the full stop after it."""
+    """Split text into units that a line break must not divide.
+
+    A Latin word keeps its leading space, and closing punctuation stays with the preceding
+    character.
+    """
     parts: list[str] = []
-    for sign in text:
-        narrow = sign.isascii() and not sign.isspace()
+    for char in text:
+        narrow = char.isascii() and not char.isspace()
         joins = parts and parts[-1][-1].isascii() and not parts[-1][-1].isspace()
-        if parts and (sign in _NEVER_FIRST or (narrow and (joins or parts[-1] == " "))):
-            parts[-1] += sign
+        if parts and (char in _NEVER_FIRST or (narrow and (joins or parts[-1] == " "))):
+            parts[-1] += char
         else:
-            parts.append(sign)
+            parts.append(char)
     return parts

@@ -1,4 +1,4 @@
-"""Reading a file that should be a table, without trusting a byte of it."""
+"""Detect the format of an uploaded table and read it, explaining unsupported formats."""
 
 import io
 import zipfile
@@ -9,54 +9,54 @@ from shared.tables.workbook import read_workbook
 
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 _AS_XLSX = ("请打开后另存为 .xlsx", "open it and save it as .xlsx")
-# How files begin that are often sent for a table, and what they are.
+# Signatures of files often uploaded by mistake, each with an explanation.
 _OTHERS = (
     (b"%PDF", "这是 PDF", "it is a PDF"),
-    (b"\x89PNG", "这是图片", "it is a picture"),
-    (b"\xff\xd8\xff", "这是图片", "it is a picture"),
+    (b"\x89PNG", "这是图片", "it is an image"),
+    (b"\xff\xd8\xff", "这是图片", "it is an image"),
     (b"Rar!", "这是压缩包", "it is an archive"),
     (b"7z\xbc\xaf", "这是压缩包", "it is an archive"),
-    (b"<", "这是网页格式的表格，{}", "it is a table saved as a web page, {}"),
-    (b"MIME-Version", "这是网页格式的表格，{}", "it is a table saved as a web page, {}"),
+    (b"<", "这是网页格式的表格，{}", "it is a table saved as a web page; {}"),
+    (b"MIME-Version", "这是网页格式的表格，{}", "it is a table saved as a web page; {}"),
 )
 
 
 def read_sheets(name: str, data: bytes) -> list[Sheet]:
-    """All sheets of a file. The content decides what it is, whatever the file is called.
+    """Read all sheets of a file, detecting the format from its content, not its name.
 
     Raises NotATable and TableTooLarge.
     """
 
-    def no(zh: str, en: str) -> NotATable:
+    def make_error(zh: str, en: str) -> NotATable:
         return NotATable(name=name, zh=zh, en=en, field="file")
 
     if len(data) > MAX_BYTES:
-        raise too_large(zh="超过 10 MB", en="it has more than 10 MB")
+        raise too_large(zh="超过 10 MB", en="it is larger than 10 MB")
     if data.startswith(_ZIP):
         if (reason := _other_archive(data)) is not None:
-            raise no(*reason)
-        return read_workbook(data, no)
+            raise make_error(*reason)
+        return read_workbook(data, make_error)
     if data.startswith(_OLE):
-        raise no(*_old_office(data))
+        raise make_error(*_old_office(data))
     beginning = data[:100].lstrip(b"\xef\xbb\xbf \t\r\n")
-    for mark, zh, en in _OTHERS:
-        if beginning.startswith(mark):
-            raise no(zh.format(_AS_XLSX[0]), en.format(_AS_XLSX[1]))
-    return read_csv(data, no)
+    for signature, zh, en in _OTHERS:
+        if beginning.startswith(signature):
+            raise make_error(zh.format(_AS_XLSX[0]), en.format(_AS_XLSX[1]))
+    return read_csv(data, make_error)
 
 
 def _old_office(data: bytes) -> tuple[str, str]:
-    """Old Excel files, and new ones with a password, begin alike."""
+    """Explain an OLE file, which is either an old .xls or a password-protected workbook."""
     if "EncryptedPackage".encode("utf-16-le") in data:
-        return "它有密码保护，请去掉密码后再上传", "it has a password, please remove that first"
-    return f"这是旧版 Excel 格式（.xls），{_AS_XLSX[0]}", f"it is an old .xls file, {_AS_XLSX[1]}"
+        return "文件有密码保护，请去掉密码后再上传", "it is password-protected; remove the password"
+    return f"这是旧版 Excel 格式（.xls），{_AS_XLSX[0]}", f"it is an old .xls file; {_AS_XLSX[1]}"
 
 
 def _other_archive(data: bytes) -> tuple[str, str] | None:
-    """What a zip is that is no XLSX workbook; None for one, and for what is too broken to say."""
+    """Explain a ZIP file that is not XLSX. Return None if it is XLSX or is corrupt."""
     try:
-        with zipfile.ZipFile(io.BytesIO(data)) as packed:
-            names = packed.namelist()
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            names = archive.namelist()
     except (zipfile.BadZipFile, ValueError, OSError):
         return None
     if any(name.startswith("xl/") and name.endswith(".xml") for name in names):
@@ -64,11 +64,11 @@ def _other_archive(data: bytes) -> tuple[str, str] | None:
     if "content.xml" in names or any(name.startswith(("xl/", "Index/")) for name in names):
         return (
             f"这是其他表格软件的格式，{_AS_XLSX[0]}",
-            f"it is another kind of workbook, {_AS_XLSX[1]}",
+            f"it is an unsupported spreadsheet format; {_AS_XLSX[1]}",
         )
     if any(name.startswith("word/") for name in names):
         return (
             "这是 Word 文档，请把表格复制到 Excel",
-            "it is a Word document, copy its table into Excel",
+            "it is a Word document; copy its table into Excel",
         )
-    return "这是压缩包，请先解压", "it is an archive, unpack it first"
+    return "这是压缩包，请先解压", "it is an archive; extract it first"

@@ -1,4 +1,4 @@
-"""What a table file holds before anybody knows what it means: sheets of lines of texts."""
+"""The raw content of a table file (sheets, lines and cells), its size limits and its errors."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,31 +8,31 @@ from shared.refusal import Invalid
 
 MAX_BYTES, MAX_UNFOLDED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
 MAX_UPLOAD_BYTES = MAX_BYTES + 900_000  # with its form and mapping; refusals round down to 10 MB
-_AROUND = 200  # lines above and below a list: titles, notes, totals, signatures
+_AROUND = 200  # allowance for titles, notes, totals and signature lines
 
 
 class NotATable(Invalid):
-    """Raised when the bytes are no CSV text and no XLSX workbook, or have no header or no row."""
+    """Raised when a file is neither CSV nor XLSX, or has no header or no rows."""
 
     zh = "无法读取“{name}”：{zh}。请使用 CSV 或 Excel 工作簿（.xlsx）。"
-    en = "“{name}” cannot be read: {en}. Tables are CSV or Excel workbooks (.xlsx)."
+    en = "“{name}” cannot be read: {en}. Use a CSV file or an Excel workbook (.xlsx)."
 
 
 No = Callable[[str, str], NotATable]
-"""Makes the refusal of a file from its reason, in Chinese and English."""
+"""A function that builds NotATable from a reason in Chinese and English."""
 
 
 class TableTooLarge(refusal.TooLarge):
     zh = "表格太大（{zh}）。最多 10 MB、10000 行、300 列、解压后 50 MB：请分成几个文件。"
     en = (
-        "The table is too large: {en}. At most 10 MB, 10,000 rows, 300 columns, 50 MB unpacked: "
-        "split it into files."
+        "The file is too large: {en}. The limits are 10 MB, 10,000 rows, 300 columns "
+        "and 50 MB uncompressed. Split it into smaller files."
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """``number`` is the row's number as Excel shows it, ``cells`` are trimmed texts."""
+    """A row of trimmed cell texts, with its number as Excel shows it."""
 
     number: int
     cells: list[str]
@@ -41,8 +41,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """Its lines that say something. Of a hidden sheet none are read; a CSV file is one sheet
-    without a name."""
+    """A sheet's non-empty lines. A hidden sheet has none; a CSV file is one unnamed sheet."""
 
     name: str
     lines: list[Line]
@@ -50,17 +49,17 @@ class Sheet:
 
 
 def too_large(*, zh: str, en: str) -> TableTooLarge:
-    """The refusal, with what is too much."""
+    """Build a TableTooLarge error that names the exceeded limit."""
     return TableTooLarge(field="file", zh=zh, en=en)
 
 
 def check_length(lines: int) -> None:
-    """Raises TableTooLarge for more lines than a list and what stands around it can have."""
+    """Raise TableTooLarge if there are too many lines."""
     if lines > MAX_ROWS + _AROUND:
         raise too_large(zh=f"超过 {MAX_ROWS} 行", en=f"it has more than {MAX_ROWS:,} rows")
 
 
 def check_width(columns: int) -> None:
-    """Raises TableTooLarge."""
+    """Raise TableTooLarge if there are too many columns."""
     if columns > MAX_COLUMNS:
         raise too_large(zh=f"{columns} 列", en=f"it has {columns:,} columns")

@@ -1,4 +1,4 @@
-"""The embedded Chinese font of our papers: read once a process, cut to the signs of each paper."""
+"""The Chinese font embedded in PDFs: loaded once per process and subset for each document."""
 
 from copy import copy
 from functools import cache
@@ -18,10 +18,9 @@ FONT = "sc"
 
 
 class ByCid(SubsetMap):
-    """Writes each glyph under its own number in the font, as "Identity-H" says.
+    """A subset map that keeps each glyph's original CID, as "Identity-H" requires.
 
-    fpdf2 numbers the glyphs of such a font anew and explains them in a table of the file's own,
-    which many tools that read text do not follow.
+    By default fpdf2 renumbers glyphs through a custom table, which many text extractors ignore.
     """
 
     def __init__(self, font: TTFFont) -> None:
@@ -31,7 +30,7 @@ class ByCid(SubsetMap):
             self.pick_glyph(glyph)
 
     def pick_glyph(self, glyph: Any) -> int | None:
-        """The glyph's number; its name in the font ends with it."""
+        """Return the glyph's CID, taken from the end of its name."""
         if glyph is None:
             return None
         digits = glyph.glyph_name.removeprefix("cid")
@@ -41,18 +40,18 @@ class ByCid(SubsetMap):
 
 @cache
 def _measures() -> TTFFont:
-    """What drawing needs to know of the 30,000 signs: read once, it takes longer than a sheet."""
-    whole = FPDF()
-    whole.add_font(FONT, "", pylopdf_fonts_zh_cn.sans_path())
-    face = whole.fonts[FONT]
+    """Load the metrics of the 30,000 glyphs. Cached, as this is slower than drawing a PDF."""
+    pdf = FPDF()
+    pdf.add_font(FONT, "", pylopdf_fonts_zh_cn.sans_path())
+    face = pdf.fonts[FONT]
     if not isinstance(face, TTFFont):
-        raise TypeError("not a font with glyphs of its own")
+        raise TypeError("expected an embeddable font")
     face.ttfont.close()
     return face
 
 
 def typeface() -> TTFFont:
-    """The font as one sheet uses it, which notes there what it has drawn."""
+    """Return a per-document copy of the font that tracks the glyphs used."""
     face = copy(_measures())
     face.desc, face.missing_glyphs = copy(face.desc), []
     face.subset = ByCid(face)
@@ -60,28 +59,27 @@ def typeface() -> TTFFont:
 
 
 class _Outlines(DefaultTable):  # type: ignore[misc]
-    """The outlines of signs, cut out already: fpdf2 has fontTools do so again, which takes longer
-    than all else of a sheet."""
+    """An already subset CFF table that skips the slow second subsetting by fontTools."""
 
     def closure_glyphs(self, *_: Any) -> None:
-        """Nothing to add."""
+        """Add no glyphs."""
 
     def prune_pre_subset(self, *_: Any) -> bool:
-        """Nothing to take away; so it is with the next two."""
+        """Leave the table unchanged."""
         return True
 
     subset_glyphs = prune_post_subset = prune_pre_subset
 
 
 def _cut(face: TTFFont) -> TTFont:
-    """The font with the signs that a sheet has, and no others."""
-    wanted = uharfbuzz.SubsetInput()
-    wanted.flags = uharfbuzz.SubsetFlags.NO_LAYOUT_CLOSURE | uharfbuzz.SubsetFlags.NO_HINTING
-    wanted.unicode_set.update(
+    """Subset the font to the glyphs used in the document."""
+    options = uharfbuzz.SubsetInput()
+    options.flags = uharfbuzz.SubsetFlags.NO_LAYOUT_CLOSURE | uharfbuzz.SubsetFlags.NO_HINTING
+    options.unicode_set.update(
         code for glyph, _ in face.subset.items() if glyph for code in _codes(glyph.unicode)
     )
-    whole = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(pylopdf_fonts_zh_cn.sans_path())))
-    font = TTFont(BytesIO(uharfbuzz.subset(whole, wanted).blob.data), recalcBBoxes=False)
+    full_font = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(pylopdf_fonts_zh_cn.sans_path())))
+    font = TTFont(BytesIO(uharfbuzz.subset(full_font, options).blob.data), recalcBBoxes=False)
     font.setGlyphOrder(font.getGlyphOrder())
     outlines = _Outlines("CFF ")
     outlines.data = font.getTableData("CFF ")
@@ -89,25 +87,25 @@ def _cut(face: TTFFont) -> TTFont:
     return font
 
 
-def _codes(of_a_glyph: int | tuple[int, ...]) -> tuple[int, ...]:
-    return of_a_glyph if isinstance(of_a_glyph, tuple) else (of_a_glyph,)
+def _codes(code_points: int | tuple[int, ...]) -> tuple[int, ...]:
+    return code_points if isinstance(code_points, tuple) else (code_points,)
 
 
 class Output(OutputProducer):
-    """Writes a sheet with its typeface cut to size, and says how the signs are numbered."""
+    """A PDF writer that embeds the subset font with Identity-H encoding."""
 
     def _add_fonts(self, *args: Any) -> Any:
         for face in self.fpdf.fonts.values():
             if isinstance(face, TTFFont):
                 face.ttfont = _cut(face)
-        found = super()._add_fonts(*args)
-        for one in found.values():
-            if isinstance(one, PDFFont):
-                one.encoding = Name("Identity-H")
-        return found
+        fonts = super()._add_fonts(*args)
+        for font in fonts.values():
+            if isinstance(font, PDFFont):
+                font.encoding = Name("Identity-H")
+        return fonts
 
 
 def forget() -> None:
-    """fpdf2 would keep every sheet it ever drew."""
-    for remembered in (SubsetMap.pick, SubsetMap.get_glyph):
-        remembered.cache_clear()
+    """Clear fpdf2's caches, which would otherwise keep every document in memory."""
+    for cached in (SubsetMap.pick, SubsetMap.get_glyph):
+        cached.cache_clear()

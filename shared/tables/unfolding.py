@@ -1,4 +1,4 @@
-"""What a workbook's XML unfolds to, and what its reader does not tell."""
+"""Pre-scan XLSX XML for its expanded size, hidden rows and formula errors."""
 
 import posixpath
 from collections import Counter, defaultdict
@@ -12,17 +12,17 @@ from shared.tables.sheets import MAX_ROWS, check_length, check_width
 
 @dataclass
 class Marks:
-    """Of one sheet: the rows that are hidden, and the cells whose formula failed."""
+    """The hidden rows and formula errors of one sheet."""
 
     hidden: set[int] = field(default_factory=set)
     errors: dict[tuple[int, int], str] = field(default_factory=dict)
 
 
 class Parts:
-    """The parts of a workbook, looked through one by one before anything else reads them.
+    """A scanner that checks a workbook's XML parts before the real reader loads them.
 
-    10,000 cells may share one text of 30,000 letters: 35 kB that become 300 MB. One cell in the
-    farthest corner makes a reader claim half a terabyte, and the process dies.
+    10,000 cells can share one string of 30,000 characters, expanding 35 kB to 300 MB. A single cell
+    in the farthest corner makes the reader allocate half a terabyte and crash.
     """
 
     def __init__(self) -> None:
@@ -33,17 +33,17 @@ class Parts:
         self._targets: dict[str, str] = {}
 
     def marks(self, sheet: str) -> Marks:
-        """What is marked in the sheet of this name."""
+        """Return the hidden rows and formula errors of the named sheet."""
         target = self._targets.get(self._sheets.get(sheet, ""), "")
         return self._marks[posixpath.join("xl", target).lstrip("/")]
 
     def unfolded(self) -> int:
-        """How many letters the cells show that share their texts."""
+        """Return the total length of all shared strings once expanded into their cells."""
         lengths = self._lengths
         return sum(times * lengths[at] for at, times in self._uses.items() if at < len(lengths))
 
     def look_through(self, name: str, part: bytes) -> None:
-        """Raises TableTooLarge for a cell beyond what is read."""
+        """Scan one XML part. Raises TableTooLarge for a cell beyond the row or column limit."""
         parser = expat.ParserCreate()
         parser.buffer_text = True
         self._parser, self._here = parser, self._marks[name]
@@ -52,31 +52,31 @@ class Parts:
         parser.Parse(part, True)
 
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
-        at, heard = attributes.get("r", ""), None
+        reference, text_handler = attributes.get("r", ""), None
         match tag.rpartition(":")[2]:
             case "c":
                 last = self._place
-                self._place = xl_cell_to_rowcol(at) if at else (last[0], last[1] + 1)
+                self._place = xl_cell_to_rowcol(reference) if reference else (last[0], last[1] + 1)
                 self._kind = attributes.get("t", "")
             case "v" | "is":
                 check_width(self._place[1] + 1)
-                check_length(self._place[0] - MAX_ROWS)  # as many again may be empty
-                heard = {"s": self._shared, "e": self._failed}.get(self._kind)
+                check_length(self._place[0] - MAX_ROWS)  # allow as many empty rows as filled ones
+                text_handler = {"s": self._shared, "e": self._failed}.get(self._kind)
             case "row":
-                self._place = (int(at) - 1 if at else self._place[0] + 1, -1)
+                self._place = (int(reference) - 1 if reference else self._place[0] + 1, -1)
                 if attributes.get("hidden") in ("1", "true"):
                     self._here.hidden.add(self._place[0])
             case "si":
                 self._lengths.append(0)
                 self._kind = "si"
             case "t" if self._kind == "si":
-                heard = self._text
+                text_handler = self._text
             case "sheet":
                 ids = (value for key, value in attributes.items() if key.endswith(":id"))
                 self._sheets[attributes.get("name", "")] = next(ids, "")
             case "Relationship":
                 self._targets[attributes.get("Id", "")] = attributes.get("Target", "")
-        self._parser.CharacterDataHandler = heard
+        self._parser.CharacterDataHandler = text_handler
 
     def _shared(self, number: str) -> None:
         if number.strip():
@@ -86,5 +86,5 @@ class Parts:
         if error.strip():
             self._here.errors[self._place] = error.strip()
 
-    def _text(self, letters: str) -> None:
-        self._lengths[-1] += len(letters)
+    def _text(self, text: str) -> None:
+        self._lengths[-1] += len(text)

@@ -1,4 +1,4 @@
-"""Reading XLSX. What a workbook unfolds to is known before a reader is let at it."""
+"""Read XLSX workbooks, checking the uncompressed size first to stop decompression bombs."""
 
 import io
 import zipfile
@@ -21,63 +21,69 @@ from shared.tables.sheets import (
 from shared.tables.unfolding import Marks, Parts
 
 
-def read_workbook(data: bytes, no: No) -> list[Sheet]:
-    """All sheets. Raises what ``no`` makes of a reason, and TableTooLarge."""
+def read_workbook(data: bytes, make_error: No) -> list[Sheet]:
+    """Read all sheets. Raises NotATable (built by ``make_error``) and TableTooLarge."""
     try:
-        unpacked, parts = _unpacked(data)
+        unpacked, scanner = _unpacked(data)
         with load_workbook(unpacked) as book:
             return [
-                Sheet(one.name, _lines(book.get_sheet_by_name(one.name), parts.marks(one.name)))
-                if one.visible == SheetVisibleEnum.Visible
-                else Sheet(one.name, [], hidden=True)
-                for one in book.sheets_metadata
+                Sheet(
+                    sheet.name,
+                    _lines(book.get_sheet_by_name(sheet.name), scanner.marks(sheet.name)),
+                )
+                if sheet.visible == SheetVisibleEnum.Visible
+                else Sheet(sheet.name, [], hidden=True)
+                for sheet in book.sheets_metadata
             ]
     except TableTooLarge:
         raise
-    except BaseException as trouble:  # the reader's own panics are no Exception
-        if not isinstance(trouble, Exception) and type(trouble).__name__ != "PanicException":
+    except BaseException as error:  # Rust panics do not derive from Exception
+        if not isinstance(error, Exception) and type(error).__name__ != "PanicException":
             raise
-        raise no("工作簿已损坏", "the workbook is damaged") from trouble
+        raise make_error("工作簿已损坏", "the workbook is damaged") from error
 
 
 def _unpacked(data: bytes) -> tuple[io.BytesIO, Parts]:
-    """The workbook's XML unpacked, and what stands in it. Raises TableTooLarge for a bomb."""
-    book, parts, left = io.BytesIO(), Parts(), MAX_UNFOLDED
+    """Decompress and scan the workbook's XML. Raises TableTooLarge."""
+    book, scanner, remaining = io.BytesIO(), Parts(), MAX_UNFOLDED
     with zipfile.ZipFile(io.BytesIO(data)) as packed, zipfile.ZipFile(book, "w") as unpacked:
         for entry in (e for e in packed.infolist() if e.filename.endswith((".xml", ".rels"))):
-            left -= entry.file_size
-            if left < 0 or entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+            remaining -= entry.file_size
+            if remaining < 0 or entry.compress_type not in (
+                zipfile.ZIP_STORED,
+                zipfile.ZIP_DEFLATED,
+            ):
                 raise _unfolds()
             part = packed.read(entry)
-            parts.look_through(entry.filename, part)
+            scanner.look_through(entry.filename, part)
             unpacked.writestr(entry.filename, part)
-    if parts.unfolded() > MAX_UNFOLDED:
+    if scanner.unfolded() > MAX_UNFOLDED:
         raise _unfolds()
     book.seek(0)
-    return book, parts
+    return book, scanner
 
 
 def _unfolds() -> TableTooLarge:
-    return too_large(zh="解压后超过 50 MB", en="it holds more than 50 MB once unpacked")
+    return too_large(zh="解压后超过 50 MB", en="it is larger than 50 MB uncompressed")
 
 
-def _lines(sheet: CalamineSheet, marks: Marks) -> list[Line]:
+def _lines(sheet: CalamineSheet, flags: Marks) -> list[Line]:
     rows: list[list[object]] = [[*row] for row in sheet.to_python(skip_empty_area=False)]
-    for (row, column), error in marks.errors.items():  # the reader shows nothing there
+    for (row, column), error in flags.errors.items():  # the reader returns these cells empty
         rows[row][column] = error
     _fill_down(rows, sheet.merged_cell_ranges or ())
     lines: list[Line] = []
-    for at, values in enumerate(rows):
+    for index, values in enumerate(rows):
         cells = [_cell(value) for value in values]
         if any(cells):
             check_width(len(cells))
             check_length(len(lines))
-            lines.append(Line(at + 1, cells, hidden=at in marks.hidden))
+            lines.append(Line(index + 1, cells, hidden=index in flags.hidden))
     return lines
 
 
 def _fill_down(rows: list[list[object]], merged: Sequence[tuple[tuple[int, int], ...]]) -> None:
-    """Let each row of cells merged downwards say what the first one says."""
+    """Copy the value of vertically merged cells into each of their non-empty rows."""
     filled = [any(value != "" for value in row) for row in rows]
     for (top, left), (bottom, _) in merged:
         for row in range(top + 1, min(bottom + 1, len(rows))):
@@ -105,5 +111,5 @@ def _cell(value: object) -> str:
 
 
 def _clock(value: time) -> str:
-    """As a spreadsheet shows it: 9:30. Who typed 2:00 may have meant the afternoon."""
+    """Format without zero padding (9:30), since 2:00 may mean the afternoon."""
     return f"{value.hour}:{value.minute:02}"

@@ -1,4 +1,4 @@
-"""Writing tables that Excel opens well and never executes."""
+"""Write CSV and XLSX files that open correctly in Excel and cannot inject formulas."""
 
 import csv
 import io
@@ -13,7 +13,7 @@ from shared.cells import FORMULA_STARTS
 from shared.text import clean_text
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
-_LONGEST_CELL = 32_767  # what Excel can hold
+_LONGEST_CELL = 32_767  # Excel's limit
 
 
 def _plain(value: object) -> object:
@@ -34,15 +34,18 @@ def _guarded(value: object) -> object:
 
 
 def write_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes:
-    """UTF-8 with BOM, as Excel wants it. A text that would start a formula gets a ' before it, one
-    of which Excel would make 3.77E+11, or lose the first 0, a tab."""
+    """Write CSV as UTF-8 with a BOM, as Excel expects.
+
+    Text that looks like a formula is prefixed with an apostrophe. Digits that Excel would show as
+    3.77E+11, or strip of a leading zero, are prefixed with a tab.
+    """
     out = io.StringIO(newline="")
     csv.writer(out).writerows([_guarded(value) for value in line] for line in (columns, *rows))
     return out.getvalue().encode("utf-8-sig")
 
 
 def write_xlsx(columns: Sequence[str], rows: Iterable[Sequence[object]], title: str) -> bytes:
-    """One sheet with a frozen bold header. Texts stay texts: no formula, no link."""
+    """Write one sheet with a frozen, bold header. Text never becomes a formula or a link."""
     out = io.BytesIO()
     with workbook(out) as book:
         fill_sheet(book, title, columns, rows)
@@ -50,14 +53,14 @@ def write_xlsx(columns: Sequence[str], rows: Iterable[Sequence[object]], title: 
 
 
 def workbook(out: io.BytesIO) -> Workbook:
-    """An empty workbook that takes texts as texts."""
+    """Create a workbook that does not convert text to formulas or links."""
     return Workbook(out, {"strings_to_formulas": False, "strings_to_urls": False})
 
 
 def fill_sheet(
     book: Workbook, title: str, columns: Sequence[str], rows: Iterable[Sequence[object]]
 ) -> Worksheet:
-    """Add a sheet called ``title`` (what Excel forbids in it is left out) and fill it."""
+    """Add and fill a sheet. Characters that Excel forbids are removed from ``title``."""
     title = " ".join(clean_text(title).split())
     sheet = book.add_worksheet(
         "".join(letter for letter in title if letter not in "[]:*?/\\'")[:31]
@@ -66,12 +69,12 @@ def fill_sheet(
     bold = book.add_format({"bold": True, "bg_color": "#EEEEEE"})
     widths = [8] * len(columns)
     for number, line in enumerate((columns, *rows)):
-        for place, value in enumerate(line):
-            plain = _plain(value)
-            write = sheet.write_string if isinstance(plain, str) else sheet.write  # "{=1}" too
-            write(number, place, plain, bold if number == 0 else None)
-            shown = sum(1 + (letter > "\u2e7f") for letter in str(plain)[:60])
-            widths[place] = min(60, max(widths[place], shown + 2))
-    for place, width in enumerate(widths):
-        sheet.set_column(place, place, width)
+        for column, value in enumerate(line):
+            cell = _plain(value)
+            write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
+            write(number, column, cell, bold if number == 0 else None)
+            display_width = sum(1 + (letter > "\u2e7f") for letter in str(cell)[:60])
+            widths[column] = min(60, max(widths[column], display_width + 2))
+    for column, width in enumerate(widths):
+        sheet.set_column(column, column, width)
     return sheet

@@ -1,4 +1,4 @@
-"""/<service>/parts/health: how a service's messages go, in words; and what to do with dead ones."""
+"""A service's section of the system status page, with actions for its dead letters."""
 
 from collections.abc import Iterable, Mapping
 
@@ -16,32 +16,35 @@ from shared.web import allow, current
 
 HEALTH = "/office/health"
 _SAID = {
-    "again": ("几秒钟内会再送一次。", "It is sent again within seconds."),
-    "aside": ("几秒钟内会搁置。", "It is set aside within seconds."),
+    "again": ("将在几秒钟内重试。", "The retry will start in a few seconds."),
+    "aside": ("将在几秒钟内搁置。", "The message will be set aside in a few seconds."),
 }
 
 
 class NoSuchWish(Invalid):
-    zh = "没有这样的处理方式。"
-    en = "There is nothing like that to do with a letter."
+    zh = "不支持该操作。"
+    en = "This action is not available for failed messages."
 
 
 def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> Pages:
-    """``work`` says for each handler of ``service`` what it does. Coordinators read, administrators
-    of the whole tree ask. Beats and notes go by the system's clock, not by a rehearsal's."""
+    """Build the status routes. ``work`` maps each handler of ``service`` to its description.
+
+    Coordinators can view the status; only root administrators can act on dead letters. Times use
+    the system clock, even in a simulation.
+    """
     routes = Pages("health", __name__, url_prefix=f"/{service}")
 
     @routes.get("/parts/health")
     @allow("coordinator")
     def health() -> Response:
-        found, beats, now = notes.seen(database), kernel.beats(database), system_clock()
-        times = [one["relayed_at"] for one in beats if one.get("relayed_at")]
+        snapshot, heartbeats, now = notes.seen(database), kernel.beats(database), system_clock()
+        times = [worker["relayed_at"] for worker in heartbeats if worker.get("relayed_at")]
         return fragment(
-            "watch/part.html", service=service, title=title, work=work, seen=found,
-            state=state_of(found, beats, now), workers=len(beats),
+            "watch/part.html", service=service, title=title, work=work, seen=snapshot,
+            state=state_of(snapshot, heartbeats, now), workers=len(heartbeats),
             relayed_at=max(times, default=None),
             requests=notes.latest(database), aside=notes.aside(database), reason=reason_in_words,
-            stopped=_named(beats, "stopped"), held=_named(beats, "held"),
+            stopped=_named(heartbeats, "stopped"), held=_named(heartbeats, "held"),
             most=notes.MOST_COUNTED, decides=of_all(current()),
         )  # fmt: skip
 
@@ -50,21 +53,21 @@ def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> 
     def decide() -> Response:
         if not of_all(current()):
             raise OutOfScope
-        wanted, handler = request.form.get("wish", ""), request.form.get("handler", "")
-        if wanted not in _SAID or handler not in work:
+        action, handler = request.form.get("wish", ""), request.form.get("handler", "")
+        if action not in _SAID or handler not in work:
             raise NoSuchWish
         key = request.form.get("key", "")[:64] or None
-        notes.ask(database, wanted, handler, key, current(), system_clock())
-        return done(HEALTH, *_SAID[wanted])
+        notes.ask(database, action, handler, key, current(), system_clock())
+        return done(HEALTH, *_SAID[action])
 
     return routes
 
 
-def _named(beats: Iterable[Document], state: str) -> set[str]:
-    """The handlers of which a worker says so."""
-    return {name for one in beats for name in one.get(state, ())}
+def _named(heartbeats: Iterable[Document], state: str) -> set[str]:
+    """Return the handlers that any worker reports in ``state``."""
+    return {name for worker in heartbeats for name in worker.get(state, ())}
 
 
-def of_all(who: Identity) -> bool:
-    """Whether she is an administrator at the root, whose path has one step: /<id>/."""
-    return any("/" not in path.strip("/") for path in who.paths("administrator"))
+def of_all(caller: Identity) -> bool:
+    """Return whether the caller is an administrator of the root organisation (path /<id>/)."""
+    return any("/" not in path.strip("/") for path in caller.paths("administrator"))

@@ -1,4 +1,4 @@
-"""From what a worker saw to what an office reads: a light in words, and why."""
+"""Derive a service's health status and its explanation from heartbeats and queue snapshots."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -14,91 +14,93 @@ MANY_WAITING = 1_000
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """``light``: success, warning or danger, as the badge is called; ``light_name`` says it."""
+    """A health status: badge style (success, warning or danger), badge label and explanation."""
 
     light: str
     light_name: Both
     text: Both
 
 
-_GREEN = Both("正常", "All is well")
-_YELLOW = Both("注意", "Look at this")
-_RED = Both("有故障", "Trouble")
-WELL = State("success", _GREEN, Both("消息都已送到。", "Everything is delivered."))
+_GREEN = Both("正常", "Healthy")
+_YELLOW = Both("注意", "Warning")
+_RED = Both("故障", "Error")
+WELL = State("success", _GREEN, Both("消息均已送达。", "All messages have been delivered."))
 SILENT = State(
     "danger",
     _RED,
     Both(
-        "后台程序没有动静。网页可以继续使用，消息会等着，不会丢失。请联系管理员重启后台程序。",
-        "The background program is silent. Pages go on working; messages wait and none is lost. "
-        "Ask whoever runs the system to restart it.",
+        "后台程序无响应。网页可继续使用，消息已排队，不会丢失。请联系系统管理员重启后台程序。",
+        "The background worker is not responding. Pages still work, and messages are "
+        "queued so none are lost. Ask the administrator to restart it.",
     ),
 )
 CUT_OFF = State(
     "danger",
     _RED,
     Both(
-        "消息通道暂时不通。消息会等着，不会丢失，恢复后自动补上。",
-        "The message broker cannot be reached. Messages wait, none is lost, and they go on by "
-        "themselves when it is back.",
+        "消息队列暂时无法连接。消息不会丢失，恢复后将自动补发。",
+        "The message broker cannot be reached. Messages are kept and will be sent "
+        "automatically when it is back.",
     ),
 )
 STOPPED = State(
     "danger",
     _RED,
     Both(
-        "有一项处理已自动停下：一分钟内出错太多。请联系管理员。",
-        "One kind of work has stopped itself: too much failed within a minute. Ask whoever runs "
-        "the system.",
+        "有一项任务因一分钟内出错过多已自动停止，请联系系统管理员。",
+        "A task stopped after too many failures in one minute. Contact the administrator.",
     ),
 )
 HELD = State(
     "warning",
     _YELLOW,
     Both(
-        "有一项处理正在等待，例如数据库暂时不能写入。恢复后自动继续，消息不会丢失。"
-        "如果一直如此，请联系管理员查看日志。",
-        "One kind of work is waiting, for example for the database. It goes on by itself, and no "
-        "message is lost. If this stays, ask whoever runs the system to look at the log.",
+        "有一项任务正在重试，可能是数据库暂时无法写入。恢复后将自动继续，消息不会丢失。"
+        "如持续出现，请联系系统管理员查看日志。",
+        "A task is retrying, possibly because the database is unavailable. It will "
+        "resume automatically and no messages are lost. If this continues, ask the "
+        "administrator to check the log.",
     ),
 )
 DEAD = State(
     "warning",
     _YELLOW,
     Both(
-        "有消息处理不了，需要有人决定。其他消息不受影响。",
-        "Some messages could not be taken and wait for a decision. All others went on.",
+        "部分消息处理失败，需人工处理。其他消息不受影响。",
+        "Some messages failed and need to be reviewed. Other messages are not affected.",
     ),
 )
 BEHIND = State(
-    "warning", _YELLOW, Both("消息较多，正在追赶。", "There is a lot to do; it is catching up.")
+    "warning", _YELLOW, Both("消息有积压，正在处理。", "A backlog of messages is being processed.")
 )
 _REASONS: Sequence[tuple[str, Both]] = (
-    ("not JSON", Both("读不出来", "cannot be read")),
-    ("version", Both("来自更新的版本，请先更新本服务", "from a newer release; update this first")),
-    ("rejected by", Both("多次投递都没有处理完", "delivered many times, never finished")),
-    ("breaks its contract", Both("内容与约定不符", "not what was agreed between the services")),
-    ("not an event", Both("内容与约定不符", "not what was agreed between the services")),
+    ("not JSON", Both("无法解析", "cannot be read")),
+    ("version", Both("来自更新的版本，请先更新本服务", "from a newer release; upgrade first")),
+    ("rejected by", Both("多次投递均未处理成功", "failed after repeated deliveries")),
+    ("breaks its contract", Both("消息格式不符", "invalid message format")),
+    ("not an event", Both("消息格式不符", "invalid message format")),
 )  # fmt: skip
-_FAILED = Both("处理时出错", "the work on it failed")
+_FAILED = Both("处理时出错", "processing failed")
 
 
-def state_of(seen: Mapping[str, Any] | None, beats: Sequence[Document], now: datetime) -> State:
-    """The worst of what there is to say."""
-    if not beats or seen is None or now - seen["at"] > SILENT_AFTER:
+def state_of(
+    snapshot: Mapping[str, Any] | None, heartbeats: Sequence[Document], now: datetime
+) -> State:
+    """Return the most severe status that applies."""
+    if not heartbeats or snapshot is None or now - snapshot["at"] > SILENT_AFTER:
         return SILENT
-    if seen["trouble"] or not any(one.get("broker") for one in beats):
+    if snapshot["trouble"] or not any(worker.get("broker") for worker in heartbeats):
         return CUT_OFF
-    if any(one.get("stopped") for one in beats):
+    if any(worker.get("stopped") for worker in heartbeats):
         return STOPPED
-    if any(one.get("held") for one in beats):
+    if any(worker.get("held") for worker in heartbeats):
         return HELD
-    if any(queue["dead"] for queue in seen["queues"]):
+    if any(queue["dead"] for queue in snapshot["queues"]):
         return DEAD
-    waiting = sum(queue["waiting"] for queue in seen["queues"])
-    return BEHIND if max(waiting, seen["unsent"]) >= MANY_WAITING else WELL
+    waiting = sum(queue["waiting"] for queue in snapshot["queues"])
+    return BEHIND if max(waiting, snapshot["unsent"]) >= MANY_WAITING else WELL
 
 
 def reason_in_words(reason: str) -> Both:
-    """Why a letter is dead, for people who read no programs."""
-    return next((words for start, words in _REASONS if reason.startswith(start)), _FAILED)
+    """Return a non-technical explanation of a dead letter's reason."""
+    return next((text for prefix, text in _REASONS if reason.startswith(prefix)), _FAILED)

@@ -1,7 +1,7 @@
-/* Nicer with it, whole without it: all pages work when this is never loaded. */
+/* Progressive enhancements. Every page works without this script. */
 (function () {
   "use strict";
-  /* A form goes out once, however often the button is tapped. */
+  /* Prevent double submission. */
   document.addEventListener("submit", function (event) {
     var form = event.target;
     if (form.getAttribute("data-sent")) { event.preventDefault(); return; }
@@ -12,11 +12,11 @@
     var sent = document.querySelectorAll("form[data-sent]");
     for (var i = 0; i < sent.length; i += 1) { sent[i].removeAttribute("data-sent"); }
   });
-  /* What went wrong is read out, and reached, first. */
-  var trouble = document.querySelector("#trouble, .conflict");
-  if (trouble) { trouble.focus(); }
-  /* A key that is held down presses a button once. Escape shuts what asks, and goes back to where
-     it was opened; not while Chinese is being put together from letters. */
+  /* Focus the error summary so that screen readers announce it. */
+  var errorSummary = document.querySelector("#trouble, .conflict");
+  if (errorSummary) { errorSummary.focus(); }
+  /* Ignore auto-repeat of Enter. Escape closes a confirmation and restores focus, except during IME
+     composition. */
   document.addEventListener("keydown", function (event) {
     var at = event.target;
     if (event.repeat && event.key === "Enter" && /^(BUTTON|SUMMARY)$/.test(at.tagName)) { event.preventDefault(); }
@@ -26,10 +26,10 @@
     at.open = false;
     at.querySelector("summary").focus();
   });
-  /* The row of the office's ways begins at the page that is open. */
-  var way = document.querySelector(".ways li li [aria-current]");
-  if (way) { way.parentNode.parentNode.scrollLeft = way.parentNode.offsetLeft - 16; }
-  /* A choice that needs no button where there is a script. */
+  /* Scroll the office menu to the current page. */
+  var link = document.querySelector(".ways li li [aria-current]");
+  if (link) { link.parentNode.parentNode.scrollLeft = link.parentNode.offsetLeft - 16; }
+  /* Submit the form when a data-go field changes. */
   document.addEventListener("change", function (event) {
     var field = event.target;
     if (field.form && field.hasAttribute("data-go")) { field.form.submit(); }

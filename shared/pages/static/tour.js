@@ -7,16 +7,16 @@
   function update(html) {
     var latest = document.createElement("div");
     latest.innerHTML = html;
-    var step = latest.querySelector("[data-state]"), shown = panel.querySelector("[data-state]");
+    var step = latest.querySelector("[data-state]"), current = panel.querySelector("[data-state]");
     if (!step) { return; }
-    if (!shown || shown.dataset.state !== step.dataset.state) { panel.replaceChildren(step); return; }
+    if (!current || current.dataset.state !== step.dataset.state) { panel.replaceChildren(step); return; }
     /* Within a step, leave the buttons in place so that they keep the keyboard focus. */
     step.querySelectorAll("[data-live]").forEach(function (source) {
-      var target = shown.querySelector('[data-live="' + source.dataset.live + '"]');
+      var target = current.querySelector('[data-live="' + source.dataset.live + '"]');
       if (target && target.textContent !== source.textContent) { target.textContent = source.textContent; }
     });
-    var digits = shown.querySelector("[name=digits]");
-    if (digits) { digits.value = shown.querySelector(".tour-code").textContent; }
+    var digits = current.querySelector("[name=digits]");
+    if (digits) { digits.value = current.querySelector(".tour-code").textContent; }
   }
 
   function schedule() { window.setTimeout(poll, 1000); }
