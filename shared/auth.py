@@ -1,4 +1,4 @@
-"""Who asks, and what that person may do where."""
+"""Roles, the caller's identity and permission checks."""
 
 from dataclasses import dataclass, field
 
@@ -16,33 +16,36 @@ CALLED = {
 
 
 class RoleMissing(Forbidden):
-    """Raised when a route needs a role the person has nowhere."""
+    """Raised when the caller does not hold the required role in any organisation."""
 
     zh = "此操作需要“{called}”权限。"
-    en = "This needs the role of {role}."
+    en = "You need the {role} role to do this."
 
     def __init__(self, *, role: str) -> None:
         super().__init__(role=role, called=CALLED[role])
 
 
 class OutOfScope(Forbidden):
-    """Raised when the person has the role, but not for this organisation."""
+    """Raised when the caller holds the role, but not for this organisation."""
 
     zh = "您无权处理该组织的事务。"
-    en = "This belongs to an organisation outside your scope."
+    en = "You do not have permission for this organisation."
 
 
 class NotVouched(Forbidden):
-    """Raised when a password was set with a code somebody issued, and no second person has
-    confirmed whose it is: who issued the code could be the one who asks."""
+    """Raised when a password set with an issued code has not been confirmed by a second person.
+
+    Until then, the caller could be the coordinator who issued the code.
+    """
 
     zh = (
         "您的密码是用管理员开具的登录码设置的。请另一位管理员当面确认是您本人，之后才能办理此事；"
         "报名、签到、签退和查看不受影响。"
     )
     en = (
-        "Your password was set with a code that a coordinator issued. Ask another coordinator to "
-        "confirm in person that it is you; until then you can sign up, check in and out, and read."
+        "Your password was set with a code from a coordinator. Ask another coordinator "
+        "to confirm your identity in person. Until then you can only sign up, check in "
+        "and out, and view pages."
     )
 
 
@@ -63,19 +66,19 @@ class Identity:
     grants: tuple[Grant, ...] = ()
     language: str = "zh"
     provisional: bool = False
-    """By a password set with an issued code, vouched for by nobody yet: no role, few commands."""
+    """The password was set with an issued code and is unconfirmed: no roles, limited commands."""
     session_id: str = field(default="", compare=False)
     since: int = field(default=0, compare=False)
-    """When her powers were looked up, in seconds since 1970."""
+    """When the grants were read, in Unix seconds."""
     name: str = field(default="", compare=False, repr=False)
     """Display name for the page header. Empty in tokens of earlier releases."""
 
     def has(self, role: str) -> bool:
-        """Whether the person has ``role`` anywhere; everybody signed in is a volunteer."""
+        """Return whether the person has ``role`` anywhere. Everyone signed in is a volunteer."""
         return role == "volunteer" or bool(self.paths(role))
 
     def paths(self, role: str) -> list[str]:
-        """The subtrees in which the person has ``role`` or a higher one."""
+        """Return the paths of the subtrees in which the person has ``role`` or a higher one."""
         rank = ROLES.index(role)
         return [
             grant.organisation_path
@@ -84,10 +87,10 @@ class Identity:
         ]
 
     def reaches(self, role: str, path: str) -> bool:
-        """Whether the person has ``role`` for the organisation at ``path``."""
-        return any(path.startswith(mine) for mine in self.paths(role))
+        """Return whether the person has ``role`` for the organisation at ``path``."""
+        return any(path.startswith(scope) for scope in self.paths(role))
 
     def must_reach(self, role: str, path: str) -> None:
-        """Raises OutOfScope unless the person reaches ``path`` with ``role``."""
+        """Raise OutOfScope unless the person has ``role`` for the organisation at ``path``."""
         if not self.reaches(role, path):
             raise OutOfScope

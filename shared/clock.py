@@ -1,4 +1,4 @@
-"""The clock, injected everywhere. Instants are aware datetimes in UTC."""
+"""The injectable clock. Timestamps are timezone-aware datetimes in UTC."""
 
 import json
 from collections.abc import Callable
@@ -11,23 +11,23 @@ Clock = Callable[[], datetime]
 
 
 def system_clock() -> datetime:
-    """Now, cut to the millisecond that MongoDB keeps."""
+    """Return the current time, truncated to milliseconds as MongoDB stores it."""
     now = datetime.now(UTC)
     return now.replace(microsecond=now.microsecond // 1000 * 1000)
 
 
 def clock_of(settings: Settings) -> Clock:
-    """The system's clock, or for rehearsals one moved by ``{"offset_seconds": n}`` in a file.
+    """Return the system clock, offset by ``{"offset_seconds": n}`` if a clock file is set.
 
-    The file is read at each call: a rehearsal moves through a season while everything runs. What
-    it says is cut to the millisecond too.
+    The file is read on every call, so a simulation can advance time while the services run. The
+    offset is truncated to milliseconds.
     """
     if settings.clock_file is None:
         return system_clock
     path = Path(settings.clock_file)
 
-    def moved() -> datetime:
+    def offset_clock() -> datetime:
         offset = json.loads(path.read_text())["offset_seconds"]
         return system_clock() + timedelta(milliseconds=int(offset * 1000))
 
-    return moved
+    return offset_clock

@@ -1,4 +1,4 @@
-"""What travels with a piece of work: the means of its service, and the request or batch in hand."""
+"""A service's dependencies, and context variables for the current request or batch."""
 
 from contextvars import ContextVar
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from shared.clock import Clock, clock_of
 from shared.settings import Settings
 
 request_id: ContextVar[str] = ContextVar("request_id", default="")
-# The command in hand: 24 hex digits made of its Idempotency-Key; empty where none was sent.
+# The current command's id: 24 hex digits derived from its Idempotency-Key, or empty without one.
 command_key: ContextVar[str] = ContextVar("command_key", default="")
 
 Store = TypeVar("Store")
@@ -19,10 +19,10 @@ OwnSettings = TypeVar("OwnSettings")
 
 @dataclass(frozen=True, slots=True)
 class Context(Generic[Store, OwnSettings]):
-    """What the routes, pages, operations and views of a service work with.
+    """The dependencies passed to a service's routes, pages, operations and views.
 
-    ``settings`` are the service's own; ``zone`` is where the office's days begin and end; ``url``
-    is the address people reach the site at.
+    ``settings`` are service-specific, ``zone`` is the office's time zone and ``url`` is the site's
+    public URL.
     """
 
     store: Store
@@ -35,11 +35,11 @@ class Context(Generic[Store, OwnSettings]):
     def of(
         cls, general: Settings, store: Store, settings: OwnSettings, clock: Clock | None = None
     ) -> Self:
-        """The means of a running service; tests pass a clock."""
+        """Build the context from the settings. Tests pass their own clock."""
         zone = ZoneInfo(general.timezone)
         return cls(store, clock or clock_of(general), settings, zone, general.public_url)
 
     @property
     def today(self) -> date:
-        """The local day."""
+        """The current date in the office's time zone."""
         return self.clock().astimezone(self.zone).date()

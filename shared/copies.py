@@ -1,10 +1,10 @@
-"""Copies of what the volunteers service tells: people, organisations and teams.
+"""Local replicas of the volunteers service's people, organisations and teams.
 
-A service says in its store which fields of people it needs, declares ``INDEXES`` in its format, and
-hears each kind by a line of its consumers and its row in the catalogue:
+A service lists the person fields it needs in its store, adds ``INDEXES`` to its database format,
+and registers a handler for each replica in its consumers and in the catalogue:
 
     Copies(database, people=("name", "phone"))
-    "hours.keep_team": keeps(context.store.copies.kept["teams"].keep)
+    "hours.keep_team": replication_handler(context.store.copies.kept["teams"].replicate)
 """
 
 import re
@@ -21,7 +21,7 @@ from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 
 State = Mapping[str, Any]
-"""The data of an event that tells how a record is now."""
+"""The data of an event that carries a record's current state."""
 
 ORGANISATION = ("name", "level", "code", "parent_id", "path", "status")
 MOST_CHOICES = 500
@@ -33,13 +33,16 @@ INDEXES = {
     ]
 }
 _BEFORE = {"identified": True}
-"""What events of the first release do not say."""
+"""Defaults for fields missing from events of the first release."""
 
 
 class Copy:
-    """One collection: _id, ``fields`` and revision. In whatever order states come, the highest
-    revision wins; what the service itself writes beside them stays (``own``: how that begins).
-    ``derived``: aggregation expressions for fields computed from both in the same write."""
+    """A replicated collection holding _id, ``fields`` and revision.
+
+    The highest revision wins, whatever the order of events. Fields written by the local service are
+    preserved, and ``own`` gives their initial values. ``derived`` holds aggregation expressions for
+    fields computed in the same write.
+    """
 
     def __init__(
         self,
@@ -55,13 +58,13 @@ class Copy:
         self._key, self._fields, self._own = key, (*fields, "revision"), dict(own or {})
 
     def keep(self, states: Iterable[State]) -> None:
-        """Keep each state unless a newer one is here."""
+        """Store each state unless a newer revision is already stored."""
         writes = [self._newest({**_BEFORE, **state}) for state in states]
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
     def _newest(self, state: State) -> UpdateOne:
-        """$literal: a name may begin with a dollar sign."""
+        """Build the conditional upsert. $literal is needed as a name may begin with "$"."""
         copy = {name: state[name] for name in self._fields if name in state}
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         merged = {"$mergeObjects": [{"$literal": self._own}, "$$ROOT", {"$literal": copy}]}
@@ -79,17 +82,17 @@ class Copy:
     def those(
         self, keys: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
-        """Those we know of these, by id."""
-        wanted = list(keys)
-        found = self.rows.find({"_id": {"$in": wanted}}, session=session) if wanted else ()
-        return {row["_id"]: row for row in found}
+        """Return the existing records with these ids, keyed by id."""
+        ids = list(keys)
+        rows = self.rows.find({"_id": {"$in": ids}}, session=session) if ids else ()
+        return {row["_id"]: row for row in rows}
 
 
 class Copies:
-    """The three as most services have them; ``kept`` by collection."""
+    """The replicas of people, organisations and teams, held in ``kept`` by collection name."""
 
     missing: type[NotFound] = NotFound
-    """What a service raises where there is no such organisation."""
+    """The error that this service raises for an unknown organisation."""
 
     def __init__(
         self,
@@ -113,9 +116,9 @@ class Copies:
     ) -> dict[str, Document]:
         return self.kept["people"].those(volunteer_ids, session)
 
-    def numbered(self, typed: str) -> Document | None:
-        """The person with this number."""
-        return self.kept["people"].rows.find_one({"number": {"$in": spellings(typed)}})
+    def numbered(self, number: str) -> Document | None:
+        """Find a person by volunteer number."""
+        return self.kept["people"].rows.find_one({"number": {"$in": spellings(number)}})
 
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
@@ -124,18 +127,18 @@ class Copies:
         return self.kept["organisations"].those(organisation_ids)
 
     def known_organisation(self, organisation_id: str, field: str = "organisation_id") -> Document:
-        """Raises ``missing``; ``field``: where the caller was given the id."""
-        if found := self.organisation(organisation_id):
-            return found
+        """Return the organisation, or raise ``missing`` for the input field ``field``."""
+        if organisation := self.organisation(organisation_id):
+            return organisation
         raise self.missing(field=field)
 
     def path_of(self, record: State) -> str:
-        """The path of its organisation as that stands now; while we know of none, as it stood."""
-        found = self.organisation(record["organisation_id"]) or {}
-        return str(found.get("path", record["organisation_path"]))
+        """Return the current path of the record's organisation, or the stored path if unknown."""
+        organisation = self.organisation(record["organisation_id"]) or {}
+        return str(organisation.get("path", record["organisation_path"]))
 
     def root(self) -> Document | None:
-        """The organisation at the top of the tree."""
+        """Return the root organisation."""
         rows = self.kept["organisations"].rows
         return rows.find_one({"parent_id": None}, sort=[("path", ASCENDING)])
 
@@ -146,40 +149,41 @@ class Copies:
         return self.kept["teams"].those(team_ids)
 
     def within(self, paths: Iterable[str]) -> list[Document]:
-        """The organisations of the subtrees under ``paths``, each below the one it belongs to."""
-        if not (inside := within("path", paths)):
+        """Return the organisations in the subtrees at ``paths``, in tree order."""
+        if not (conditions := within("path", paths)):
             return []
         rows = self.kept["organisations"].rows
-        return list(rows.find({"$or": inside}).sort("path", ASCENDING))
+        return list(rows.find({"$or": conditions}).sort("path", ASCENDING))
 
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
-        """Id and name of the organisations of these subtrees, set in below the one above; the
-        highest 500 where there are more."""
-        found = self.within(paths)
-        if len(found) > MOST_CHOICES:
-            found = sorted(sorted(found, key=_depth)[:MOST_CHOICES], key=itemgetter("path"))
-        top = min(map(_depth, found), default=0)
-        return [(one["_id"], "\u3000" * (_depth(one) - top) + one["name"]) for one in found]
+        """Return (id, indented name) options for these subtrees, limited to the top 500."""
+        organisations = self.within(paths)
+        if len(organisations) > MOST_CHOICES:
+            organisations = sorted(
+                sorted(organisations, key=_depth)[:MOST_CHOICES], key=itemgetter("path")
+            )
+        top = min(map(_depth, organisations), default=0)
+        return [(row["_id"], "\u3000" * (_depth(row) - top) + row["name"]) for row in organisations]
 
 
 def _depth(organisation: State) -> int:
     return int(organisation["path"].count("/"))
 
 
-def spellings(typed: str) -> list[str]:
-    """How a volunteer's number may be kept: people type it in groups, full-width, in any case."""
-    plain = re.sub(r"[\s-]", "", unicodedata.normalize("NFKC", typed))
-    return [typed.strip(), plain, plain.upper()]
+def spellings(number: str) -> list[str]:
+    """Return lookup variants of a volunteer number, ignoring spaces, hyphens, width and case."""
+    normalised = re.sub(r"[\s-]", "", unicodedata.normalize("NFKC", number))
+    return [number.strip(), normalised, normalised.upper()]
 
 
 def within(field: str, paths: Iterable[str]) -> list[Document]:
-    """Conditions for records in any of these subtrees; each path ends with a slash."""
-    # "0" follows "/": the range holds all that begins with the path.
+    """Return query conditions that match these subtrees. Each path must end with a slash."""
+    # "0" sorts right after "/", so the range covers every string that starts with the path.
     return [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
 
 
 def keeps(keep: Callable[[list[State]], None]) -> Handler:
-    """The handler that gives the data of its events to ``keep``, which bears repeats."""
+    """Build a handler that passes event data to ``keep``, which must be idempotent."""
 
     def work(batch: Batch) -> None:
         keep([event["data"] for event in batch.events])

@@ -1,4 +1,4 @@
-"""English words that go with a number."""
+"""Singular and plural forms in English messages."""
 
 import re
 
@@ -6,6 +6,5 @@ _CHOICE = re.compile(r"\[(?:([^][|]*)\|)?([^][|]*)\]")
 
 
 def agree(text: str, number: float) -> str:
-    """``[one|more]`` becomes the word that fits the number, ``[s]`` stays or goes: "{} photo[s]
-    [is|are] added"."""
-    return _CHOICE.sub(lambda found: (found[1] or "") if number == 1 else found[2], text)
+    """Resolve ``[singular|plural]`` and ``[s]`` for ``number``: "{} photo[s] [is|are] added"."""
+    return _CHOICE.sub(lambda match: (match[1] or "") if number == 1 else match[2], text)

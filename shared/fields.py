@@ -1,6 +1,6 @@
-"""What a record says, said once: schemas, forms, tables and messages are made of it.
+"""Field definitions from which schemas, forms, table columns and messages are generated.
 
-Plain data, so that a service's rules may use it; ``shared.web.described`` makes schemas of it.
+They are plain data, so domain code may import them. ``shared.web`` turns them into schemas.
 """
 
 from collections.abc import Iterable, Mapping
@@ -8,22 +8,25 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 
 Words = tuple[str, str]
-"""Chinese and English."""
+"""A label in Chinese and English."""
 Kind = Literal[
     "text", "prose", "texts", "number", "measure", "minutes", "date", "moment", "yes", "choice",
     "id", "ids", "key", "person", "organisation", "other",
 ]  # fmt: skip
-"""``text`` is brought into one spelling, ``prose`` stays as it was typed; a ``number`` is whole, a
-``measure`` need not be; ``date`` is kept as it is written: 2026-11-21; ``person`` and
-``organisation`` are ids; ``key`` is an id that is made of others; ``other``: its schema is written
-by hand."""
+"""Field types. ``text`` is normalised and ``prose`` is stored as entered. ``number`` is an integer
+and ``measure`` a decimal. ``date`` is stored as YYYY-MM-DD. ``person`` and ``organisation`` are
+ids, ``key`` is a composite id, and ``other`` has a hand-written schema.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Field:
-    """``zh``, ``en``: its name in the middle of a sentence. ``least`` and ``most``: characters of a
-    text, size of a number, entries of a list. ``blank``: what a record says that says nothing of
-    it, as those do that are older than the field; None: it may be null."""
+    """The definition of one field.
+
+    ``zh`` and ``en`` are its name as used within a sentence. ``least`` and ``most`` limit a text's
+    length, a number's value or a list's size. ``blank`` is the default for records without the
+    field; None makes it nullable.
+    """
 
     name: str
     zh: str
@@ -35,29 +38,32 @@ class Field:
     unit: str = ""
     """The unit of a number (shared/numbers.py), unless ``zh`` ends with it in brackets."""
     longest: int = 50
-    """Characters of each entry of a list of texts."""
+    """Maximum length of each item in a list of texts."""
     choices: Mapping[str, Words] = field(default_factory=dict)
-    """What can be chosen, with its words."""
+    """The allowed values and their labels."""
     blank: Any = ""
     about: str = ""
-    """What the API's documents say of it."""
+    """The description in the API documentation."""
     hint: Words = ("", "")
-    """Stands beside it in a form."""
+    """The help text in forms."""
 
     @property
     def words(self) -> Words:
-        """As a title: 服务评价, Evaluation."""
+        """The capitalised name: 服务评价, Evaluation."""
         return self.zh, self.en[:1].upper() + self.en[1:]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordField(Field):
-    """Of a record that stays, as an activity or a volunteer. ``on_roster``, for texts: each sign-up
-    keeps it, and it is a column of rosters and of their export."""
+    """A field of an activity or a volunteer.
+
+    A text field with ``on_roster`` is copied to each sign-up and becomes a roster and export
+    column.
+    """
 
     needed: bool = False
     label: Words | None = None
-    """In forms, where its name would not do."""
+    """The form label, if it differs from the name."""
     on_roster: bool = False
 
     @property
@@ -66,5 +72,5 @@ class RecordField(Field):
 
 
 def said(fields: Iterable[Field], record: Mapping[str, Any]) -> dict[str, Any]:
-    """What a record says of these; of those that are younger than it, their ``blank``."""
-    return {one.name: record.get(one.name, one.blank) for one in fields}
+    """Return the record's values for these fields, using ``blank`` for missing ones."""
+    return {definition.name: record.get(definition.name, definition.blank) for definition in fields}

@@ -1,4 +1,4 @@
-"""Ids: 24 hex digits that grow with time, so that indexes grow at their end."""
+"""Id generation. New ids are 24 time-ordered hex digits, so inserts append to indexes."""
 
 import hashlib
 import os
@@ -9,24 +9,24 @@ from shared.context import command_key
 
 
 def new_id() -> str:
-    """A new id; later ones are greater (to the second, per process within it)."""
+    """Return a new id. Ids are ordered by second, and within a second only per process."""
     return str(ObjectId())
 
 
-# The driver gives a forked process five random bytes of its own at its first id, but a thread that
-# asks meanwhile gets its parent's, and two processes make the same ids. So each makes one at once.
+# After a fork, the driver reseeds its five random bytes on first use. A concurrent thread could
+# still get the parent's bytes and duplicate its ids, so each child generates an id immediately.
 os.register_at_fork(after_in_child=new_id)
 
 
 def id_from(*parts: str) -> str:
-    """The same 24 hex digits for the same parts, on every machine and for ever."""
+    """Derive a deterministic id of 24 hex digits from ``parts``."""
     return hashlib.sha256("\x1f".join(parts).encode()).hexdigest()[:24]
 
 
 def command_id() -> str:
-    """The id of what a command creates.
+    """Return the id for the record that the current command creates.
 
-    Under an ``Idempotency-Key`` it is derived from the key, so that a repeat after a crash meets
-    the record of the first try instead of making a second one.
+    With an ``Idempotency-Key`` it is derived from the key, so a retry after a crash finds the first
+    attempt's record instead of creating a duplicate.
     """
     return command_key.get() or new_id()

@@ -1,4 +1,4 @@
-"""Jobs: what a worker does by the clock, or because something was written."""
+"""Periodic background jobs, which run more often while the service's data is changing."""
 
 import threading
 import time
@@ -10,10 +10,10 @@ from shared.logs import logger
 
 @dataclass(frozen=True, slots=True)
 class Job:
-    """Work for one replica at a time; it must bear being cut off.
+    """A periodic task that runs on one worker at a time and must be safe to interrupt.
 
-    It has a turn every ``seconds`` while records of its service are written, and only every
-    ``rest`` while none are: so late may come what falls due by time alone.
+    It runs every ``seconds`` while the service writes records, otherwise every ``rest`` seconds.
+    Work triggered by time alone can therefore be up to ``rest`` seconds late.
     """
 
     name: str
@@ -23,46 +23,46 @@ class Job:
 
 
 class JobRunner:
-    """Gives one job its turns. ``leads`` says whether this worker does the jobs now."""
+    """The scheduling loop of one job. ``leads`` returns whether this worker is the leader."""
 
     def __init__(self, job: Job, leads: Callable[[], bool]) -> None:
         self.job, self._leads = job, leads
         self.idle = True
-        self._begun = time.monotonic()
-        self._stirred = True
+        self._last_start = time.monotonic()
+        self._has_writes = True
         self._woken = threading.Event()
         self._finishing = False
         self._log = logger().bind(job=job.name)
 
     def stir(self) -> None:
-        """Something was written: there may be work."""
-        if not self._stirred:
-            self._stirred = True
+        """Signal that data was written, so the next run uses the short interval."""
+        if not self._has_writes:
+            self._has_writes = True
             self._woken.set()
 
     def finish(self) -> None:
-        """No turn begins from now on."""
+        """Stop starting new runs."""
         self._finishing = True
 
     def run(self) -> None:
-        """Turn by turn, until finished."""
+        """Run the job repeatedly until ``finish`` is called."""
         while not self._finishing:
             if (pause := self._pause()) > 0:
                 self._woken.wait(pause)
                 self._woken.clear()
                 continue
-            self._begun, self._stirred, self.idle = time.monotonic(), False, False
+            self._last_start, self._has_writes, self.idle = time.monotonic(), False, False
             self._turn()
             self.idle = True
 
     def _pause(self) -> float:
-        """Seconds until the next turn."""
-        seconds = self.job.seconds if self._stirred else max(self.job.seconds, self.job.rest)
-        return self._begun + seconds - time.monotonic()
+        """Return the seconds until the next run."""
+        seconds = self.job.seconds if self._has_writes else max(self.job.seconds, self.job.rest)
+        return self._last_start + seconds - time.monotonic()
 
     def _turn(self) -> None:
         try:
             if self._leads():
                 self.job.work()
-        except Exception as trouble:
-            self._log.warning("job failed, comes again", reason=repr(trouble))
+        except Exception as error:
+            self._log.warning("job failed, comes again", reason=repr(error))

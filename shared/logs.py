@@ -1,10 +1,10 @@
-"""JSON logs, one object a line, with the service and the request id on each."""
+"""Structured logging: one JSON object per line, with the service name and request id."""
 
 import logging
 import sys
 from typing import Any
 
-if "rich" not in sys.modules:  # 4 MB a process, for tracebacks in colours that nobody sees
+if "rich" not in sys.modules:  # saves 4 MB per process; coloured tracebacks are not used
     sys.modules["rich"] = None  # type: ignore[assignment]
     import structlog
 
@@ -16,13 +16,13 @@ from shared.context import request_id
 
 
 def _with_request(_: Any, __: str, entry: structlog.typing.EventDict) -> structlog.typing.EventDict:
-    if found := request_id.get():
-        entry.setdefault("request_id", found)
+    if current_id := request_id.get():
+        entry.setdefault("request_id", current_id)
     return entry
 
 
 def _with_service(service: str) -> structlog.typing.Processor:
-    """Green threads start without context variables, so the name is held here."""
+    """Return a processor that adds the service name. Green threads do not inherit context vars."""
 
     def add(_: Any, __: str, entry: structlog.typing.EventDict) -> structlog.typing.EventDict:
         entry["service"] = service
@@ -32,7 +32,7 @@ def _with_service(service: str) -> structlog.typing.Processor:
 
 
 def configure(service: str) -> None:
-    """Send our own logs and the libraries' warnings to stderr as JSON. Call once a process."""
+    """Send application logs and library warnings to stderr as JSON. Call once per process."""
     shared: list[structlog.typing.Processor] = [
         _with_service(service),
         structlog.stdlib.add_log_level,
@@ -57,10 +57,10 @@ def configure(service: str) -> None:
         )
     )
     logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
-    # A batch that must wait is expected; the consumer says so itself.
+    # Batch retries are expected, and the consumer logs them itself.
     logging.getLogger("nameko.containers").setLevel(logging.ERROR)
 
 
 def logger() -> Any:
-    """The logger; keyword arguments become fields."""
+    """Return the logger. Keyword arguments of its methods become log fields."""
     return structlog.get_logger()

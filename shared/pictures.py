@@ -1,7 +1,7 @@
-"""Pictures that people upload: checked, turned upright, made small, written anew.
+"""Validate, rotate, resize and re-encode uploaded images.
 
-Writing one anew leaves out what the phone noted in it: where it was taken, by what, when. Nobody's
-home is told by a picture of her (Regulations, article 20).
+Re-encoding strips metadata such as location, device and time, so a photo cannot reveal where
+someone lives (Regulations, article 20).
 """
 
 import io
@@ -28,7 +28,7 @@ _LOGO_SIDE, _LOGO_COLOURS = 144, 128  # three times the size it is shown at, in 
 
 
 class NoPhoto(Invalid):
-    """Raised when no file came, or an empty one."""
+    """Raised when the file is missing or empty."""
 
     zh = "请选择照片。"
     en = "Choose a photo."
@@ -36,14 +36,14 @@ class NoPhoto(Invalid):
 
 class PhotoTooLarge(TooLarge):
     zh = "照片不能超过{megabytes}MB、{megapixels}00万像素，请缩小后再传。"
-    en = "A photo has at most {megabytes} MB and {megapixels} megapixels. Make it smaller first."
+    en = "The photo must be no larger than {megabytes} MB and {megapixels} megapixels."
 
 
 class NotAPhoto(Invalid):
     """Raised for anything but a complete picture in a supported format, whatever its name says."""
 
-    zh = "只能上传 JPEG、PNG、HEIC 或 WebP 照片；这个文件不是，或已损坏。"
-    en = "Photos are JPEG, PNG, HEIC or WebP files; this is none of those, or it is damaged."
+    zh = "只能上传 JPEG、PNG、HEIC 或 WebP 照片。该文件格式不符或已损坏。"
+    en = "The file is damaged or in the wrong format. Upload a JPEG, PNG, HEIC or WebP photo."
 
 
 class PhotoTooComplex(TooLarge):
@@ -61,28 +61,28 @@ class DecoderBusy(TooMany):
 
 
 def small_photo(data: bytes, longest: int, field: str = "photo") -> tuple[bytes, tuple[int, int]]:
-    """JPEG of at most ``longest`` pixels a side, and its size.
+    """Return a JPEG of at most ``longest`` pixels a side, and its dimensions.
 
     Raises NoPhoto, PhotoTooLarge, PhotoTooComplex or NotAPhoto for ``field``, and DecoderBusy.
     """
     from PIL import Image
 
-    shape = _opened(data, longest, field)
-    plain = Image.new("RGB", shape.size, "white")
-    plain.paste(shape, mask=shape.getchannel("A"))
-    written = io.BytesIO()
-    plain.save(written, "JPEG", quality=_QUALITY, optimize=True, progressive=True)
-    return written.getvalue(), plain.size
+    image = _opened(data, longest, field)
+    flattened = Image.new("RGB", image.size, "white")
+    flattened.paste(image, mask=image.getchannel("A"))
+    buffer = io.BytesIO()
+    flattened.save(buffer, "JPEG", quality=_QUALITY, optimize=True, progressive=True)
+    return buffer.getvalue(), flattened.size
 
 
 def small_logo(data: bytes, field: str = "logo") -> bytes:
-    """PNG of a few kilobytes; what is transparent stays so. Raises as ``small_photo`` does."""
+    """Return a PNG of a few kilobytes, keeping transparency. Raises the same errors as photos."""
     from PIL import Image
 
-    few = _opened(data, _LOGO_SIDE, field).quantize(_LOGO_COLOURS, Image.Quantize.FASTOCTREE)
-    written = io.BytesIO()
-    few.save(written, "PNG", optimize=True)
-    return written.getvalue()
+    quantised = _opened(data, _LOGO_SIDE, field).quantize(_LOGO_COLOURS, Image.Quantize.FASTOCTREE)
+    buffer = io.BytesIO()
+    quantised.save(buffer, "PNG", optimize=True)
+    return buffer.getvalue()
 
 
 def format_of(data: bytes) -> str | None:
@@ -97,7 +97,7 @@ def format_of(data: bytes) -> str | None:
 
 
 def _opened(data: bytes, longest: int, field: str) -> "Image.Image":
-    from PIL import Image  # 12 MB of a process that most never need
+    from PIL import Image  # imported lazily: it adds 12 MB that most processes never need
 
     if not data:
         raise NoPhoto(field=field)

@@ -1,19 +1,19 @@
-"""A "no" with its reason: the family of all refusals a person may read.
+"""Base classes for domain errors, which carry a user-facing message in both languages.
 
-Only the standard library is used here, so that a service's domain may raise them.
+This module uses only the standard library, so domain code may import it.
 """
 
 from typing import ClassVar
 
 
 class Refusal(Exception):
-    """Raised when a rule says no. ``zh`` and ``en`` are templates filled with the facts.
+    """A domain error. ``zh`` and ``en`` are message templates filled from the keyword arguments.
 
-    ``field`` names the input it is about, as the caller spelt it; None for the whole command.
+    ``field`` names the input at fault, as the caller sent it, or is None for the whole request.
     """
 
     zh: ClassVar[str] = "无法完成。"
-    en: ClassVar[str] = "This cannot be done."
+    en: ClassVar[str] = "This action could not be completed."
 
     def __init__(self, *, field: str | None = None, **facts: object) -> None:
         self.field = field
@@ -21,61 +21,61 @@ class Refusal(Exception):
         super().__init__(self.text("en"))
 
     def text(self, language: str) -> str:
-        """The reason in ``language`` ("zh" or "en")."""
+        """Return the message in ``language`` ("zh" or "en")."""
         return (self.zh if language == "zh" else self.en).format(**self.facts)
 
 
 class Invalid(Refusal):
-    """Raised when the input is wrong whatever the state is."""
+    """Raised when the input is invalid regardless of stored state."""
 
     zh = "输入有误。"
     en = "The input is not valid."
 
 
 class NotFound(Refusal):
-    """Raised when there is no such thing, or none this person may know of."""
+    """Raised when a record does not exist or is hidden from the caller."""
 
-    zh = "没有找到。"
-    en = "There is no such record."
+    zh = "未找到该记录。"
+    en = "Record not found."
 
 
 class Forbidden(Refusal):
-    """Raised when this person may not do this."""
+    """Raised when the caller lacks permission."""
 
     zh = "没有权限。"
-    en = "You may not do this."
+    en = "You do not have permission to do this."
 
 
 class Conflict(Refusal):
-    """Raised when the present state of a record says no."""
+    """Raised when a record's current state does not allow the action."""
 
-    zh = "当前状态不允许。"
-    en = "The present state does not allow this."
+    zh = "当前状态不允许此操作。"
+    en = "The current status does not allow this action."
 
 
 class Changed(Conflict):
     """Raised when the record changed since the caller read it (If-Match)."""
 
     zh = "内容已被他人修改，请刷新后重试。"
-    en = "Somebody changed this meanwhile. Load it again and repeat your change."
+    en = "Someone else has changed this record. Refresh it and make your change again."
 
 
 class TooLarge(Refusal):
-    """Raised when more was sent than is taken."""
+    """Raised when the input exceeds a size limit."""
 
     zh = "内容过大。"
-    en = "This is too large."
+    en = "The content is too large."
 
 
 class NotYet(Refusal):
-    """Raised when the same request will do in a moment, as when a copy has not arrived."""
+    """Raised when a retry will succeed shortly, for example once a replica has caught up."""
 
     zh = "数据正在同步，请稍后重试。"
-    en = "The data is on its way. Please try again in a moment."
+    en = "The data is still being updated. Please try again in a moment."
 
 
 class TooMany(Refusal):
-    """Raised when there is more to do than can be done now; ``seconds`` says when to come back."""
+    """Raised on overload or rate limiting. ``seconds`` is the time to wait before retrying."""
 
     zh = "请求过多，请稍后重试。"
     en = "Too many requests. Please try again in a moment."

@@ -1,8 +1,8 @@
-"""The relay: publishes what was written, with confirms, then moves it to the history.
+"""The outbox relay: publishes stored events with confirms, then moves them to the history.
 
-At least once: a relay that dies between the confirm and the clearing publishes again, and every
-consumer takes repeats. Events of one type travel up to a hundred in a message, as they were
-written: the relay looks into none.
+Delivery is at least once. A relay that crashes between the confirm and clearing the outbox
+publishes again, so consumers are idempotent. A message carries up to 100 events of one type, which
+the relay does not parse.
 """
 
 import threading
@@ -25,18 +25,19 @@ EVENTS_A_ROUND = 2_000
 SELDOM = 10
 _RECORDS_AT_FIRST = 20
 _LONGEST_PAUSE_SECONDS = 5.0
-_AWAKE_SECONDS = 0.2  # that long after the last event, asking is cheaper than being woken
-_ASLEEP_SECONDS = 30.0  # should the bell ever fail
+_AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper than a wake-up
+_ASLEEP_SECONDS = 30.0  # fallback in case the change stream misses a write
 
 
 class Relay:
-    """One service's relay. ``run`` goes on until ``finish`` is called.
+    """A service's outbox relay. ``run`` loops until ``finish`` is called.
 
-    Where nothing comes it sleeps until something is written (``shared.storage.bell``), and tells
-    others by ``stirred``. Awake, it looks into all outboxes every tenth ``idle_seconds``, and into
-    the first of them after each ``wake`` too, or every ``idle_seconds`` where it is ``urgent``.
-    ``leads`` says whether this worker publishes now: two at once would be harmless, but
-    wasteful. ``idle``: nothing is in hand.
+    Without traffic it sleeps on a change stream, and reports writes by calling ``stirred``. While
+    awake it polls all outboxes every ten ``idle_seconds``. It also polls the first outbox after
+    each ``wake``, or every ``idle_seconds`` if ``urgent``.
+
+    ``leads`` returns whether this worker is the leader; two relays would be safe but wasteful.
+    ``idle`` is True between rounds.
     """
 
     def __init__(
@@ -56,20 +57,20 @@ class Relay:
         self._urgent = urgent
         self._idle = idle_seconds
         self._leads = leads
-        self._stirred = stirred
+        self._on_write = stirred
         self._records = dict.fromkeys(collections, _RECORDS_AT_FIRST)
         self._publisher: Publisher | None = None
         self._connection: Connection | None = None
         self._finishing = False
         self._woken = threading.Event()
-        self._all_at = 0.0
+        self._next_full_poll = 0.0
         self.connected = False
         self.idle = True
         self.relayed_at: datetime | None = None
         self._log = logger().bind(part="relay")
 
     def run(self) -> None:
-        """Pump until finished; trouble with the broker or MongoDB only makes it wait."""
+        """Publish until finished, backing off on broker or MongoDB errors."""
         try:
             self._run()
         finally:
@@ -84,54 +85,54 @@ class Relay:
                     self._sleep()
                     last = time.monotonic()
                 due = self._due()
-                moved = self.pump(due) if due and self._leads() else 0
+                published = self.pump(due) if due and self._leads() else 0
                 pause = self._idle
-            except Exception as trouble:
+            except Exception as error:
                 pause = min(max(pause * 2, 0.1), _LONGEST_PAUSE_SECONDS)
-                self._log.warning("relay waits", reason=str(trouble)[:300], seconds=pause)
+                self._log.warning("relay waits", reason=str(error)[:300], seconds=pause)
                 self._drop_connection()
                 time.sleep(pause)
                 continue
-            if moved:
+            if published:
                 last = time.monotonic()
                 self.wake()
-                self._stirred()
+                self._on_write()
             self._woken.wait(self._idle)
 
     def _sleep(self) -> None:
-        """Until something was written; then all outboxes are due."""
+        """Block until something is written, then mark all outboxes as due."""
         due = False
         while not (due or self._finishing):
             until = time.monotonic() + _ASLEEP_SECONDS
-            with bell.hung(self._database) as rang:
-                self._stirred()
+            with bell.hung(self._database) as wait_for_write:
+                self._on_write()
                 due = any(outbox.pending(self._database, name, 1) for name in self._collections)
                 while not (due or self._finishing or time.monotonic() > until):
-                    due = rang()
-        self._stirred()
-        self._all_at = 0.0
+                    due = wait_for_write()
+        self._on_write()
+        self._next_full_poll = 0.0
 
     def finish(self) -> None:
-        """Begin no other round; ``run`` may be cut off when it is ``idle``."""
+        """Stop starting new rounds. ``run`` can be killed once the relay is ``idle``."""
         self._finishing = True
         self.wake()
 
     def wake(self) -> None:
-        """There may be something in an outbox now."""
+        """Signal that an outbox may hold new events."""
         self._woken.set()
 
     def _due(self) -> Sequence[str]:
-        """The outboxes to look into now."""
+        """Return the outboxes to poll now."""
         now = time.monotonic()
         woken = self._woken.is_set()
         self._woken.clear()
-        if now >= self._all_at:
-            self._all_at = now + SELDOM * self._idle
+        if now >= self._next_full_poll:
+            self._next_full_poll = now + SELDOM * self._idle
             return self._collections
         return self._collections[:1] if woken or self._urgent else ()
 
     def pump(self, collections: Sequence[str] | None = None) -> int:
-        """One round over all outboxes, or these; returns how many events were published."""
+        """Publish one round from the given outboxes, or from all. Return the number of events."""
         due = self._collections if collections is None else collections
         self.idle = False
         try:
@@ -144,15 +145,17 @@ class Relay:
         if not records:
             return 0
         messages = outbox.messages(records)
-        if loud := [one for one in messages if heard(one["type"])]:
+        if subscribed := [item for item in messages if heard(item["type"])]:
             publish = self._channel().publish
-            publish([(exchange_of(one["type"]), one["type"], one["body"], {}) for one in loud])
+            publish(
+                [(exchange_of(item["type"]), item["type"], item["body"], {}) for item in subscribed]
+            )
         outbox.remember(self._database, messages)
         outbox.clear(self._database, collection, records)
         events = sum(message["count"] for message in messages)
         PUBLISHED.labels(collection).inc(events)
         self.relayed_at = system_clock()
-        # Most records carry one event, some a hundred: read as many next time as make a round.
+        # A record holds from one to hundreds of events, so size the next read from this one.
         self._records[collection] = max(1, EVENTS_A_ROUND * len(records) // events)
         return int(events)
 
@@ -167,5 +170,5 @@ class Relay:
         connection, self._connection, self._publisher = self._connection, None, None
         self.connected = False
         if connection is not None:
-            with suppress(Exception):  # it was broken anyway
+            with suppress(Exception):  # the connection is already broken
                 connection.release()

@@ -9,12 +9,12 @@ from environs import Env, ValidationError
 
 KEY_BYTES = 32
 Keys = Mapping[int, bytes]
-"""Secret keys by version; the highest is the one new records are sealed with."""
+"""Secret keys by version. New records use the highest version."""
 
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """What a service needs to know of its surroundings."""
+    """The settings common to all services."""
 
     service: str
     mongo_uri: str
@@ -30,24 +30,24 @@ class Settings:
 
 
 def environment() -> Env:
-    """The environment, for a service's own settings; collects all errors until ``seal()``."""
+    """Return an environment reader that collects all errors until ``seal()`` is called."""
     return Env(eager=False)
 
 
 def parse_keys(text: str) -> dict[int, bytes]:
-    """Keys written "1:base64,2:base64". Raises ValidationError that repeats nothing of them."""
+    """Parse "1:base64,2:base64". Raises a ValidationError that never quotes the keys."""
     try:
         pairs = [part.strip().split(":", 1) for part in text.split(",")]
         keys = {int(number): base64.b64decode(key, validate=True) for number, key in pairs}
     except (ValueError, binascii.Error):
-        raise ValidationError("write keys as version:base64, with commas between") from None
+        raise ValidationError("keys must be comma-separated version:base64 pairs") from None
     if len(keys) != len(pairs) or any(len(key) != KEY_BYTES for key in keys.values()):
-        raise ValidationError(f"each key has its own version and {KEY_BYTES} bytes")
+        raise ValidationError(f"each key needs a unique version and {KEY_BYTES} bytes")
     return keys
 
 
 def keys_in(env: Env, name: str) -> Keys:
-    """The keys of a variable; none where ``seal`` is about to say what is wrong with them."""
+    """Read the keys in a variable. If they are invalid, return none; ``env.seal()`` reports it."""
     try:
         return parse_keys(env.str(name, validate=parse_keys) or "")
     except ValidationError:
@@ -55,9 +55,9 @@ def keys_in(env: Env, name: str) -> Keys:
 
 
 def read(service: str) -> Settings:
-    """The settings of ``service``. Raises EnvValidationError that lists all that is missing."""
+    """Read the service's settings. Raises EnvValidationError listing every invalid variable."""
     env = environment()
-    found = Settings(
+    settings = Settings(
         service=service,
         mongo_uri=env.str("MONGO_URI"),
         mongo_database=env.str("MONGO_DATABASE", f"kindhours_{service}"),
@@ -71,4 +71,4 @@ def read(service: str) -> Settings:
         tour_file=env.str("KINDHOURS_TOUR_FILE", None),
     )
     env.seal()
-    return found
+    return settings

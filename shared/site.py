@@ -1,7 +1,7 @@
-"""Whose site this is: the name, colour and words on each page, poster and certificate.
+"""Site branding: the name, colour, logo and text used on pages, posters and certificates.
 
-One record in the collection ``site`` of each service. The volunteers service owns it; the others
-keep what it tells: ``"hours.keep_site": keeps(site.copy(database).keep)``.
+Each service has one document in its ``site`` collection. The volunteers service owns it, and the
+others replicate it from ``site_changed`` events in their ``keep_site`` handlers.
 """
 
 import base64
@@ -14,12 +14,12 @@ from shared.storage.mongo import Db
 
 COLLECTION = ID = "site"
 TOLD = ("name", "name_en", "colour", "welcome", "welcome_en", "contact", "filing")
-"""What is text, as ``site_changed`` tells it."""
+"""The text fields of the ``site_changed`` event."""
 
 
 @dataclass(frozen=True, slots=True)
 class Site:
-    """``logo`` is its version, a part of its address; all is empty until somebody writes it."""
+    """The site settings. ``logo`` is the logo's version, which is part of its URL."""
 
     name: str = ""
     name_en: str = ""
@@ -32,39 +32,39 @@ class Site:
 
 
 def copy(database: Db) -> Copy:
-    """What a service keeps of it."""
+    """Return the service's replica of the site settings."""
     return Copy(database, COLLECTION, "site_id", (*TOLD, "logo", "logo_version"))
 
 
 def site_of(database: Db) -> Site:
-    """As it is now."""
-    found = database[COLLECTION].find_one(
+    """Load the current site settings."""
+    record = database[COLLECTION].find_one(
         {"_id": ID}, {**dict.fromkeys(TOLD, 1), "logo_version": 1}
     )
-    return _read(found or {})
+    return _read(record or {})
 
 
 def logo_of(database: Db) -> bytes | None:
-    """The logo as PNG."""
-    found = database[COLLECTION].find_one({"_id": ID}, {"logo": 1}) or {}
-    return base64.b64decode(found["logo"]) if found.get("logo") else None
+    """Return the logo as PNG, or None if there is none."""
+    record = database[COLLECTION].find_one({"_id": ID}, {"logo": 1}) or {}
+    return base64.b64decode(record["logo"]) if record.get("logo") else None
 
 
 @dataclass(frozen=True, slots=True)
 class Letterhead:
-    """What stands on top of a paper."""
+    """The name and logo at the top of a PDF."""
 
     name: str
     logo: bytes | None
 
 
 def letterhead(database: Db, language: str) -> Letterhead:
-    """In ``language``, where the office wrote its name in both."""
+    """Return the letterhead in ``language``, falling back to the Chinese name."""
     site = site_of(database)
     name = site.name if language == "zh" else site.name_en or site.name
     return Letterhead(name, logo_of(database) if site.logo else None)
 
 
 def _read(record: Mapping[str, Any]) -> Site:
-    told = {name: record[name] for name in TOLD if name in record}
-    return Site(**told, logo=record.get("logo_version") or "")
+    values = {name: record[name] for name in TOLD if name in record}
+    return Site(**values, logo=record.get("logo_version") or "")

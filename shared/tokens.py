@@ -1,8 +1,8 @@
-"""Access tokens: signed by the volunteers service, checked by all without a database read.
+"""Access tokens: signed by the volunteers service and verified without a database read.
 
-EdDSA (Ed25519) JSON web tokens (RFC 7519, RFC 8037). A checked token is remembered in memory, so
-that its signature costs once a process. Several public keys, one PEM behind the other, hold at a
-time: so a key is changed, and nobody is signed out (docs/operate.md).
+They are EdDSA (Ed25519) JSON web tokens (RFC 7519, RFC 8037). Verification is cached per process.
+Several concatenated PEM public keys can be valid at once, so keys can be rotated without signing
+anyone out (docs/operate.md).
 """
 
 import re
@@ -27,15 +27,17 @@ _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
 
 class NotSignedIn(Refusal):
-    """Raised when there is no token, or none that holds now."""
+    """Raised when the access token is missing, invalid, expired or revoked."""
 
     zh = "请先登录。"
     en = "Please sign in first."
 
 
 def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) -> str:
-    """A token for ``identity`` that holds from ``at`` for ``minutes``. It is dated ``since`` where
-    that is later: so it is none of those that ended at that moment."""
+    """Issue a token for ``identity``, valid for ``minutes`` from ``at``.
+
+    Its issue time is at least ``identity.since``, so a revocation at that moment does not cover it.
+    """
     claims: dict[str, Any] = {
         "iss": ISSUER,
         "sub": identity.volunteer_id,
@@ -55,15 +57,14 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
 
 
 def short(token: str) -> str:
-    """The same token for a cookie, in half the room or less: a browser need not keep more than
-    4,096 bytes, and each role takes 150 of a token."""
+    """Compress a token for a cookie. Cookies hold 4,096 bytes, and each grant adds about 150."""
     _, payload, signature = token.split(".")
     packed = zlib.compress(base64url_decode(payload), level=9, wbits=_RAW)
     return f"{base64url_encode(packed).decode()}.{signature}"
 
 
 def verify(token: str, public_keys: str, at: datetime) -> Identity:
-    """Who holds this token, short or not. Raises NotSignedIn when it is forged, foreign or over."""
+    """Return the identity in a plain or compressed token. Raises NotSignedIn if not valid now."""
     try:
         identity, expires = _checked(token, public_keys)
     except (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error):
@@ -75,7 +76,7 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
 
 @lru_cache(maxsize=20_000)
 def _checked(token: str, public_keys: str) -> tuple[Identity, int]:
-    """Who it names, and until when; ``verify`` looks at the clock, which a test may set."""
+    """Verify the signature and return the identity and expiry, which the caller must check."""
     claims = _claims(_whole(token), _PEM.findall(public_keys))
     grants = tuple(Grant(str(role), str(path)) for role, path in claims["grants"])
     identity = Identity(
@@ -92,7 +93,7 @@ def _checked(token: str, public_keys: str) -> tuple[Identity, int]:
 
 
 def _claims(token: str, keys: list[str]) -> dict[str, Any]:
-    """What stands in a token that one of these keys has signed."""
+    """Return the claims of a token signed by one of these keys. Raises NotSignedIn."""
     for key in keys:
         with suppress(jwt.InvalidSignatureError):
             return jwt.decode(
@@ -106,7 +107,7 @@ def _claims(token: str, keys: list[str]) -> dict[str, Any]:
 
 
 def _whole(token: str) -> str:
-    """The token that ``short`` has made shorter; any other as it is."""
+    """Expand a compressed token. Any other token is returned unchanged."""
     packed, *others = token.split(".")
     if len(others) != 1:
         return token

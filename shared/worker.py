@@ -1,6 +1,6 @@
-"""The main of a service's worker: its consumers, its relay and its jobs in one process.
+"""The entry point of a service's worker, which runs its consumers, outbox relay and jobs.
 
-Import this module first: it lets sockets and sleeps give way to the other green threads.
+Import this module first: it applies eventlet's monkey patching.
 """
 
 import warnings
@@ -44,15 +44,18 @@ FORMAT_SECONDS = 1.0
 
 
 def owner() -> str:
-    """Who holds what this process leases: no two living processes have the same name."""
+    """Return this process's unique name, used for leases and heartbeats."""
     return os.environ.get("WORKER_NAME") or f"{socket.gethostname()}:{os.getpid()}"
 
 
 @dataclass(frozen=True, slots=True)
 class Parts:
-    """What a worker is made of. ``outboxes`` are the collections whose records carry events, the
-    busiest first; ``urgent`` when others fill that one and people wait for what comes of it.
-    ``may_go_on`` is asked every ``BEAT_SECONDS``: at a no the process ends as if it were killed."""
+    """The components of a service's worker.
+
+    ``outboxes`` are the collections with embedded events, busiest first. Set ``urgent`` if other
+    processes write to the first one and its latency matters. ``may_go_on`` is called at each
+    heartbeat; if it returns False, the process exits immediately.
+    """
 
     database: Db
     handlers: dict[str, Handler] = field(default_factory=dict)
@@ -63,36 +66,36 @@ class Parts:
 
 
 class Beat:
-    """Says every ``BEAT_SECONDS`` that this process lives, and finds out whether it may go on.
+    """The heartbeat loop, which also checks whether the process should keep running.
 
-    ``leads``: of the service's workers, this one publishes and does the jobs.
+    ``leads`` is True if this worker is the leader, which runs the relay and the jobs.
     """
 
     idle = True
 
-    def __init__(self, parts: Parts, owner: str, wanted: Format) -> None:
-        self._parts, self._owner, self._wanted = parts, owner, wanted
+    def __init__(self, parts: Parts, owner: str, required_format: Format) -> None:
+        self._parts, self._owner, self._required_format = parts, owner, required_format
         self.leads = kernel.leads(parts.database, owner)
         self.relay: Relay
 
     def finish(self) -> None:
-        """It beats to the end."""
+        """Do nothing: heartbeats continue until shutdown."""
 
     def run(self) -> None:
-        """Often at first: others wait until it has reached the broker."""
+        """Send heartbeats, more often at first so that readiness is reported quickly."""
         pause = FIRST_BEAT_SECONDS
         while True:
             try:
                 self._beat()
-            except Exception as trouble:
-                logs.logger().warning("no beat", reason=str(trouble)[:300])
+            except Exception as error:
+                logs.logger().warning("no beat", reason=str(error)[:300])
             time.sleep(pause)
             pause = min(pause * 1.5, BEAT_SECONDS)
 
     def _beat(self) -> None:
         database = self._parts.database
-        if found := fault(database, self._wanted):
-            logs.logger().error("ending: the data changes its format", reason=found)
+        if reason := fault(database, self._required_format):
+            logs.logger().error("ending: the data changes its format", reason=reason)
             os.kill(os.getpid(), signal.SIGTERM)
             return
         stopped, held, connected = health()
@@ -104,81 +107,81 @@ class Beat:
             os._exit(1)
 
 
-def service_class(given: Settings, parts: Parts, owner: str, wanted: Format) -> type:
-    """The nameko service: one method a handler, and what runs beside them."""
+def service_class(config: Settings, parts: Parts, owner: str, required_format: Format) -> type:
+    """Build the nameko service class, with one method per handler and per background loop."""
 
     def connect(heartbeat: int = 30) -> Connection:
-        return connection_to(given.amqp_uri, heartbeat=heartbeat)
+        return connection_to(config.amqp_uri, heartbeat=heartbeat)
 
     def leads() -> bool:
-        return beat.leads
+        return heartbeat.leads
 
-    beat = Beat(parts, owner, wanted)
+    heartbeat = Beat(parts, owner, required_format)
     watch = Watch(parts.database, tuple(parts.handlers), parts.outboxes, connect)
-    watching = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS)
-    jobs = [JobRunner(job, leads) for job in (*parts.jobs, watching)]
+    monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS)
+    jobs = [JobRunner(job, leads) for job in (*parts.jobs, monitor_job)]
 
-    def stir() -> None:
+    def notify_jobs() -> None:
         for job in jobs:
             job.stir()
 
-    relay = beat.relay = Relay(
+    relay = heartbeat.relay = Relay(
         parts.database,
         parts.outboxes,
         # Between events the relay reads nothing, so heartbeats would look missed to it.
         lambda: connect(heartbeat=0),
-        idle_seconds=given.relay_idle_seconds,
+        idle_seconds=config.relay_idle_seconds,
         urgent=parts.urgent,
         leads=leads,
-        stirred=stir,
+        stirred=notify_jobs,
     )
-    beside: dict[str, Running] = {"relay": relay, "beat": beat}
-    beside |= {f"job_{one.job.name}": one for one in jobs}
-    body: dict[str, Any] = {"name": given.service}
-    body |= {name: Runs.decorator(one)(lambda _: None) for name, one in beside.items()}
+    loops: dict[str, Running] = {"relay": relay, "beat": heartbeat}
+    loops |= {f"job_{loop.job.name}": loop for loop in jobs}
+    body: dict[str, Any] = {"name": config.service}
+    body |= {name: Runs.decorator(loop)(lambda _: None) for name, loop in loops.items()}
     for name, handler in parts.handlers.items():
-        method = hears(name, handler, connect, given.batch_events, relay.wake)
+        method = hears(name, handler, connect, config.batch_events, relay.wake)
         body[method.__name__] = method
-    return type(given.service.capitalize(), (), body)
+    return type(config.service.capitalize(), (), body)
 
 
 def _collect_rarely() -> None:
-    """A batch makes tens of thousands of objects, none of them in a ring: they go by themselves.
+    """Run the cyclic garbage collector less often.
 
-    Looking for rings among them and all that was imported took a seventh of the worker's time.
+    A batch creates tens of thousands of objects without cycles, which reference counting frees.
+    Scanning them and the imported modules took a seventh of the worker's time.
     """
     gc.collect()
     gc.freeze()
     gc.set_threshold(20_000, 20, 20)
 
 
-def _wait_for(wanted: Format, given: Settings) -> None:
-    """Until the data has the format this program works on. Says why it waits, and goes on living:
-    to end and be started again would help nobody."""
-    database, said = connect(given), None
-    while found := fault(database, wanted):
-        if found != said:
-            logs.logger().error("waiting for other data", reason=found)
-        said = found
+def _wait_for(required_format: Format, config: Settings) -> None:
+    """Block until the database has the required format, logging why. A restart would not help."""
+    database, logged = connect(config), None
+    while reason := fault(database, required_format):
+        if reason != logged:
+            logs.logger().error("waiting for other data", reason=reason)
+        logged = reason
         time.sleep(FORMAT_SECONDS)
     database.client.close()
 
 
-def run(service: str, build: Callable[[Settings], Parts], wanted: Format) -> None:
-    """Run until SIGTERM or SIGINT; then settle what is in hand and end.
+def run(service: str, build: Callable[[Settings], Parts], required_format: Format) -> None:
+    """Run until SIGTERM or SIGINT, then finish the work in progress and exit.
 
-    Nothing is touched before the data has the format that is ``wanted``.
+    Processing starts only once the database has the required format.
     """
-    eventlet.hubs.use_hub()  # of its own: one that was forked has its parent's, and its brothers'
+    eventlet.hubs.use_hub()  # a forked process must not share its parent's hub
     logs.configure(service)
-    given = settings.read(service)
+    config = settings.read(service)
     if port := int(os.environ.get("METRICS_PORT", "0")):
         start_http_server(port, addr=os.environ.get("METRICS_HOST", "127.0.0.1"))
-    _wait_for(wanted, given)
-    parts = build(given)
-    kernel.rest(parts.database, owner())  # an earlier one of this name may have been killed
+    _wait_for(required_format, config)
+    parts = build(config)
+    kernel.rest(parts.database, owner())  # left over if a predecessor was killed
     runner = ServiceRunner(config={"max_workers": 32})
-    runner.add_service(service_class(given, parts, owner(), wanted))
+    runner.add_service(service_class(config, parts, owner(), required_format))
     signal.signal(signal.SIGTERM, lambda *_: eventlet.spawn_n(runner.stop))
     signal.signal(signal.SIGINT, lambda *_: eventlet.spawn_n(runner.stop))
     _collect_rarely()

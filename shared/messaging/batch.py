@@ -1,7 +1,7 @@
-"""Take a batch of events: check each, do the work, isolate the poison.
+"""Process a batch of events: validate each, run the handler and isolate poison events.
 
-Nothing of nameko or AMQP stands here, so that a test, a rehearsal or a refill can deliver events
-just as the bus does.
+This module is independent of nameko and AMQP, so tests, simulations and replays can deliver events
+exactly as the broker does.
 """
 
 from collections.abc import Callable
@@ -17,7 +17,7 @@ from shared.refusal import NotYet, Refusal, TooMany
 from shared.storage.faults import is_of_the_data
 from shared.storage.mongo import Busy
 
-# What our own code raises when an event is other than it expects.
+# Exceptions that indicate a bad event rather than an infrastructure failure.
 _OF_AN_EVENT = (
     Refusal,
     ValueError,
@@ -33,7 +33,7 @@ _OF_AN_EVENT = (
 
 @dataclass(frozen=True, slots=True)
 class Batch:
-    """Events in the order they came."""
+    """Events in order of arrival."""
 
     events: list[Event]
 
@@ -43,11 +43,10 @@ Work = Callable[[Batch], list[Outcome] | None]
 
 @dataclass(frozen=True, slots=True)
 class Handler:
-    """What is done with a batch: ``work`` answers one outcome an event, or None when all is done.
+    """An event handler. ``work`` returns one outcome per event, or None if all succeeded.
 
-    Events come again, so the operation is idempotent by the keys of what it writes. One that
-    ``gathers`` rests for half a second after a few: nobody waits for what comes of them, and many
-    at once cost less than one after the other.
+    Events can be redelivered, so ``work`` must be idempotent. With ``gathers``, the consumer pauses
+    for half a second after a small batch, trading latency for larger, cheaper batches.
     """
 
     work: Work
@@ -55,37 +54,37 @@ class Handler:
 
 
 def settle(name: str, handler: Handler, events: list[Event]) -> list[Outcome]:
-    """One outcome for each of ``events``. Raises Hold when the whole batch must wait."""
-    return settle_heard(handler, [hear(name, one) for one in events])
+    """Validate and process events, returning one outcome each. Raises Hold to retry the batch."""
+    return settle_heard(handler, [hear(name, event) for event in events])
 
 
-def settle_heard(handler: Handler, heard: list[Heard]) -> list[Outcome]:
-    """The same for events that were heard before."""
-    good = [one for one in heard if not one.fault]
-    found = iter(_isolate(handler, good) if good else ())
-    return [Poison(one.fault) if one.fault else next(found) for one in heard]
+def settle_heard(handler: Handler, received: list[Heard]) -> list[Outcome]:
+    """Process already validated events. Invalid ones become Poison. Raises Hold."""
+    valid = [item for item in received if not item.fault]
+    outcomes = iter(_isolate(handler, valid) if valid else ())
+    return [Poison(item.fault) if item.fault else next(outcomes) for item in received]
 
 
-def _isolate(handler: Handler, heard: list[Heard]) -> list[Outcome]:
-    """Do the work; when it fails, halve the batch until the poison stands alone.
+def _isolate(handler: Handler, received: list[Heard]) -> list[Outcome]:
+    """Run the handler, bisecting the batch on failure until the poison event is isolated.
 
-    So is a batch that is too much for one transaction on a slow machine.
+    A batch that is too large for one transaction is split in the same way.
     """
     try:
-        batch = Batch([one.event for one in heard])
-        return handler.work(batch) or [Done()] * len(heard)
-    except Exception as trouble:
-        if len(heard) == 1 and _is_its_own(trouble):
-            return [Poison(f"{type(trouble).__name__}: {trouble}"[:500])]
-        if len(heard) == 1 or not (_is_its_own(trouble) or isinstance(trouble, Busy)):
-            raise Hold(f"{type(trouble).__name__}: {trouble}") from trouble
-    half = len(heard) // 2
-    return _isolate(handler, heard[:half]) + _isolate(handler, heard[half:])
+        batch = Batch([item.event for item in received])
+        return handler.work(batch) or [Done()] * len(received)
+    except Exception as error:
+        if len(received) == 1 and _is_its_own(error):
+            return [Poison(f"{type(error).__name__}: {error}"[:500])]
+        if len(received) == 1 or not (_is_its_own(error) or isinstance(error, Busy)):
+            raise Hold(f"{type(error).__name__}: {error}") from error
+    half = len(received) // 2
+    return _isolate(handler, received[:half]) + _isolate(handler, received[half:])
 
 
-def _is_its_own(trouble: Exception) -> bool:
-    """Whether the trouble is known to lie in an event; any other may pass, and so is waited for."""
-    if isinstance(trouble, PyMongoError):
-        return is_of_the_data(trouble)
-    passing = isinstance(trouble, NotYet | TooMany | OSError)
-    return isinstance(trouble, _OF_AN_EVENT) and not passing
+def _is_its_own(error: Exception) -> bool:
+    """Return whether the event itself caused the error. Other errors are treated as transient."""
+    if isinstance(error, PyMongoError):
+        return is_of_the_data(error)
+    is_transient = isinstance(error, NotYet | TooMany | OSError)
+    return isinstance(error, _OF_AN_EVENT) and not is_transient

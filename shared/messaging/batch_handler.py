@@ -1,6 +1,6 @@
-"""nameko's side of a batch handler: one entrypoint that hears a queue and spawns its workers.
+"""nameko entrypoints that consume a queue in batches and run background loops.
 
-This file and shared/worker.py are all that know nameko and eventlet.
+Only this module and shared/worker.py depend on nameko and eventlet.
 """
 
 import time
@@ -22,62 +22,68 @@ from shared.metrics import BATCH, HELD, SETTLED, STOPPED
 _MOST_REQUEST_IDS_LOGGED = 20
 _MANY_HOLDS = 9
 _GATHER_SECONDS = 0.5
-_MANY_EVENTS = 50  # have gathered already: others wait behind them
+_MANY_EVENTS = 50  # a batch this large suggests a backlog, so do not pause
 _CONSUMERS: list[BatchConsumer] = []
 
 
 def health() -> tuple[list[str], list[str], bool]:
-    """The handlers whose consumer stopped itself, those whose batch has been held for half a minute
-    or longer, and whether all that did not stop are connected."""
-    stopped = [one.handler for one in _CONSUMERS if one.stopped_because]
-    held = [one.handler for one in _CONSUMERS if one.holds >= _MANY_HOLDS]
-    return stopped, held, all(one.connected for one in _CONSUMERS if not one.stopped_because)
+    """Return the stopped handlers, the stalled handlers and whether all running ones are connected.
+
+    A handler is stalled once its batch has been retried for about half a minute.
+    """
+    stopped = [consumer.handler for consumer in _CONSUMERS if consumer.stopped_because]
+    held = [consumer.handler for consumer in _CONSUMERS if consumer.holds >= _MANY_HOLDS]
+    return (
+        stopped,
+        held,
+        all(consumer.connected for consumer in _CONSUMERS if not consumer.stopped_because),
+    )
 
 
 class Running(Protocol):
-    """What goes on until it ends by itself or is cut off."""
+    """A background loop that supports graceful shutdown."""
 
     @property
     def idle(self) -> bool:
-        """Nothing is in hand: it may be cut off."""
+        """Whether no work is in progress, so the loop can safely be killed."""
 
     def run(self) -> object: ...
 
     def finish(self) -> None:
-        """Take nothing new in hand."""
+        """Stop accepting new work."""
 
 
 class Runs(Entrypoint):  # type: ignore[misc]
-    """Runs something beside all else. ``stop`` lets it finish what it has in hand."""
+    """An entrypoint that runs a loop in a green thread. ``stop`` waits for work in progress."""
 
     def __init__(self, what: Running | None = None, **kwargs: Any) -> None:
         super().__init__(**kwargs)
-        self._what: Any = what
+        self._loop: Any = what
         self._thread: Any
 
     def start(self) -> None:
-        identifier = type(self._what).__name__
+        identifier = type(self._loop).__name__
         self._thread = self.container.spawn_managed_thread(self._run, identifier=identifier)
 
     def _run(self) -> None:
-        self._what.run()
+        self._loop.run()
 
     def stop(self) -> None:
-        self._what.finish()
-        while not self._what.idle:
+        self._loop.finish()
+        while not self._loop.idle:
             time.sleep(0.02)
         self._thread.kill()
 
 
 class Hears(Runs):
-    """Calls its method with the events of a batch; settles each by the outcome's name."""
+    """An entrypoint that calls its method with each batch and applies the returned outcomes."""
 
     def __init__(self, make: Callable[[Launch], BatchConsumer], **kwargs: Any) -> None:
         super().__init__(**kwargs)
         self._make = make
 
     def start(self) -> None:
-        self._what = self._consumer = self._make(self._launch)
+        self._loop = self._consumer = self._make(self._launch)
         _CONSUMERS.append(self._consumer)
         super().start()
 
@@ -87,15 +93,15 @@ class Hears(Runs):
         if self._consumer.stopped_because:
             STOPPED.labels(self._consumer.handler).set(1)
 
-    def _launch(self, heard: list[Heard]) -> None:
-        self.container.spawn_worker(self, (heard,), {}, handle_result=self._settle)
+    def _launch(self, received: list[Heard]) -> None:
+        self.container.spawn_worker(self, (received,), {}, handle_result=self._settle)
 
     def _settle(self, _: Any, outcomes: Any, failure: Any) -> tuple[Any, Any]:
-        """Never raises: an error here would end the container."""
+        """Acknowledge or retry the batch. Must not raise, as that would kill the container."""
         if failure:
             HELD.labels(self._consumer.handler).set(self._consumer.holds + 1)
-            if heard := self._consumer.hold(str(failure[1])):
-                self._launch(heard)
+            if received := self._consumer.hold(str(failure[1])):
+                self._launch(received)
         else:
             HELD.labels(self._consumer.handler).set(0)
             self._consumer.settle(outcomes)
@@ -109,28 +115,28 @@ def hears(
     most_events: int,
     settled: Callable[[], None],
 ) -> Any:
-    """A service method that settles batches for ``name``, decorated with its entrypoint.
+    """Build the nameko service method that processes batches for the handler ``name``.
 
-    ``settled`` is called after each of them.
+    ``settled`` is called after each batch.
     """
     log = logger().bind(handler=name)
 
-    def method(_: object, heard: list[Heard]) -> list[Outcome]:
+    def method(_: object, received: list[Heard]) -> list[Outcome]:
         started = time.monotonic()
-        outcomes = settle_heard(handler, heard)
+        outcomes = settle_heard(handler, received)
         settled()
-        poison = sum(isinstance(one, Poison) for one in outcomes)
+        poison = sum(isinstance(item, Poison) for item in outcomes)
         SETTLED.labels(name, "done").inc(len(outcomes) - poison)
         SETTLED.labels(name, "poison").inc(poison)
-        BATCH.labels(name).observe(len(heard))
+        BATCH.labels(name).observe(len(received))
         log.info(
             "batch settled",
-            events=len(heard),
+            events=len(received),
             poison=poison,
             milliseconds=round((time.monotonic() - started) * 1000, 1),
-            request_ids=_request_ids([one.event for one in heard[:_MOST_REQUEST_IDS_LOGGED]]),
+            request_ids=_request_ids([item.event for item in received[:_MOST_REQUEST_IDS_LOGGED]]),
         )
-        if handler.gathers and len(heard) < _MANY_EVENTS:
+        if handler.gathers and len(received) < _MANY_EVENTS:
             time.sleep(_GATHER_SECONDS)
         return outcomes
 
@@ -139,11 +145,11 @@ def hears(
         return BatchConsumer(connect(), name, read, launch, most_events=most_events)
 
     method.__name__ = name.split(".", 1)[1]
-    # By its name, or nameko would take it for the method.
+    # Pass ``make`` by keyword, or nameko would treat it as the decorated method.
     return Hears.decorator(make=make, expected_exceptions=Hold)(method)
 
 
 def _request_ids(events: list[Event]) -> list[str]:
-    """Of poison nothing is known: it may be anything, and so may what is in it."""
+    """Return the distinct request ids. Poison events can have any shape, so check the types."""
     ids = (event.get("requestid") for event in events if isinstance(event, dict))
-    return sorted({one for one in ids if one and isinstance(one, str)})
+    return sorted({value for value in ids if value and isinstance(value, str)})

@@ -1,4 +1,4 @@
-"""The one way to the broker."""
+"""Create RabbitMQ connections, with optional TLS."""
 
 from urllib.parse import parse_qsl, urlsplit
 
@@ -9,15 +9,15 @@ _FILES = {"cacertfile": "ca_certs", "certfile": "certfile", "keyfile": "keyfile"
 
 
 def connection_to(amqp_uri: str, *, heartbeat: int = 0) -> Connection:
-    """Not open yet: its first use opens it. ``heartbeat``: seconds, 0 for none.
+    """Return a connection that opens on first use. ``heartbeat`` is in seconds; 0 disables it.
 
-    Over ``amqps`` the broker's certificate must name the host in the URI and be signed by somebody
-    this machine trusts, or by who stands in the URI's ``?cacertfile=``; ``certfile`` and
-    ``keyfile`` are what we show the broker. The names are those of RabbitMQ's own URIs.
+    With ``amqps``, the broker's certificate must match the URI's host and be signed by a system CA
+    or the one in ``?cacertfile=``. ``certfile`` and ``keyfile`` give the client certificate. The
+    parameter names follow RabbitMQ's URI format.
     """
     if not amqp_uri.startswith(_TLS):
         return Connection(amqp_uri, heartbeat=heartbeat, connect_timeout=5)
-    address, _, query = amqp_uri.partition("?")
+    base_uri, _, query = amqp_uri.partition("?")
     files = {_FILES[name]: file for name, file in parse_qsl(query) if name in _FILES}
-    tls = {"server_hostname": urlsplit(address).hostname, **files}
-    return Connection(address, heartbeat=heartbeat, connect_timeout=5, ssl=tls)
+    tls = {"server_hostname": urlsplit(base_uri).hostname, **files}
+    return Connection(base_uri, heartbeat=heartbeat, connect_timeout=5, ssl=tls)

@@ -1,7 +1,7 @@
-"""Hear one queue in batches: whatever arrived while the last batch was written is the next one.
+"""Consume a queue in batches: messages that arrive during one batch form the next.
 
-There is no timer on the busy path. The consumer owns its connection and channel, so that one
-acknowledgement settles a whole batch and never another handler's messages.
+No timer delays a batch. Each consumer has its own connection and channel, so one acknowledgement
+covers a whole batch and never another handler's messages.
 """
 
 import json
@@ -29,7 +29,7 @@ DEAD_WINDOW_SECONDS = 60.0
 _MOST_DEAD = 200
 _PREFETCH_MESSAGES = 50
 _LONGEST_HOLD_SECONDS = 10.0
-_LOOK_SECONDS = 10  # without a delivery; then a missing heartbeat is seen
+_LOOK_SECONDS = 10  # idle wait between heartbeat checks
 
 
 @dataclass(slots=True)
@@ -41,35 +41,42 @@ class Delivery:
 
 
 class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
-    """The loop of one handler.
+    """The consumer loop of one handler.
 
-    ``hear`` reads an event that arrives, ``launch`` starts the work on a list of them and returns
-    at once; whoever does it calls ``settle`` with the outcomes, or ``hold`` when the batch must
-    wait. ``run`` returns when more than 200 events died within a minute: then something is wrong
-    that no retry mends. After ``finish`` it may be cut off as soon as it is ``idle``.
-    ``holds`` says how often the batch in hand was held.
+    ``validate`` checks an incoming event. ``launch`` starts processing a batch and returns
+    immediately; the worker then calls ``acknowledge`` with the outcomes, or ``hold`` to retry.
+    ``holds`` counts the retries of the current batch.
+
+    ``run`` returns after more than 200 dead letters in a minute, which indicates a systematic
+    fault. After ``finish``, the loop can be killed as soon as it is ``idle``.
     """
 
     def __init__(
-        self, connection: Connection, handler: str, hear: Hear, launch: Launch, *, most_events: int
+        self,
+        connection: Connection,
+        handler: str,
+        validate: Hear,
+        launch: Launch,
+        *,
+        most_events: int,
     ) -> None:
         self.connection = connection
         self.handler = handler
-        self._read = hear
+        self._validate = validate
         self._launch = launch
-        self._most_events = most_events
+        self._max_events = most_events
         self._waiting: deque[Delivery] = deque()
-        self._in_hand: list[Delivery] = []
-        self._deaths: deque[float] = deque()
+        self._current_batch: list[Delivery] = []
+        self._dead_letter_times: deque[float] = deque()
         self.holds = 0
         self._finishing = False
-        self._afresh = False
+        self._must_reconnect = False
         self._log = logger().bind(handler=handler)
         self.stopped_because: str | None = None
         self.connected = False
 
     def get_consumers(self, _: Any, channel: Any) -> list[Consumer]:
-        """A new channel: deliveries of the old one will come again, so forget them."""
+        """Subscribe on a new channel, dropping buffered messages as they will be redelivered."""
         self._waiting.clear()
         return [
             Consumer(
@@ -80,30 +87,30 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
 
     def _hear(self, message: Message) -> None:
         try:
-            found = read(message.body)
-        except ValueError as fault:
-            self._bury([(message.body, f"not JSON: {fault}")])
+            payload = read(message.body)
+        except ValueError as error:
+            self._bury([(message.body, f"not JSON: {error}")])
             message.ack()
             return
-        events = found if isinstance(found, list) else [found]
-        self._waiting.append(Delivery(message, [self._read(one) for one in events]))
+        events = payload if isinstance(payload, list) else [payload]
+        self._waiting.append(Delivery(message, [self._validate(event) for event in events]))
         self._next()
 
     def _next(self) -> None:
-        if self._in_hand or self._finishing:
+        if self._current_batch or self._finishing:
             return
-        heard: list[Heard] = []
-        while self._waiting and len(heard) < self._most_events:
+        received: list[Heard] = []
+        while self._waiting and len(received) < self._max_events:
             delivery = self._waiting.popleft()
-            self._in_hand.append(delivery)
-            heard += delivery.heard
-        if self._in_hand:
-            self._launch(heard)
+            self._current_batch.append(delivery)
+            received += delivery.heard
+        if self._current_batch:
+            self._launch(received)
 
     def hold(self, reason: str) -> list[Heard]:
-        """Wait, longer each time, and return the events of the batch in hand to try again.
+        """Wait with exponential backoff, then return the current batch for a retry.
 
-        None when finishing: what nobody acknowledged comes again to the next worker.
+        Returns an empty list during shutdown; the broker redelivers the batch to another worker.
         """
         self.holds += 1
         pause = min(0.1 * 2 ** min(self.holds, 10), _LONGEST_HOLD_SECONDS)
@@ -112,17 +119,17 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         while time.monotonic() < until and not self._finishing:
             time.sleep(min(pause, 0.1))
         if self._finishing:
-            self._in_hand = []
-        return [one for delivery in self._in_hand for one in delivery.heard]
+            self._current_batch = []
+        return [item for delivery in self._current_batch for item in delivery.heard]
 
     def settle(self, outcomes: Sequence[Outcome]) -> None:
-        """Bury the poison, acknowledge the whole batch, go on with what has arrived."""
+        """Dead-letter the poison events, acknowledge the batch and start the next one."""
         self.holds = 0
-        deliveries = self._in_hand
-        heard = [one for delivery in deliveries for one in delivery.heard]
+        deliveries = self._current_batch
+        received = [item for delivery in deliveries for item in delivery.heard]
         dead = [
-            (json.dumps(one.event, ensure_ascii=False), outcome.reason)
-            for one, outcome in zip(heard, outcomes, strict=True)
+            (json.dumps(item.event, ensure_ascii=False), outcome.reason)
+            for item, outcome in zip(received, outcomes, strict=True)
             if isinstance(outcome, Poison)
         ]
         try:
@@ -130,27 +137,27 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
                 self._bury(dead)
             if deliveries:
                 deliveries[-1].message.ack(multiple=True)
-        except Exception as trouble:  # on a new connection it comes again; repeats are harmless
-            self._log.warning("batch not acknowledged", reason=str(trouble)[:300])
-            self._afresh = True
-        self._in_hand = []
+        except Exception as error:  # redelivered after reconnecting; handlers are idempotent
+            self._log.warning("batch not acknowledged", reason=str(error)[:300])
+            self._must_reconnect = True
+        self._current_batch = []
         self._next()
 
     @property
     def idle(self) -> bool:
-        """Nothing is in hand that was not acknowledged."""
-        return not self._in_hand
+        """Whether no unacknowledged batch is in progress."""
+        return not self._current_batch
 
     def finish(self) -> None:
-        """Take no new batch."""
+        """Stop starting new batches."""
         self._finishing = True
 
     def on_iteration(self) -> None:
-        """Between deliveries, and every ``_LOOK_SECONDS``."""
-        if self._finishing and not self._in_hand:
+        """Stop or reconnect if requested. Called between deliveries and periodically when idle."""
+        if self._finishing and not self._current_batch:
             self.should_stop = True
-        if self._afresh:
-            self._afresh = False
+        if self._must_reconnect:
+            self._must_reconnect = False
             raise ConnectionResetError("a batch could not be acknowledged")
 
     def on_consume_ready(self, *_: Any, **__: Any) -> None:
@@ -159,13 +166,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def on_consume_end(self, *_: Any) -> None:
         self.connected = False
 
-    def run(self, **given: Any) -> None:
-        """Hear through all losses of the broker."""
-        super().run(safety_interval=_LOOK_SECONDS, **given)
+    def run(self, **options: Any) -> None:
+        """Consume, reconnecting whenever the connection is lost."""
+        super().run(safety_interval=_LOOK_SECONDS, **options)
 
     @contextmanager
     def establish_connection(self) -> Iterator[Connection]:
-        """Look for a broker that is away every two seconds: it is waited for."""
+        """Connect to the broker, retrying indefinitely at intervals of up to two seconds."""
         with self.create_connection() as connection:
             connection.ensure_connection(
                 self.on_connection_error, interval_start=0.2, interval_step=0.4, interval_max=2
@@ -181,10 +188,10 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             self._log.error("dead letter", reason=reason)
         dead_letters.bury(self.connection.clone(), self.handler, dead)
         now = time.monotonic()
-        self._deaths.extend([now] * len(dead))
-        while self._deaths and self._deaths[0] < now - DEAD_WINDOW_SECONDS:
-            self._deaths.popleft()
-        if len(self._deaths) > _MOST_DEAD:
-            self.stopped_because = f"{len(self._deaths)} dead letters within a minute"
+        self._dead_letter_times.extend([now] * len(dead))
+        while self._dead_letter_times and self._dead_letter_times[0] < now - DEAD_WINDOW_SECONDS:
+            self._dead_letter_times.popleft()
+        if len(self._dead_letter_times) > _MOST_DEAD:
+            self.stopped_because = f"{len(self._dead_letter_times)} dead letters within a minute"
             self._log.critical("consumer stopped", reason=self.stopped_because)
             self.finish()

@@ -1,4 +1,4 @@
-"""Dead letters: what a handler can never take, kept with the reason until somebody decides."""
+"""Store, list and resend dead letters: events that a handler cannot process."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -15,8 +15,8 @@ from shared.messaging.publisher import Publisher, encode
 from shared.messaging.topology import dead_exchange
 
 MOST_READ = 10_000
-# Each look gives a letter back, and RabbitMQ 4 drops what was given back 20 times. One that comes
-# near it is put in anew, and counts from nothing again.
+# Reading a dead letter requeues it, and RabbitMQ 4 drops a message after 20 redeliveries. A message
+# is republished at this count, which resets it.
 _LOOKS = 10
 
 
@@ -32,48 +32,48 @@ class DeadLetter:
 
 
 def bury(connection: Connection, handler: str, dead: Sequence[tuple[bytes | str, str]]) -> None:
-    """Put (body, reason) pairs in the handler's dead-letter queue; returns when confirmed."""
+    """Publish (body, reason) pairs to the handler's dead-letter queue and wait for confirmation."""
     at = instant(system_clock())
     with connection:
-        Publisher(connection).publish([_buried(handler, *one, at) for one in dead])
+        Publisher(connection).publish([_buried(handler, *entry, at) for entry in dead])
 
 
 def _buried(
     handler: str, body: bytes | str, reason: str, at: str
 ) -> tuple[str, str, bytes, dict[str, Any]]:
     exchange = dead_exchange(handler.split(".", 1)[0]).name
-    whole = body.encode() if isinstance(body, str) else bytes(body)
+    payload = body.encode() if isinstance(body, str) else bytes(body)
     headers = {"reason": reason, "at": at, "handler": handler}
-    return exchange, dead_letters_of(handler), whole, headers
+    return exchange, dead_letters_of(handler), payload, headers
 
 
 def count(connection: Connection) -> dict[str, int]:
-    """How many dead letters each handler has."""
-    found = {}
+    """Return the number of dead letters per handler."""
+    counts = {}
     with connection, connection.channel() as channel:
         for handler in HEARS:
             declared = channel.queue_declare(dead_letters_of(handler), passive=True)
-            found[handler] = int(declared.message_count)
-    return found
+            counts[handler] = int(declared.message_count)
+    return counts
 
 
-def read(connection: Connection, handler: str, most: int = 100) -> list[DeadLetter]:
-    """The first dead letters of a handler; they stay where they are."""
-    with connection, letters(connection, handler, most) as found:
-        return [letter for letter, _ in found]
+def read(connection: Connection, handler: str, limit: int = 100) -> list[DeadLetter]:
+    """Return a handler's first dead letters without removing them."""
+    with connection, letters(connection, handler, limit) as entries:
+        return [letter for letter, _ in entries]
 
 
 def resend(
-    connection: Connection, handler: str, most: int = MOST_READ, event_id: str | None = None
+    connection: Connection, handler: str, limit: int = MOST_READ, event_id: str | None = None
 ) -> int:
-    """Send dead letters to their handler again, each gone from the dead once it is confirmed.
+    """Resend dead letters to their handler, removing each once the broker confirms it.
 
-    With ``event_id`` only that one. Returns how many were sent. What is not JSON stays.
+    ``event_id`` selects a single event. Bodies that are not JSON stay. Returns the number sent.
     """
     sent = 0
-    with connection, connection.clone() as other, letters(connection, handler, most) as found:
+    with connection, connection.clone() as other, letters(connection, handler, limit) as entries:
         publisher = Publisher(other)
-        for letter, message in found:
+        for letter, message in entries:
             if letter.event and event_id in (None, letter.event.get("id")):
                 publisher.publish([_again(handler, letter.event)])
                 message.ack()
@@ -82,46 +82,46 @@ def resend(
 
 
 def send(connection: Connection, handler: str, events: Sequence[Event]) -> None:
-    """Send events to one handler alone."""
+    """Send events to a single handler."""
     with connection:
         Publisher(connection).publish([_again(handler, event) for event in events])
 
 
 def _again(handler: str, event: Event) -> tuple[str, str, bytes, dict[str, Any]]:
-    """By the exchange its own service may write to: the default one would let it speak to all."""
+    """Build a resend via the service's own exchange; it may not use the default exchange."""
     exchange = dead_exchange(handler.split(".", 1)[0]).name
     return exchange, handler, encode([event]), {"resent": True}
 
 
 @contextmanager
 def letters(
-    connection: Connection, handler: str, most: int
+    connection: Connection, handler: str, limit: int
 ) -> Iterator[Iterator[tuple[DeadLetter, Any]]]:
-    """Dead letters one by one with their messages; those not acknowledged go back on leaving.
+    """Yield dead letters with their messages. Unacknowledged ones are requeued on exit.
 
-    No more than there are now: one that is sent again and dies again is not met a second time.
+    Iteration stops at the initial queue length, so a resent event that fails again is not repeated.
     """
     channel = connection.channel()
     try:
-        there = channel.queue_declare(dead_letters_of(handler), passive=True).message_count
-        yield _each(connection, channel, handler, min(most, MOST_READ, int(there)))
+        queue_length = channel.queue_declare(dead_letters_of(handler), passive=True).message_count
+        yield _each(connection, channel, handler, min(limit, MOST_READ, int(queue_length)))
     finally:
         channel.close()
 
 
 def _each(
-    connection: Connection, channel: Any, handler: str, most: int
+    connection: Connection, channel: Any, handler: str, limit: int
 ) -> Iterator[tuple[DeadLetter, Any]]:
     publisher = None
-    for _ in range(most):
+    for _ in range(limit):
         raw = channel.basic_get(dead_letters_of(handler), no_ack=False)
         if raw is None:
             return
         message = channel.message_to_python(raw)
         letter = _letter(handler, message)
         yield letter, message
-        looks = (message.headers or {}).get("x-delivery-count", 0)
-        if looks >= _LOOKS and not message.acknowledged:
+        deliveries = (message.headers or {}).get("x-delivery-count", 0)
+        if deliveries >= _LOOKS and not message.acknowledged:
             publisher = publisher or Publisher(connection)
             publisher.publish([_buried(handler, message.body, letter.reason, letter.at)])
             message.ack()
@@ -136,5 +136,5 @@ def _letter(handler: str, message: Any) -> DeadLetter:
         body = body if isinstance(body, str) else bytes(body).decode("utf-8", "replace")
         event = None
     reason = headers.get("reason") or f"rejected by the broker: {headers.get('x-death')}"
-    found = event if isinstance(event, dict) else None
-    return DeadLetter(handler, reason, headers.get("at", ""), body, found)
+    parsed = event if isinstance(event, dict) else None
+    return DeadLetter(handler, reason, headers.get("at", ""), body, parsed)

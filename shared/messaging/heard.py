@@ -1,4 +1,4 @@
-"""Events as they are heard: held against their contract when they arrive."""
+"""Validate incoming events against their contracts."""
 
 from dataclasses import dataclass
 
@@ -8,12 +8,12 @@ from shared.contracts.envelope import Event
 
 @dataclass(frozen=True, slots=True)
 class Heard:
-    """``fault``: why it breaks its contract, or None."""
+    """A received event. ``fault`` is its validation error, or None if it is valid."""
 
     event: Event
     fault: str | None
 
 
 def hear(name: str, event: Event) -> Heard:
-    """An event as the handler ``name`` gets it."""
+    """Validate an event for the handler ``name``."""
     return Heard(event, fault_of(name, event))

@@ -1,16 +1,16 @@
-"""How a message was settled: one word each."""
+"""The possible outcomes of processing an event."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
 class Done:
-    """What the event asks for has happened, now or at an earlier delivery."""
+    """The event was processed, now or on an earlier delivery."""
 
 
 @dataclass(frozen=True, slots=True)
 class Poison:
-    """The event can never be taken; it goes to the dead letters with this reason."""
+    """The event can never be processed and goes to the dead-letter queue with this reason."""
 
     reason: str
 
@@ -19,4 +19,4 @@ Outcome = Done | Poison
 
 
 class Hold(Exception):
-    """Raised when the trouble is not the events' fault: the batch waits and is tried again."""
+    """Raised on a transient failure, so that the whole batch is retried after a delay."""

@@ -1,4 +1,4 @@
-"""Publish and know it arrived: many messages on the way at once, each confirmed by the broker."""
+"""Publish messages to RabbitMQ with pipelined publisher confirms."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -16,14 +16,13 @@ class NotConfirmed(Exception):
 
 
 class Unroutable(NotConfirmed):
-    """Raised when no queue takes a message: the topology is not declared."""
+    """Raised when a message matches no queue, because the topology has not been declared."""
 
 
 class Publisher:
-    """One connection's confirmed channel. Not to be shared between threads.
+    """A channel in confirm mode. Not thread-safe.
 
-    ``publish`` puts all messages on the wire, then waits for their confirms: one wait for the
-    whole lot instead of one each.
+    ``publish`` sends all messages first and then waits once for all their confirms.
     """
 
     def __init__(self, connection: Connection) -> None:
@@ -83,5 +82,5 @@ def _message(body: bytes, headers: dict[str, Any]) -> Message:
 
 
 def encode(events: Sequence[Event]) -> bytes:
-    """The body of a message with events of one type."""
+    """Serialise and compress events of one type into a message body."""
     return packed(written(events))

@@ -1,7 +1,7 @@
-"""Exchanges, queues and bindings, made from the catalogue and declared before anything publishes.
+"""Exchanges, queues and bindings, derived from the catalogue and declared before publishing.
 
-Each handler has a quorum queue of its name and a quorum queue ``.dead`` behind it. A queue that
-is full refuses (the outbox waits), nothing is dropped.
+Each handler has a quorum queue with its name and a ``.dead`` quorum queue. A full queue rejects new
+messages, which stay in the outbox, so nothing is lost.
 """
 
 from typing import Any
@@ -15,28 +15,28 @@ LONGEST_QUEUE_MESSAGES = 1_000_000
 
 
 def exchange(service: str) -> Exchange:
-    """The topic exchange ``service`` publishes to; the routing key is the event's type."""
+    """Return the topic exchange ``service`` publishes to. The routing key is the event type."""
     return Exchange(f"{service}.events", type="topic", durable=True)
 
 
 def dead_exchange(service: str) -> Exchange:
-    """Where ``service`` buries. The default exchange would let it speak to any queue."""
+    """Return the service's dead-letter exchange. The default one would reach every queue."""
     return Exchange(f"{service}.dead", type="direct", durable=True)
 
 
 def queue_of(handler: str) -> Queue:
-    """The queue of one handler with all its bindings."""
+    """Return the handler's queue with all its bindings."""
     bindings = [
         binding(exchange(exchange_of(kind.type).split(".")[0]), routing_key=kind.type)
         for kind in HEARS[handler]
     ]
-    # By this one its service sends dead letters to it again.
+    # This binding lets the service resend dead letters to the handler.
     bindings.append(binding(dead_exchange(handler.split(".", 1)[0]), routing_key=handler))
     return Queue(handler, bindings=bindings, queue_arguments=_work_arguments(handler))
 
 
 def dead_queue_of(handler: str) -> Queue:
-    """The queue that keeps the handler's dead letters until somebody decides."""
+    """Return the handler's dead-letter queue."""
     name = dead_letters_of(handler)
     bound = binding(dead_exchange(handler.split(".", 1)[0]), routing_key=name)
     return Queue(name, bindings=[bound], queue_arguments={"x-queue-type": "quorum"})
@@ -54,9 +54,9 @@ def _work_arguments(handler: str) -> dict[str, Any]:
 
 
 def declare(connection: Connection) -> list[str]:
-    """Declare all exchanges, queues and bindings; returns the handlers' names. Repeatable.
+    """Declare all exchanges, queues and bindings, and return the handler names. Idempotent.
 
-    Raises amqp.PreconditionFailed when a queue stands there with other arguments.
+    Raises amqp.PreconditionFailed if a queue already exists with different arguments.
     """
     channel: StdChannel = connection.channel()
     try:

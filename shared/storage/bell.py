@@ -1,6 +1,6 @@
-"""A bell for those who wait for work: it rings when a service's records are written, by whomever.
+"""Wake idle workers on any write to the service's database, using a MongoDB change stream.
 
-It only wakes: what there is to do stands in the records themselves.
+The stream is only a signal; workers read the actual work from the collections.
 """
 
 from collections.abc import Callable, Iterator
@@ -10,7 +10,7 @@ from shared.storage import kernel, leases, outbox
 from shared.storage.mongo import Db, Document
 
 _WAIT_MILLISECONDS = 20_000
-# What workers write while there is nothing to do, or when it is done.
+# The workers' own bookkeeping, which must not wake them.
 _SILENT = [leases.COLLECTION, kernel.BEATS, kernel.SEEN, outbox.HISTORY]
 _HEARD: list[Document] = [
     {"$match": {"ns.coll": {"$nin": _SILENT}}},
@@ -20,7 +20,10 @@ _HEARD: list[Document] = [
 
 @contextmanager
 def hung(database: Db) -> Iterator[Callable[[], bool]]:
-    """Yields "did it ring?", which waits twenty seconds for it. It hears what is written from now
-    on: look once into the records before you rely on it. It rings for ever when it is broken."""
+    """Yield a function that waits up to 20 seconds and returns whether a write occurred.
+
+    Only later writes are seen, so check for pending work once after entering. If the stream has
+    closed, the function always returns True.
+    """
     with database.watch(_HEARD, max_await_time_ms=_WAIT_MILLISECONDS) as changes:
         yield lambda: changes.try_next() is not None or not changes.alive

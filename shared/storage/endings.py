@@ -1,10 +1,10 @@
-"""The collection ``endings``: access tokens that are over before their time.
+"""Store access token revocations in the collection ``endings``.
 
-_id       whose: the id of a volunteer, or of one session of hers
-before    those made before this moment hold no more
-until     when the last of them would be over anyway
-gone_at   the same by the clock of the machine: then MongoDB forgets it
-command   the name of the command that ended them, where it had one: its repeat is still answered
+_id       a volunteer id or a session id
+before    tokens issued before this time are revoked
+until     when the last revoked token expires
+gone_at   the same by the system clock, for the TTL index
+command   id of the revoking command, if any; a revoked token may still retry that command
 """
 
 from collections.abc import Iterable
@@ -26,21 +26,24 @@ INDEXES = [
 
 
 def keep(
-    database: Db, ended: Iterable[dict[str, Any]], session: ClientSession | None = None
+    database: Db, events: Iterable[dict[str, Any]], session: ClientSession | None = None
 ) -> None:
-    """Keep what ``AccessEnded`` tells; in any order, any number of times."""
+    """Store the data of ``AccessEnded`` events. Idempotent and independent of order."""
     writes = []
-    for one in ended:
-        before, until = (datetime.fromisoformat(one[name]) for name in ("before", "until"))
+    for revocation in events:
+        before, until = (datetime.fromisoformat(revocation[name]) for name in ("before", "until"))
         latest = {"before": before, "until": until, "gone_at": system_clock() + (until - before)}
-        whose = one["session_id"] or one["volunteer_id"]
+        subject_id = revocation["session_id"] or revocation["volunteer_id"]
         change = {"$max": latest, "$set": {"command": command_key.get()}}
-        writes.append(UpdateOne({"_id": whose}, change, upsert=True))
+        writes.append(UpdateOne({"_id": subject_id}, change, upsert=True))
     if writes:
         database[COLLECTION].bulk_write(writes, session=session)
 
 
 def at_work(database: Db, now: datetime) -> dict[str, tuple[float, str]]:
-    """Whose tokens are over: those made before when (seconds since 1970), and by which command."""
-    found = database[COLLECTION].find({"until": {"$gt": now}}, {"before": 1, "command": 1})
-    return {one["_id"]: (one["before"].timestamp(), one["command"]) for one in found}
+    """Return active revocations as {volunteer or session id: (Unix cut-off time, command id)}."""
+    rows = database[COLLECTION].find({"until": {"$gt": now}}, {"before": 1, "command": 1})
+    return {
+        revocation["_id"]: (revocation["before"].timestamp(), revocation["command"])
+        for revocation in rows
+    }

@@ -1,14 +1,14 @@
-"""Whose fault an error is: only what is known to lie in the data is laid to it.
+"""Classify MongoDB errors as permanent data errors or transient failures.
 
-All else (a server that is away, busy, full or under repair, and errors that a later release will
-invent) goes by itself or by an operator's hand, and the same work then succeeds.
+Only known error codes count as data errors. Anything else (an unreachable, busy or full server, or
+an unknown code) is assumed to succeed on a later retry.
 """
 
 from pymongo.errors import BulkWriteError, OperationFailure
 
 DUPLICATE = 11000
-# As MongoDB's error_codes.yml names them. BadValue (2) is missing on purpose: it is also said of an
-# index that is not there yet.
+# Names are from MongoDB's error_codes.yml. BadValue (2) is left out deliberately: it is also
+# reported for an index that does not exist yet.
 _OF_THE_DATA = {
     14,  # TypeMismatch
     15,  # Overflow
@@ -32,9 +32,9 @@ _OF_THE_DATA = {
 }
 
 
-def is_of_the_data(trouble: Exception) -> bool:
-    """Whether MongoDB refused what was written, and will refuse it each time."""
-    if isinstance(trouble, BulkWriteError):  # its own code says nothing; those inside do
-        inside = {one["code"] for one in trouble.details["writeErrors"]}
-        return not trouble.details["writeConcernErrors"] and inside <= _OF_THE_DATA
-    return isinstance(trouble, OperationFailure) and trouble.code in _OF_THE_DATA
+def is_of_the_data(error: Exception) -> bool:
+    """Return whether MongoDB rejected the data itself, so that a retry would fail too."""
+    if isinstance(error, BulkWriteError):  # only the nested error codes are meaningful
+        codes = {detail["code"] for detail in error.details["writeErrors"]}
+        return not error.details["writeConcernErrors"] and codes <= _OF_THE_DATA
+    return isinstance(error, OperationFailure) and error.code in _OF_THE_DATA

@@ -1,12 +1,13 @@
-"""The format of a service's data: its number, and the steps that lead there from earlier ones.
+"""Database format versions and the migrations between them.
 
 The collection ``format`` has one record, which only ``migrate`` writes:
 
 _id       "data"
-version   the format all data has; the first release wrote none: its data has FIRST
-towards   the format a migration is on its way to, otherwise the same: meanwhile nobody serves
+version   the current format; data of the first release has no record and counts as FIRST
+towards   the target of a running migration, otherwise equal to version
 
-and one with the _id "restore" while a backup is read in: then nobody serves either.
+A record with the _id "restore" exists while a backup is being restored. Services do not serve
+requests during a migration or a restore.
 """
 
 import time
@@ -26,7 +27,7 @@ from shared.storage.mongo import Db, Document
 COLLECTION = "format"
 FIRST = 1
 Progress = Callable[[int, int], None]
-"""Hears how many of how many are done."""
+"""A progress callback that takes (done, total)."""
 Tell = Callable[[str], None]
 
 _ID = "data"
@@ -36,15 +37,15 @@ _BATCH = 1_000
 
 
 class Unfit(Exception):
-    """Raised when data and program do not go together; says in one line what to do."""
+    """Raised when the data is incompatible with this release. The message says what to do."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """From the format before to ``version``; ``says`` tells the operator what it does.
+    """A migration from the previous format to ``version``. ``says`` describes it to the operator.
 
-    ``work`` may be cut off at any moment and then runs again from its beginning: it leaves as it
-    is what it has done already. ``rewrite`` does that for documents.
+    ``work`` must be idempotent, because it restarts from the beginning after an interruption.
+    ``rewrite`` provides this for document updates.
     """
 
     version: int
@@ -54,7 +55,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Format:
-    """What a release makes of one service's database."""
+    """The indexes and migrations that a release defines for one service's database."""
 
     indexes: Indexes
     steps: Sequence[Step] = field(default=())
@@ -74,83 +75,84 @@ def rewrite(
     change: Callable[[Document], Any],
     progress: Progress,
 ) -> None:
-    """Update each document that matches ``old`` by what ``change`` makes of it.
+    """Apply the update returned by ``change`` to each document that matches ``old``.
 
-    Afterwards it must match no more: that is how a repeat goes on where it was cut off.
+    An updated document must no longer match, which lets an interrupted run resume.
     """
     total, done = rows.count_documents(old), 0
-    found = rows.find(old, batch_size=_BATCH)
-    while batch := list(islice(found, _BATCH)):
-        rows.bulk_write([UpdateOne({"_id": one["_id"]}, change(one)) for one in batch])
+    cursor = rows.find(old, batch_size=_BATCH)
+    while batch := list(islice(cursor, _BATCH)):
+        rows.bulk_write([UpdateOne({"_id": row["_id"]}, change(row)) for row in batch])
         done += len(batch)
         progress(done, total)
     if rows.find_one(old):
-        raise ValueError(f"{rows.name}: what was changed still matches {old}")
+        raise ValueError(f"{rows.name}: an updated document still matches {old}")
 
 
-def fault(database: Db, wanted: Format) -> str | None:
-    """Why a program that knows ``wanted`` may not work on this data now; None: it may."""
+def fault(database: Db, target: Format) -> str | None:
+    """Return why this release cannot use the database now, or None if it can."""
     version, towards, restoring = _read(database)
-    if hopeless := _hopeless(database, towards, restoring, wanted):
-        return hopeless
+    if blocker := _hopeless(database, towards, restoring, target):
+        return blocker
     if version < towards:
-        return f"{database.name} is on its way to format {towards}: wait for `kindhours migrate`"
-    if version < wanted.version:
         return (
-            f"{database.name} has format {version}, this release needs {wanted.version}: "
-            "type `kindhours migrate`"
+            f"{database.name} is being migrated to format {towards}: wait for `kindhours migrate`"
+        )
+    if version < target.version:
+        return (
+            f"{database.name} has format {version}, this release needs {target.version}: "
+            "run `kindhours migrate`"
         )
     return None
 
 
-def plan(database: Db, wanted: Format) -> list[str]:
-    """The steps that ``migrate`` would take now. Raises Unfit where it would."""
+def plan(database: Db, target: Format) -> list[str]:
+    """Describe the pending migrations. Raises Unfit if migration is impossible."""
     version, towards, restoring = _read(database)
-    if hopeless := _hopeless(database, towards, restoring, wanted):
-        raise Unfit(hopeless)
-    return [_said(step) for step in _due(version, wanted)]
+    if blocker := _hopeless(database, towards, restoring, target):
+        raise Unfit(blocker)
+    return [_said(step) for step in _due(version, target)]
 
 
 def migrate(
     database: Db,
-    wanted: Format,
+    target: Format,
     *,
     expiries: bool = True,
     tell: Tell = lambda _: None,
     progress: Progress = lambda _, __: None,
 ) -> list[str]:
-    """Bring data and indexes to ``wanted``, from wherever they are. Repeatable.
+    """Migrate the data and indexes, and return the index changes. Idempotent.
 
-    ``tell`` hears of each step before it begins; returns what changed of the indexes; for
-    ``expiries`` see ``follow``. Raises Unfit when a newer release has been here, or an earlier one
-    is still at work.
+    ``tell`` is called before each migration. With ``expiries=False`` existing indexes keep their
+    TTL. Raises Unfit if the data is from a newer release or an earlier release is still running.
     """
     version, towards, restoring = _read(database)
-    if hopeless := _hopeless(database, towards, restoring, wanted):
-        raise Unfit(hopeless)
-    if 0 < version < wanted.version:
+    if blocker := _hopeless(database, towards, restoring, target):
+        raise Unfit(blocker)
+    if 0 < version < target.version:
         with leases.held(database, COLLECTION, new_id(), _LEASE_SECONDS):
-            _go(database, wanted, tell, progress)
+            _go(database, target, tell, progress)
     else:
-        _write(database, wanted.version, wanted.version)
-    return follow(database, wanted.indexes, expiries=expiries)
+        _write(database, target.version, target.version)
+    return follow(database, target.indexes, expiries=expiries)
 
 
-def _go(database: Db, wanted: Format, tell: Tell, progress: Progress) -> None:
-    version, _, _ = _read(database)  # again: somebody else may have been at it
-    if due := _due(version, wanted):
-        _write(database, version, wanted.version)
+def _go(database: Db, target: Format, tell: Tell, progress: Progress) -> None:
+    version, _, _ = _read(database)  # another process may have migrated meanwhile
+    if pending := _due(version, target):
+        _write(database, version, target.version)
         _wait_for_the_others(database, version, tell)
-    for step in due:
+    for step in pending:
         tell(_said(step))
         step.work(database, progress)
-        _write(database, step.version, wanted.version)
-    _write(database, wanted.version, wanted.version)
+        _write(database, step.version, target.version)
+    _write(database, target.version, target.version)
 
 
-def _due(version: int, wanted: Format) -> Sequence[Step]:
-    """The steps that data of this version needs; a new database needs none."""
-    return wanted.steps[version - FIRST :] if version else ()
+def _due(version: int, target: Format) -> Sequence[Step]:
+    """Return the migrations that this version needs. A new database needs none."""
+    return target.steps[version - FIRST :] if version else ()
 
 
 def _said(step: Step) -> str:
@@ -158,24 +160,26 @@ def _said(step: Step) -> str:
 
 
 def _wait_for_the_others(database: Db, version: int, tell: Tell) -> None:
-    """Until no worker of this service beats. They see for themselves that they have to end, but
-    for those of the first release."""
+    """Wait until the service's workers have stopped. Raises Unfit on timeout.
+
+    Workers stop by themselves when a migration starts, except those of the first release.
+    """
     deadline = time.monotonic() + _PATIENCE_SECONDS
     if kernel.beats(database):
-        tell("waiting for the earlier release to end")
-    while found := kernel.beats(database):
+        tell("waiting for the earlier release to stop")
+    while workers := kernel.beats(database):
         if time.monotonic() > deadline:
             _write(database, version, version)
-            raise Unfit(f"{found[0]['_id']} of the earlier release is at work: end that first")
+            raise Unfit(f"{workers[0]['_id']} of the earlier release is running: stop it first")
         time.sleep(0.5)
 
 
 def _read(database: Db) -> tuple[int, int, bool]:
-    """``version`` and ``towards``, 0 where nothing is stored yet; whether a backup is read in."""
-    records = {one["_id"]: one for one in database[COLLECTION].find()}
+    """Return (version, target version, restore in progress). An empty database has version 0."""
+    records = {row["_id"]: row for row in database[COLLECTION].find()}
     restoring = "restore" in records
-    if found := records.get(_ID):
-        return found["version"], found["towards"], restoring
+    if record := records.get(_ID):
+        return record["version"], record["towards"], restoring
     first = FIRST if database.list_collection_names() else 0
     return first, first, restoring
 
@@ -185,13 +189,13 @@ def _write(database: Db, version: int, towards: int) -> None:
     database[COLLECTION].update_one({"_id": _ID}, {"$set": changes}, upsert=True)
 
 
-def _hopeless(database: Db, towards: int, restoring: bool, wanted: Format) -> str | None:
-    """Why no migration helps; None: one does, or there is no need."""
-    if towards > wanted.version:
+def _hopeless(database: Db, towards: int, restoring: bool, target: Format) -> str | None:
+    """Return why migration is impossible, or None."""
+    if towards > target.version:
         return (
-            f"{database.name} has format {towards}, made by a newer release; this one knows "
-            f"{wanted.version}: start the newer one, or restore the backup made before it"
+            f"{database.name} has format {towards}, made by a newer release; this one supports "
+            f"{target.version}: start the newer one, or restore the backup made before it"
         )
     if restoring:
-        return f"{database.name} is half restored: wait for `kindhours restore`, or type it again"
+        return f"{database.name} is partly restored: wait for `kindhours restore`, or run it again"
     return None

@@ -1,4 +1,4 @@
-"""The kernel's own collections in each service's database, and their indexes."""
+"""Worker heartbeats, leader election and the infrastructure collections every service has."""
 
 from datetime import timedelta
 from typing import Any
@@ -16,8 +16,8 @@ SEEN = "bus_seen"
 KEEP_ANSWERS_SECONDS = 24 * 3600
 _STALE = timedelta(seconds=15)
 
-# First answers go after a day. The history is kept; it has no index but
-# its ids, which grow with time: filling a queue again is rare, writing is not.
+# Stored idempotent responses expire after a day. The outbox history never expires and is indexed
+# only by its time-ordered ids, because replays are rare and writes are frequent.
 INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
     endings.COLLECTION: endings.INDEXES,
@@ -26,27 +26,31 @@ INDEXES: Indexes = {
 
 
 def beat(database: Db, owner: str, state: dict[str, Any]) -> None:
-    """A worker says that it lives; ``state`` has ``broker`` (bool), ``stopped`` and ``held``
-    (names of handlers). It waits for no disk: the next beat says the same."""
+    """Record a worker's heartbeat. The write need not be durable, as the next one replaces it.
+
+    ``state`` holds ``broker`` (connected or not) and the ``stopped`` and ``held`` handler names.
+    """
     rows, now = database.get_collection(BEATS, write_concern=WriteConcern(1)), system_clock()
     change = {"$set": {"at": now, **state}, "$setOnInsert": {"since": now}}
     rows.update_one({"_id": owner}, change, upsert=True)
 
 
 def leads(database: Db, owner: str) -> bool:
-    """Whether ``owner`` is the worker that publishes and does the jobs: of those that live, the one
-    that came first. For moments two may think so."""
-    living = beats(database)
-    first = min(living, key=lambda one: (one.get("since", one["at"]), one["_id"]), default=None)
-    return first is None or bool(first["_id"] == owner)
+    """Return whether ``owner`` is the oldest live worker, which runs the relay and the jobs.
+
+    Two workers may briefly both be leader.
+    """
+    workers = beats(database)
+    oldest = min(workers, key=lambda row: (row.get("since", row["at"]), row["_id"]), default=None)
+    return oldest is None or bool(oldest["_id"] == owner)
 
 
 def rest(database: Db, owner: str) -> None:
-    """A worker says that it ends."""
+    """Delete the heartbeat of a worker that has stopped."""
     database[BEATS].delete_one({"_id": owner})
 
 
 def beats(database: Db) -> list[Document]:
-    """The workers that beat within the last 15 seconds; none that another clock has dated."""
+    """Return the heartbeats within 15 seconds of now, ignoring any dated further ahead."""
     now = system_clock()
     return list(database[BEATS].find({"at": {"$gte": now - _STALE, "$lte": now + _STALE}}))

@@ -1,4 +1,4 @@
-"""A lease: which of several replicas does a thing now. It runs out by itself."""
+"""Leases: expiring locks in MongoDB that let one process at a time perform a task."""
 
 import threading
 import time
@@ -15,7 +15,7 @@ COLLECTION = "leases"
 
 
 def hold(database: Db, name: str, owner: str, seconds: float) -> bool:
-    """Take or renew the lease ``name`` for ``seconds``; False while another owner has it."""
+    """Acquire or renew the lease for ``seconds``. Return False if another owner holds it."""
     now = system_clock()
     try:
         database[COLLECTION].update_one(
@@ -29,12 +29,12 @@ def hold(database: Db, name: str, owner: str, seconds: float) -> bool:
 
 
 def release(database: Db, name: str, owner: str) -> None:
-    """Give a lease back before it runs out."""
+    """Release a lease before it expires."""
     database[COLLECTION].delete_one({"_id": name, "owner": owner})
 
 
 def release_all(database: Db, owner: str) -> None:
-    """Give back whatever ``owner`` holds, so that nobody waits for who has ended."""
+    """Release all the leases of ``owner``, so that others need not wait for them to expire."""
     database[COLLECTION].delete_many({"owner": owner})
 
 

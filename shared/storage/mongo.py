@@ -1,4 +1,4 @@
-"""MongoDB: one way to connect, one way to run a transaction."""
+"""Connect to MongoDB and run transactions with retries."""
 
 import random
 import time
@@ -19,29 +19,30 @@ Db = Database[Document]
 Found = TypeVar("Found")
 
 PATIENCE_SECONDS = 8.0
-# TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: the same again would end
-# the same.
+# TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
 _TOO_MUCH_AT_ONCE = {290, 388}
 _LONGEST_PAUSE_SECONDS = 0.1
 
-# Who waits for an answer is woken so often to see whether the driver gave it up. Twice a second, as
-# the driver would have it, is a third of what a worker takes while there is nothing to do.
+# How often a blocked read wakes to check for cancellation. The driver's default of 0.5 seconds
+# accounts for a third of an idle worker's CPU time.
 network_layer._POLL_TIMEOUT = 5.0
 
 
 class Busy(TooMany):
-    """Raised when ours found no turn in time: many write the same record, or it was too much for
-    one transaction on this machine. Who can do half of it, does."""
+    """Raised when a transaction times out under contention or is too large for this machine.
 
-    zh = "现在人太多了，请稍后再试。"
-    en = "Very many people are doing this right now. Please try again in a moment."
+    Callers that process batches can retry with half the batch.
+    """
+
+    zh = "当前访问人数较多，请稍后再试。"
+    en = "The system is busy. Please try again in a moment."
 
 
 def connect(settings: Settings) -> Db:
-    """The service's database: UTC, a server that is away is known in 5 s.
+    """Return the service's database, with UTC datetimes and a 5-second connection timeout.
 
-    Writes wait for the majority, and reads show what it has: what is read here is told to others
-    (events, mails, pages, lists), and a failover must not take it back afterwards.
+    Reads and writes use majority concern, so a failover cannot roll back data that has already
+    appeared in events, emails or pages.
     """
     client: MongoClient[Document] = MongoClient(
         settings.mongo_uri,
@@ -51,7 +52,7 @@ def connect(settings: Settings) -> Db:
         serverSelectionTimeoutMS=5000,
         connectTimeoutMS=5000,
         socketTimeoutMS=30000,
-        # To be told of changes at once, two more threads would wake twice a second in each process.
+        # Streaming mode would add two threads per process that wake twice a second.
         serverMonitoringMode="poll",
         appname=settings.service,
         connect=False,
@@ -62,26 +63,26 @@ def connect(settings: Settings) -> Db:
 def transaction(
     database: Db, work: Callable[[ClientSession], Found], *, patience: float = PATIENCE_SECONDS
 ) -> Found:
-    """Run ``work`` with a session, all its writes or none; again when another was quicker.
+    """Run ``work`` in a transaction, retrying on transient errors such as write conflicts.
 
-    ``work`` may run several times. Raises Busy when ``patience`` (seconds) is used up, and the
-    refusals of ``work`` as they are.
+    ``work`` may run several times, and its exceptions propagate. Raises Busy after ``patience``
+    seconds of conflicts.
     """
-    until = time.monotonic() + patience
+    deadline = time.monotonic() + patience
     pause = 0.002
     with database.client.start_session() as session:
         while True:
             try:
                 return _once(session, work)
-            except (OperationFailure, ConnectionFailure) as trouble:
-                code = trouble.code if isinstance(trouble, OperationFailure) else None
+            except (OperationFailure, ConnectionFailure) as error:
+                code = error.code if isinstance(error, OperationFailure) else None
                 if code in _TOO_MUCH_AT_ONCE:
-                    raise Busy(seconds=2) from trouble
-                if not trouble.has_error_label("TransientTransactionError"):
+                    raise Busy(seconds=2) from error
+                if not error.has_error_label("TransientTransactionError"):
                     raise
-                if time.monotonic() >= until:
-                    if isinstance(trouble, OperationFailure):
-                        raise Busy(seconds=2) from trouble
+                if time.monotonic() >= deadline:
+                    if isinstance(error, OperationFailure):
+                        raise Busy(seconds=2) from error
                     raise
             time.sleep(random.uniform(0, pause))
             pause = min(pause * 2, _LONGEST_PAUSE_SECONDS)
@@ -94,24 +95,24 @@ def _once(session: ClientSession, work: Callable[[ClientSession], Found]) -> Fou
         read_preference=ReadPreference.PRIMARY,
     )
     try:
-        found = work(session)
+        result = work(session)
     except BaseException:
         if session.in_transaction:
             session.abort_transaction()
         raise
     _commit(session)
-    return found
+    return result
 
 
 def _commit(session: ClientSession) -> None:
-    """Commit; when the answer was lost, ask again: committing twice is harmless."""
+    """Commit, retrying if the result is unknown. Committing twice is safe."""
     for _ in range(5):
         try:
             session.commit_transaction()
             return
-        except (OperationFailure, ConnectionFailure) as trouble:
-            if not trouble.has_error_label("UnknownTransactionCommitResult"):
+        except (OperationFailure, ConnectionFailure) as error:
+            if not error.has_error_label("UnknownTransactionCommitResult"):
                 raise
-            unknown = trouble
+            last_error = error
             time.sleep(0.2)
-    raise unknown
+    raise last_error

@@ -1,7 +1,6 @@
-"""How names and titles are found as people write them: one way for every search.
+"""Search for names and titles, ignoring accents, case, spaces and punctuation.
 
-Accents, capitals, blanks and the signs between letters do not count: núñez is nunez, 王 芳 is 王芳,
-and any dot, hyphen or apostrophe will do, or none.
+For example, núñez matches nunez, and 王 芳 matches 王芳.
 """
 
 import re
@@ -17,33 +16,33 @@ _WITH_ACCENTS = (range(0xC0, 0x250), range(0x1E00, 0x1F00), range(0xFF10, 0xFF5B
 
 
 def letters(text: str) -> str:
-    """What counts of a name or title: its letters and digits, small and without accents."""
-    bare = unicodedata.normalize("NFKD", text.casefold())
-    return "".join(sign for sign in bare if unicodedata.category(sign)[0] in "LN")
+    """Reduce text to its letters and digits, in lower case and without accents."""
+    decomposed = unicodedata.normalize("NFKD", text.casefold())
+    return "".join(char for char in decomposed if unicodedata.category(char)[0] in "LN")
 
 
 def written(text: str) -> dict[str, str]:
-    """MongoDB's condition for a stored text that has ``text`` in it, however either is written.
+    """Build a MongoDB condition for values that contain ``text`` in any spelling variant.
 
-    Where there are only signs, they are looked for as they are.
+    Text with no letters or digits is matched literally.
     """
-    if not (found := letters(text)):
+    if not (key := letters(text)):
         return {"$regex": re.escape(text)}
-    twice = _BETWEEN.join([_any_form("s")] * 2)
-    pattern = _BETWEEN.join(map(_any_form, found)).replace(twice, f"(?:{twice}|ß)")
+    double_s = _BETWEEN.join([_any_form("s")] * 2)
+    pattern = _BETWEEN.join(map(_any_form, key)).replace(double_s, f"(?:{double_s}|ß)")
     return {"$regex": pattern, "$options": "i"}
 
 
 def _any_form(letter: str) -> str:
-    more = _forms().get(letter)
-    return f"[{letter}{more}]" if more else re.escape(letter)
+    variants = _forms().get(letter)
+    return f"[{letter}{variants}]" if variants else re.escape(letter)
 
 
 @cache
 def _forms() -> Mapping[str, str]:
-    """By letter or digit, its other forms."""
-    found: dict[str, str] = defaultdict(str)
-    for sign in map(chr, chain(*_WITH_ACCENTS)):
-        if sign == sign.lower() and len(plain := letters(sign)) == 1 and plain != sign:
-            found[plain] += sign
-    return found
+    """Map each letter and digit to its accented and full-width variants."""
+    variants: dict[str, str] = defaultdict(str)
+    for char in map(chr, chain(*_WITH_ACCENTS)):
+        if char == char.lower() and len(base := letters(char)) == 1 and base != char:
+            variants[base] += char
+    return variants

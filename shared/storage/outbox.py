@@ -1,15 +1,14 @@
-"""The outbox: a record carries its own unpublished events, written in the same write.
+"""The transactional outbox: each document embeds its unpublished events, saved in the same write.
 
-The field ``outbox`` of a record holds facts until the relay has published them:
+A document's ``outbox`` field holds entries until the relay has published them:
 
     id      str, the id of its first event
     type    str, the type of all its events
-    count   int, how many: what is written at once may share a fact
-    body    one event as JSON text; several as they travel (contracts/envelope.py): packed
+    count   int, the number of events; events written together may share an entry
+    body    one event as JSON text, or several as a compressed batch (contracts/envelope.py)
 
-Then they stand as the messages they travelled in, in the collection ``outbox_history`` and nowhere
-else: _id, type, count, body. The field is no state: views leave it out. Whoever needs
-the past (a new service, a lost queue) reads the history.
+Views omit this field. Published messages move to the collection ``outbox_history`` (_id, type,
+count, body), from which events are replayed for a new service or a lost queue.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -41,7 +40,7 @@ _DUPLICATE = 11000
 
 
 def fact(contract: type[Contract], subject: str, data: Mapping[str, Any], *, at: datetime) -> Fact:
-    """An event of this contract about the record ``subject``, sealed for its outbox."""
+    """Build an outbox entry with one validated event about the record ``subject``."""
     event = new_event(
         CONTRACTS[contract.type],
         subject,
@@ -54,14 +53,14 @@ def fact(contract: type[Contract], subject: str, data: Mapping[str, Any], *, at:
 
 
 def seal(events: Iterable[Event]) -> list[Fact]:
-    """Events as few facts: each has up to EVENTS_A_MESSAGE of one type, in their order."""
+    """Group events into outbox entries by type, in order, up to one message's worth each."""
     by_type: dict[str, list[Event]] = {}
     for event in events:
         by_type.setdefault(event["type"], []).append(event)
     return [
-        _seal(same[start : start + EVENTS_A_MESSAGE])
-        for same in by_type.values()
-        for start in range(0, len(same), EVENTS_A_MESSAGE)
+        _seal(group[start : start + EVENTS_A_MESSAGE])
+        for group in by_type.values()
+        for start in range(0, len(group), EVENTS_A_MESSAGE)
     ]
 
 
@@ -71,14 +70,14 @@ def _seal(events: Sequence[Event]) -> Fact:
     return {"id": events[0]["id"], "type": events[0]["type"], "count": len(events), "body": body}
 
 
-def unseal(facts: Iterable[Fact]) -> list[Event]:
-    """The events of facts, in their order."""
-    batches = (one["body"] if one["count"] > 1 else f"[{one['body']}]" for one in facts)
+def unseal(entries: Iterable[Fact]) -> list[Event]:
+    """Return the events in these outbox entries, in order."""
+    batches = (entry["body"] if entry["count"] > 1 else f"[{entry['body']}]" for entry in entries)
     return [event for batch in batches for event in read(batch)]
 
 
 def outbox_index() -> IndexModel:
-    """The index the relay reads by; only records with unpublished facts stand in it."""
+    """Return the relay's partial index, which covers only records with unpublished events."""
     return IndexModel(
         [(f"{FIELD}.id", ASCENDING)],
         name="outbox",
@@ -86,72 +85,75 @@ def outbox_index() -> IndexModel:
     )
 
 
-def pending(database: Db, collection: str, most: int) -> list[Document]:
-    """Up to ``most`` records with unpublished facts, the oldest first: {_id, outbox}."""
+def pending(database: Db, collection: str, limit: int) -> list[Document]:
+    """Return a batch of records with unpublished events, oldest first, as {_id, outbox}."""
     unpublished = {f"{FIELD}.id": {"$exists": True}}
     rows = database[collection]
-    return list(rows.find(unpublished, {FIELD: 1}, limit=most, batch_size=most + 1, hint=FIELD))
+    return list(rows.find(unpublished, {FIELD: 1}, limit=limit, batch_size=limit + 1, hint=FIELD))
 
 
 def messages(records: Iterable[Document]) -> list[Message]:
-    """The facts of records as messages: one of several events is a message, single events are put
-    together up to EVENTS_A_MESSAGE of a type. A message of the same facts has the same id."""
+    """Convert the records' outbox entries to messages, with deterministic ids.
+
+    An entry with several events is one message. Single events are batched by type.
+    """
     single: dict[str, list[Fact]] = {}
-    found = []
-    for one in (one for record in records for one in record[FIELD]):
-        if one["count"] > 1:
-            found.append(_message([one], one["body"]))
+    result = []
+    for entry in (entry for record in records for entry in record[FIELD]):
+        if entry["count"] > 1:
+            result.append(_message([entry], entry["body"]))
         else:
-            single.setdefault(one["type"], []).append(one)
-    for facts in single.values():
-        for start in range(0, len(facts), EVENTS_A_MESSAGE):
-            some = facts[start : start + EVENTS_A_MESSAGE]
-            found.append(
-                _message(some, packed(f"[{','.join(one['body'] for one in some)}]".encode()))
+            single.setdefault(entry["type"], []).append(entry)
+    for entries in single.values():
+        for start in range(0, len(entries), EVENTS_A_MESSAGE):
+            batch = entries[start : start + EVENTS_A_MESSAGE]
+            result.append(
+                _message(batch, packed(f"[{','.join(entry['body'] for entry in batch)}]".encode()))
             )
-    return found
+    return result
 
 
-def _message(facts: Sequence[Fact], body: bytes) -> Message:
-    ids = [one["id"] for one in facts]
-    events = sum(one["count"] for one in facts)
+def _message(entries: Sequence[Fact], body: bytes) -> Message:
+    ids = [entry["id"] for entry in entries]
+    events = sum(entry["count"] for entry in entries)
     key = f"{ids[0]}-{id_from(*ids)}"
-    return {"_id": key, "type": facts[0]["type"], "count": events, "body": body}
+    return {"_id": key, "type": entries[0]["type"], "count": events, "body": body}
 
 
 def remember(database: Db, published: Sequence[Message]) -> None:
-    """Keep messages in the history; those already there stay as they are."""
+    """Add published messages to the history, ignoring duplicates."""
     try:
         database[HISTORY].insert_many(published, ordered=False)
-    except BulkWriteError as trouble:
-        if any(error["code"] != _DUPLICATE for error in trouble.details["writeErrors"]):
+    except BulkWriteError as failure:
+        if any(error["code"] != _DUPLICATE for error in failure.details["writeErrors"]):
             raise
 
 
 def clear(database: Db, collection: str, records: Sequence[Document]) -> None:
-    """Take facts that were published and remembered out of their records."""
-    facts = [one["id"] for record in records for one in record[FIELD]]
+    """Remove published and archived entries from their records."""
+    entry_ids = [entry["id"] for record in records for entry in record[FIELD]]
     database[collection].update_many(
         {"_id": {"$in": [record["_id"] for record in records]}},
-        {"$pull": {FIELD: {"id": {"$in": facts}}}},
+        {"$pull": {FIELD: {"id": {"$in": entry_ids}}}},
     )
 
 
 def kept(database: Db, types: Sequence[str], since: datetime | None = None) -> Iterator[Message]:
-    """All messages of these types ever published, or begun ``since`` then, as ids tell;
-    the oldest first. Some events may stand in two: a relay that was killed before the clearing
-    publishes again, in messages of another cut."""
-    wanted: Document = {"type": {"$in": list(types)}}
+    """Yield the archived messages of these types, oldest first, optionally from ``since``.
+
+    An event can appear in two messages if a relay crashed before clearing the outbox.
+    """
+    query: Document = {"type": {"$in": list(types)}}
     if since:
-        wanted["_id"] = {"$gte": f"{int(since.timestamp()):08x}"}
-    found = database[HISTORY].find(wanted, batch_size=100)
-    yield from found.sort("_id", ASCENDING)
+        query["_id"] = {"$gte": f"{int(since.timestamp()):08x}"}
+    cursor = database[HISTORY].find(query, batch_size=100)
+    yield from cursor.sort("_id", ASCENDING)
 
 
 def history(database: Db, types: Sequence[str]) -> Iterator[Event]:
-    """All events of these types ever published, each once, the oldest message first.
+    """Yield every published event of these types once, oldest message first.
 
-    Keeps the ids it has seen: about 100 MB a million.
+    Deduplication needs about 100 MB of memory per million events.
     """
     seen: set[str] = set()
     for message in kept(database, types):

@@ -1,8 +1,8 @@
-"""A command leaves its name in the record it writes, and so knows itself when it comes again.
+"""Detect retried commands by storing command ids in the records that they write.
 
-The first answer is kept after the write, in a record of its own (shared/web/idempotency.py). Where
-a process dies between the two, the repeat meets what it has done itself: it answers that record as
-it stands, and writes nothing. Without an ``Idempotency-Key`` there is no name, and no cost.
+The idempotent response is stored separately, after the write (shared/web/idempotency.py). If the
+process crashes in between, the retry finds its own id in the record and returns the record
+unchanged. Nothing is stored for requests without an ``Idempotency-Key``.
 """
 
 from collections.abc import Mapping
@@ -15,16 +15,18 @@ FIELD = "commands"
 
 
 def is_repeat(record: Mapping[str, Any]) -> bool:
-    """Whether the command in hand has written ``record`` before. Ask when its rights are checked,
-    and before the rules are."""
+    """Return whether the current command has already written ``record``.
+
+    Call this after permission checks and before business rules.
+    """
     return command_key.get() in record.get(FIELD, ())
 
 
 def marking() -> Document:
-    """What the write of a record adds to its ``$push``; the last eight commands are kept."""
+    """Return the ``$push`` clause that records the current command id, keeping the last eight."""
     return {FIELD: {"$each": [key], "$slice": -8}} if (key := command_key.get()) else {}
 
 
 def marked() -> Document:
-    """What a new record has beside its other fields."""
+    """Return the field that records the current command id in a new document."""
     return {FIELD: [key]} if (key := command_key.get()) else {}

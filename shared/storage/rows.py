@@ -1,7 +1,7 @@
-"""A collection of records that people write one by one; the latest are read first.
+"""A generic repository for timestamped records that are listed newest first.
 
-Each has _id, at (when it was written) and perhaps ``outbox`` and ``commands`` (repeats.py); the
-outbox is shown to no reader.
+Each record has ``_id``, ``at`` (its creation time) and optionally ``outbox`` and ``commands``.
+Reads omit the outbox.
 """
 
 from collections.abc import Sequence
@@ -22,15 +22,19 @@ _PLAIN = {FIELD: 0}
 
 
 def indexes_by(*fields: str, outbox: bool = False, **named: str) -> list[IndexModel]:
-    """An index by each of these fields, the latest first, and that of the relay. ``named``: those
-    that are not called after their field."""
+    """Return a newest-first index for each field, and optionally the outbox index.
+
+    ``named`` maps index names to fields where the two differ.
+    """
     names = {**dict(zip(fields, fields, strict=True)), **named}
-    found = [IndexModel([(one, ASCENDING), *LATEST], name=name) for name, one in names.items()]
-    return [*found, outbox_index()] if outbox else found
+    indexes = [
+        IndexModel([(field, ASCENDING), *LATEST], name=name) for name, field in names.items()
+    ]
+    return [*indexes, outbox_index()] if outbox else indexes
 
 
 def one_standing() -> IndexModel:
-    """Of those with the same ``standing`` there is one."""
+    """Return the unique index on ``standing``, the uniqueness key of active records."""
     return IndexModel(
         [("standing", ASCENDING)],
         name="standing",
@@ -40,7 +44,7 @@ def one_standing() -> IndexModel:
 
 
 class Rows:
-    """Each method is one round trip. ``missing`` is raised where there is no such record."""
+    """A repository for one collection. ``missing`` is the error raised for an unknown id."""
 
     def __init__(self, database: Db, name: str, missing: type[NotFound]) -> None:
         self._rows = database[name]
@@ -50,17 +54,19 @@ class Rows:
         return self._rows.find_one({"_id": key}, _PLAIN, session=session)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document:
-        if found := self.find(key, session):
-            return found
+        if record := self.find(key, session):
+            return record
         raise self._missing
 
     def standing(self, standing: str, session: ClientSession | None = None) -> Document | None:
-        """The one that stands under this name."""
+        """Find the active record with this uniqueness key."""
         return self._rows.find_one({"standing": standing}, _PLAIN, session=session)
 
     def add(self, row: Document, session: ClientSession | None = None) -> Document:
-        """Write it, or meet the one that is there. Within a transaction: raises DuplicateKeyError
-        then."""
+        """Insert and return the record, or return the existing one with its id.
+
+        Within a transaction, a duplicate raises DuplicateKeyError instead.
+        """
         try:
             self._rows.insert_one(row, session=session)
         except DuplicateKeyError:
@@ -73,13 +79,13 @@ class Rows:
         self._rows.insert_many(rows, session=session)
 
     def some(self, keys: Sequence[str], session: ClientSession | None = None) -> list[Document]:
-        """Those of these records that are there."""
+        """Return the existing records with these ids."""
         return list(self._rows.find({"_id": {"$in": list(keys)}}, _PLAIN, session=session))
 
     def save(
         self, key: str, writes: Document, session: ClientSession, *, only: Document | None = None
     ) -> Document | None:
-        """Write a step; the record as it is then, None where it is not as ``only`` asks."""
+        """Apply an update and return the new record, or None if it does not match ``only``."""
         query = {**(only or {}), "_id": key}
         return self._rows.find_one_and_update(
             query, writes, _PLAIN, return_document=True, session=session
@@ -89,19 +95,21 @@ class Rows:
         self,
         query: Document,
         after: tuple[datetime, str] | None,
-        most: int,
+        limit: int,
         session: ClientSession | None = None,
     ) -> list[Document]:
-        """The latest first; ``after``: the last record had before."""
+        """Return records newest first. ``after`` is the (at, _id) of the previous page's last."""
         if after:
             moment, key = after
             earlier = [{"at": {"$lt": moment}}, {"at": moment, "_id": {"$lt": key}}]
             query = {"$and": [query, {"$or": earlier}]}
-        return list(self._rows.find(query, _PLAIN, limit=most, session=session).sort(LATEST))
+        return list(self._rows.find(query, _PLAIN, limit=limit, session=session).sort(LATEST))
 
     def page(self, query: Document, cursor: str | None, limit: int) -> dict[str, Any]:
-        """{items, next_cursor}: the latest first. Raises CursorInvalid."""
-        found = self.latest(query, paging.moment_and_key(cursor), limit + 1)
-        items = found[:limit]
-        further = paging.encode([items[-1]["at"], items[-1]["_id"]]) if found[limit:] else None
-        return {"items": items, "next_cursor": further}
+        """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
+        records = self.latest(query, paging.moment_and_key(cursor), limit + 1)
+        items = records[:limit]
+        next_cursor = (
+            paging.encode([items[-1]["at"], items[-1]["_id"]]) if records[limit:] else None
+        )
+        return {"items": items, "next_cursor": next_cursor}

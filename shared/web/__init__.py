@@ -1,4 +1,4 @@
-"""HTTP: what every service's web application has in common."""
+"""The HTTP framework shared by all services: application factory, access control and OpenAPI."""
 
 from shared.web.access import allow, current, current_or_none
 from shared.web.app import create_app, served

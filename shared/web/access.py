@@ -1,4 +1,4 @@
-"""Every route says who may call it; one that says nothing does not start."""
+"""Authentication and role checks for routes. A route without an access policy prevents start-up."""
 
 from collections.abc import Callable, Mapping
 from functools import wraps
@@ -17,13 +17,14 @@ KEY = "HTTP_IDEMPOTENCY_KEY"
 
 
 def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Callable[[View], View]:
-    """Let in those with ``role`` somewhere ("public": everybody, "volunteer": all signed in).
+    """Require ``role`` in some organisation ("public": anyone, "volunteer": anyone signed in).
 
-    The scope within the organisation tree is the operation's to check. Stands right below the
-    route decorator, so that nothing is parsed for those who may not come in. Of a ``secret``
-    route neither the answer nor a fingerprint of the body is kept under an Idempotency-Key.
-    Commands are closed to who signed in by an issued code nobody vouched for, but for
-    those that say ``provisional``: what gains nobody anything.
+    The operation must check the organisation scope itself. Apply this directly below the route
+    decorator, so that unauthorised requests are not parsed.
+
+    For a ``secret`` route, neither the response nor a fingerprint of the body is stored under an
+    Idempotency-Key. Users whose password was set with an unconfirmed code can only run commands
+    marked ``provisional``, which must offer nothing to an impersonator.
     """
     if role != "public" and role not in ROLES:
         raise ValueError(f"no such role: {role}")
@@ -39,8 +40,8 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
                     raise NotVouched
             key = request.environ.get(KEY)
             if key and request.method in _COMMANDS:
-                repeat = idempotency.named if secret else idempotency.once
-                return repeat(key, lambda: view(*args, **kwargs))
+                run = idempotency.named if secret else idempotency.once
+                return run(key, lambda: view(*args, **kwargs))
             return view(*args, **kwargs)
 
         setattr(guarded, _POLICY, role)
@@ -50,21 +51,21 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
 
 
 def current() -> Identity:
-    """Who asks. Raises NotSignedIn when nobody is signed in."""
+    """Return the caller's identity. Raises NotSignedIn."""
     if identity := current_or_none():
         return identity
     raise NotSignedIn
 
 
 def current_or_none() -> Identity | None:
-    """Who asks, or None for the public. A token that does not hold counts as none."""
+    """Return the caller's identity, or None if there is no valid token."""
     if "identity" not in g:
         g.identity = _identify()
     return cast("Identity | None", g.identity)
 
 
 def _identify() -> Identity | None:
-    """Whose token the request bears, if it holds."""
+    """Return the identity in the request's bearer token, if it is valid."""
     scheme, _, token = request.environ.get("HTTP_AUTHORIZATION", "").partition(" ")
     if scheme.lower() != "bearer" or not token:
         return None
@@ -75,32 +76,34 @@ def _identify() -> Identity | None:
 
 
 def holder(token: str, kernel: Any, environ: Mapping[str, Any]) -> Identity:
-    """Who holds this access token. Raises NotSignedIn when it is forged or over, or was ended."""
-    who = verify(token, kernel.settings.token_public_key, kernel.clock())
+    """Return the token's identity. Raises NotSignedIn if it is invalid, expired or revoked."""
+    identity = verify(token, kernel.settings.token_public_key, kernel.clock())
     # A revoked token may only retry the API command that revoked it: never a read or a page.
     is_api_command = environ.get("REQUEST_METHOD") in _COMMANDS and environ["PATH_INFO"].startswith(
         "/api/"
     )
     key = environ.get(KEY) if is_api_command else None
-    command = idempotency.command_of(who.volunteer_id, environ["PATH_INFO"], key) if key else ""
-    if kernel.endings.over(who, command):
+    command = (
+        idempotency.command_of(identity.volunteer_id, environ["PATH_INFO"], key) if key else ""
+    )
+    if kernel.endings.over(identity, command):
         raise NotSignedIn
-    return who
+    return identity
 
 
 def policy_of(app: Flask, endpoint: str, method: str) -> str | None:
-    """The role a route asks for, or None when it says nothing."""
+    """Return the role that a route requires, or None if it declares none."""
     view: Any = app.view_functions[endpoint]
     owner = getattr(view, "view_class", None)
-    found = getattr(owner, method.lower(), None) if owner else view
-    return cast("str | None", getattr(found, _POLICY, None))
+    handler = getattr(owner, method.lower(), None) if owner else view
+    return cast("str | None", getattr(handler, _POLICY, None))
 
 
 def refuse_unguarded(app: Flask) -> None:
-    """Raises RuntimeError when a route of ours does not say who may call it."""
+    """Raise RuntimeError if an API route has no access policy."""
     for rule in app.url_map.iter_rules():
         if not rule.rule.startswith("/api/v1/"):
             continue
         for method in rule.methods or ():
             if method not in ("HEAD", "OPTIONS") and not policy_of(app, rule.endpoint, method):
-                raise RuntimeError(f"{method} {rule.rule} does not say who may call it")
+                raise RuntimeError(f"{method} {rule.rule} has no access policy")

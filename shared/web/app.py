@@ -1,4 +1,4 @@
-"""The web application every service is built on."""
+"""The Flask application factory used by every service."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ from shared.web.quick_json import QuickJson
 
 @dataclass(frozen=True, slots=True)
 class Kernel:
-    """What the kernel's own hooks need; stands in ``app.extensions["kindhours"]``."""
+    """The dependencies of the shared request hooks, stored in ``app.extensions["kindhours"]``."""
 
     settings: Settings
     database: Db
@@ -39,9 +39,9 @@ def create_app(
     database: Db,
     clock: Clock,
 ) -> Flask:
-    """A Flask application with the blueprints, their OpenAPI, health, metrics and problems.
+    """Create an application with the blueprints, OpenAPI, health, metrics and error handlers.
 
-    Raises RuntimeError when a route does not say who may call it.
+    Raises RuntimeError if a route has no access policy.
     """
     logs.configure(settings.service)
     app = Flask(settings.service, static_folder=None)
@@ -63,16 +63,16 @@ def create_app(
     return app
 
 
-def served(app: Flask, wanted: Format) -> Flask:
-    """The application as gunicorn gets it: it serves only data of the format that is ``wanted``."""
-    app.extensions["kindhours"].gate.wanted = wanted
+def served(app: Flask, required_format: Format) -> Flask:
+    """Prepare the application for gunicorn: serve requests only while the data has this format."""
+    app.extensions["kindhours"].gate.wanted = required_format
     return app
 
 
 def _refuse_unknown_filters(blueprint: Blueprint) -> None:
-    """Let the schema decide about unknown words in a query, as it does in a body.
+    """Let schemas reject unknown query parameters, as they do unknown body fields.
 
-    The framework would drop them: a misspelt filter would then show everything.
+    The framework would drop them, so a misspelt filter would return everything.
     """
     parser = blueprint.ARGUMENTS_PARSER
     parser.DEFAULT_UNKNOWN_BY_LOCATION = {**parser.DEFAULT_UNKNOWN_BY_LOCATION, "query": None}

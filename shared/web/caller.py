@@ -1,4 +1,4 @@
-"""From where a request comes, for counting how often somebody tries."""
+"""Identify the client's network and device, for rate limiting and session lists."""
 
 from ipaddress import IPv6Address, ip_address, ip_network
 
@@ -6,18 +6,17 @@ from flask import request
 
 
 def household() -> str:
-    """The address, as nginx in front of us names it; of IPv6 the network: a household has 64 bits
-    of addresses, and would else have as many tries."""
-    told = request.remote_addr or ""
+    """Return the client's IP address, or its /64 network for IPv6, as one client can own a /64."""
+    remote = request.remote_addr or ""
     try:
-        found = ip_address(told)
+        address = ip_address(remote)
     except ValueError:
-        return told
-    if not isinstance(found, IPv6Address):
-        return told
-    return str(found.ipv4_mapped or ip_network((int(found), 64), strict=False))
+        return remote
+    if not isinstance(address, IPv6Address):
+        return remote
+    return str(address.ipv4_mapped or ip_network((int(address), 64), strict=False))
 
 
 def device() -> str:
-    """What the browser or program says it is."""
+    """Return the User-Agent header, truncated to 300 characters."""
     return request.headers.get("User-Agent", "")[:300]

@@ -1,4 +1,4 @@
-"""Schemas of described fields: what a route takes of one, and what it answers."""
+"""Build marshmallow request and response fields from field definitions (shared/fields.py)."""
 
 import re
 from collections.abc import Callable
@@ -14,14 +14,14 @@ Made = fields.Field[Any]
 
 
 class Day(fields.Date):
-    """A day, as text from here on: "2026-11-21"."""
+    """A date that loads as a YYYY-MM-DD string."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         return super()._deserialize(value, attr, data, **kwargs).isoformat()
 
 
 class Measure(fields.Float):
-    """A number in JSON: 62.5, and 60 for 60.0."""
+    """A JSON number. Whole values load as integers: 60.0 becomes 60."""
 
     def __init__(self, *, unit: str = COUNT, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -30,39 +30,39 @@ class Measure(fields.Float):
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         if not isinstance(value, int | float) or isinstance(value, bool):
             raise self.make_error("invalid", input=value)
-        found = super()._deserialize(value, attr, data, **kwargs)
-        return int(found) if found % 1 == 0 else found
+        number = super()._deserialize(value, attr, data, **kwargs)
+        return int(number) if number % 1 == 0 else number
 
 
-def taken(one: Field) -> Made:
-    """What is left out is blank, unless it is needed."""
-    blank = list if one.blank == [] else one.blank  # one of its own for each
-    more = _said(one) | ({"required": True} if one.needed else {"load_default": blank})
-    return _TAKEN.get(one.kind, _id)(one, more)
+def taken(field: Field) -> Made:
+    """Build an input field that is either required or defaults to the blank value."""
+    blank = list if field.blank == [] else field.blank  # a new list per request
+    options = _said(field) | ({"required": True} if field.needed else {"load_default": blank})
+    return _TAKEN.get(field.kind, _id)(field, options)
 
 
-def changed(one: Field) -> Made:
-    """What is left out stays as it is."""
-    return _TAKEN.get(one.kind, _id)(one, _said(one))
+def changed(field: Field) -> Made:
+    """Build an input field for partial updates: optional and without a default."""
+    return _TAKEN.get(field.kind, _id)(field, _said(field))
 
 
-def answered(one: Field) -> Made:
-    """A record that is older than the field says that it is blank."""
-    make = _ANSWERED.get(one.kind, fields.String)
-    return make(required=True, dump_default=one.blank, **_said(one))
+def answered(field: Field) -> Made:
+    """Build a response field that uses the blank value if the record lacks the field."""
+    factory = _ANSWERED.get(field.kind, fields.String)
+    return factory(required=True, dump_default=field.blank, **_said(field))
 
 
-def _said(one: Field) -> dict[str, Any]:
-    said: dict[str, Any] = {"metadata": {"description": one.about}} if one.about else {}
-    return {"allow_none": True, **said} if one.blank is None else said
+def _said(field: Field) -> dict[str, Any]:
+    options: dict[str, Any] = {"metadata": {"description": field.about}} if field.about else {}
+    return {"allow_none": True, **options} if field.blank is None else options
 
 
-def _id(_: Field, more: dict[str, Any]) -> Made:
-    return Id(**more)
+def _id(_: Field, options: dict[str, Any]) -> Made:
+    return Id(**options)
 
 
-def _number(one: Field, more: dict[str, Any]) -> Made:
-    return WholeNumber(min=one.least, max=one.most, unit=_unit(one), **more)
+def _number(field: Field, options: dict[str, Any]) -> Made:
+    return WholeNumber(min=field.least, max=field.most, unit=_unit(field), **options)
 
 
 def _unit(field: Field) -> str:
@@ -73,31 +73,35 @@ def _unit(field: Field) -> str:
 
 
 _TAKEN: dict[str, Callable[[Field, dict[str, Any]], Made]] = {
-    "text": lambda one, more: Text(min=one.least, max=one.most, **more),
-    "prose": lambda one, more: Prose(min=one.least, max=one.most, **more),
+    "text": lambda field, options: Text(min=field.least, max=field.most, **options),
+    "prose": lambda field, options: Prose(min=field.least, max=field.most, **options),
     "number": _number,
     "minutes": _number,
-    "measure": lambda one, more: Measure(
-        validate=validate.Range(one.least, one.most), unit=_unit(one), **more
+    "measure": lambda field, options: Measure(
+        validate=validate.Range(field.least, field.most), unit=_unit(field), **options
     ),
-    "key": lambda one, more: Text(max=one.most, **more),
-    "date": lambda _, more: Day(**more),
-    "ids": lambda one, more: fields.List(Id(), validate=validate.Length(max=one.most), **more),
-    "moment": lambda _, more: Instant(**more),
-    "yes": lambda _, more: YesNo(**more),
-    "texts": lambda one, more: fields.List(
-        Text(max=one.longest), validate=validate.Length(max=one.most), **more
+    "key": lambda field, options: Text(max=field.most, **options),
+    "date": lambda _, options: Day(**options),
+    "ids": lambda field, options: fields.List(
+        Id(), validate=validate.Length(max=field.most), **options
     ),
-    "choice": lambda one, more: fields.String(validate=validate.OneOf([*one.choices]), **more),
+    "moment": lambda _, options: Instant(**options),
+    "yes": lambda _, options: YesNo(**options),
+    "texts": lambda field, options: fields.List(
+        Text(max=field.longest), validate=validate.Length(max=field.most), **options
+    ),
+    "choice": lambda field, options: fields.String(
+        validate=validate.OneOf([*field.choices]), **options
+    ),
 }
-"""By kind; the others are ids."""
+"""Input field factories by kind. Other kinds are ids."""
 _ANSWERED: dict[str, Callable[..., Made]] = {
     "number": fields.Integer,
     "minutes": fields.Integer,
     "measure": fields.Float,
     "yes": fields.Boolean,
     "moment": Instant,
-    "ids": lambda **more: fields.List(fields.String(), **more),
-    "texts": lambda **more: fields.List(fields.String(), **more),
+    "ids": lambda **options: fields.List(fields.String(), **options),
+    "texts": lambda **options: fields.List(fields.String(), **options),
 }
-"""By kind; the others are text."""
+"""Response field factories by kind. Other kinds are strings."""

@@ -1,7 +1,4 @@
-"""The door of every web application: plain WSGI, before the framework and after it.
-
-Each request gets its id here, is timed, counted and logged, and each answer its headers.
-"""
+"""WSGI middleware for request ids, access logging, metrics and security headers."""
 
 import re
 import time
@@ -37,29 +34,32 @@ def is_https(app: Flask, environ: Environ) -> bool:
 
 
 class Door:
-    """The application as the server sees it."""
+    """The middleware that wraps every request of a Flask application."""
 
     def __init__(self, app: Flask) -> None:
         self._app = app
-        self._inside = app.wsgi_app
-        self._log = logs.logger().bind()  # made once: making one costs more than writing a line
+        self._wsgi_app = app.wsgi_app
+        self._log = logs.logger().bind()  # cached: binding costs more than logging a line
 
     def __call__(self, environ: Environ, start_response: Any) -> Any:
         started = time.perf_counter()
-        given = environ.get("HTTP_X_REQUEST_ID", "")
-        name = given if _GOOD_ID.fullmatch(given) else new_id()
-        request_id.set(name)
+        supplied_id = environ.get("HTTP_X_REQUEST_ID", "")
+        current_id = supplied_id if _GOOD_ID.fullmatch(supplied_id) else new_id()
+        request_id.set(current_id)
 
-        def answer(line: str, headers: list[tuple[str, str]], *trouble: Any) -> Any:
+        def start_with_headers(line: str, headers: list[tuple[str, str]], *exc_info: Any) -> Any:
             self._note(environ, int(line[:3]), time.perf_counter() - started)
-            own = {key for key, _ in headers}
+            present = {key for key, _ in headers}
             defaults = self._default_headers(environ)
-            headers += [("X-Request-Id", name), *(pair for pair in defaults if pair[0] not in own)]
-            return start_response(line, headers, *trouble)
+            headers += [
+                ("X-Request-Id", current_id),
+                *(pair for pair in defaults if pair[0] not in present),
+            ]
+            return start_response(line, headers, *exc_info)
 
-        answered = self._inside(environ, answer)
+        response = self._wsgi_app(environ, start_with_headers)
         _take_the_rest(environ)
-        return answered
+        return response
 
     def _default_headers(self, environ: Environ) -> Iterator[tuple[str, str]]:
         yield from _HEADERS
@@ -79,8 +79,10 @@ class Door:
 
 
 def _take_the_rest(environ: Environ) -> None:
-    """Read what is left of a body that was refused early. nginx would find its connection cut in
-    the middle of it, and say that the service is away."""
-    left = LARGEST_UPLOAD if environ.get("wsgi.input_terminated") else 0
-    while left > 0 and (part := environ["wsgi.input"].read(LARGEST_BODY)):
-        left -= len(part)
+    """Drain the unread body of a rejected request.
+
+    Otherwise nginx sees a broken connection and reports the service as unavailable.
+    """
+    remaining = LARGEST_UPLOAD if environ.get("wsgi.input_terminated") else 0
+    while remaining > 0 and (chunk := environ["wsgi.input"].read(LARGEST_BODY)):
+        remaining -= len(chunk)

@@ -1,4 +1,4 @@
-"""Whose access tokens are over before their time, as a web application knows it."""
+"""Check access tokens against a cached list of revocations."""
 
 import time
 
@@ -13,26 +13,27 @@ LOOK_SECONDS = 2.0
 
 
 class Endings:
-    """Held in memory and read again every two seconds: no request costs a read of its own."""
+    """An in-memory cache of revocations, reloaded every two seconds instead of per request."""
 
     def __init__(self, database: Db, clock: Clock) -> None:
         self._database, self._clock = database, clock
-        self._ended: dict[str, tuple[float, str]] = {}
-        self._looked_at = float("-inf")
+        self._revoked: dict[str, tuple[float, str]] = {}
+        self._checked_at = float("-inf")
 
-    def over(self, who: Identity, command: str = "") -> bool:
-        """Whether she signed out, or lost a power, after her token was made; not for the repeat of
-        the very ``command`` that did it."""
-        if time.monotonic() - self._looked_at >= LOOK_SECONDS:
+    def over(self, identity: Identity, command: str = "") -> bool:
+        """Return whether the token is revoked. A retry of the revoking ``command`` is exempt."""
+        if time.monotonic() - self._checked_at >= LOOK_SECONDS:
             self._look()
-        found = (self._ended.get(one) for one in (who.volunteer_id, who.session_id))
-        ends = [one for one in found if one and who.since < one[0]]
-        return bool(ends) and not (command and all(command == one[1] for one in ends))
+        entries = (self._revoked.get(key) for key in (identity.volunteer_id, identity.session_id))
+        applicable = [entry for entry in entries if entry and identity.since < entry[0]]
+        return bool(applicable) and not (
+            command and all(command == entry[1] for entry in applicable)
+        )
 
     def _look(self) -> None:
-        """MongoDB's own trouble is told by whoever meets it; what was known holds meanwhile."""
-        self._looked_at = time.monotonic()
+        """Reload the revocations. On a database error, keep the cached ones."""
+        self._checked_at = time.monotonic()
         try:
-            self._ended = endings.at_work(self._database, self._clock())
+            self._revoked = endings.at_work(self._database, self._clock())
         except PyMongoError:
             return

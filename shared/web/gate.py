@@ -1,4 +1,4 @@
-"""The gate of a web application: shut as long as its data has another format than it knows."""
+"""Reject requests with 503 while the database format does not match this release."""
 
 import time
 
@@ -15,36 +15,39 @@ _ALWAYS_OPEN = {"health._healthz", "health._metrics", "assets.common", "assets.p
 
 
 class Upgrading(NotYet):
-    """Raised while data and program do not go together."""
+    """Raised while the database is being migrated or restored, or has another format."""
 
-    zh = "系统正在升级，请稍后再来。您的数据都在。"
-    en = "The system is being upgraded. Please come back in a moment; nothing is lost."
+    zh = "系统正在升级，请稍后再试。您的数据不受影响。"
+    en = "The system is being upgraded. Please try again shortly. Your data is safe."
 
 
 class Gate:
-    """Open for everybody until ``wanted`` is set: then as long as the data has that format."""
+    """A request guard that checks the database format, once a required format has been set."""
 
     def __init__(self, database: Db) -> None:
         self.wanted: Format | None = None
         self._database = database
         self._fault: str | None = None
-        self._looked_at = float("-inf")
+        self._checked_at = float("-inf")
 
     def shut(self) -> bool:
-        """Whether nobody may come in now. Looks again every three seconds, at each request while
-        it is shut; MongoDB's own trouble is told by whoever meets it."""
-        if self.wanted and (self._fault or time.monotonic() - self._looked_at > LOOK_SECONDS):
-            self._looked_at = time.monotonic()
+        """Return whether requests must be rejected.
+
+        The format is checked every three seconds, and on each request while it is incompatible. On
+        a database error the request is let through and reports the error itself.
+        """
+        if self.wanted and (self._fault or time.monotonic() - self._checked_at > LOOK_SECONDS):
+            self._checked_at = time.monotonic()
             try:
-                found = fault(self._database, self.wanted)
+                reason = fault(self._database, self.wanted)
             except PyMongoError:
                 return False
-            if found and found != self._fault:
-                logger().error("shut: other data", reason=found)
-            self._fault = found
+            if reason and reason != self._fault:
+                logger().error("shut: other data", reason=reason)
+            self._fault = reason
         return self._fault is not None
 
     def check(self) -> None:
-        """Before each request. Raises Upgrading."""
+        """Raise Upgrading if the format is incompatible. Runs before each request."""
         if request.endpoint not in _ALWAYS_OPEN and self.shut():
             raise Upgrading

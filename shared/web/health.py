@@ -12,12 +12,12 @@ from shared.storage.mongo import Db
 
 
 def blueprint(service: str) -> Blueprint:
-    """``/<service>/healthz`` (this process lives), ``/readyz`` (its parts do), ``/metrics``."""
-    found = Blueprint("health", __name__, url_prefix=f"/{service}")
-    found.add_url_rule("/healthz", view_func=_healthz)
-    found.add_url_rule("/readyz", view_func=_readyz)
-    found.add_url_rule("/metrics", view_func=_metrics)
-    return found
+    """Build ``/<service>/healthz`` (liveness), ``/readyz`` (readiness) and ``/metrics``."""
+    routes = Blueprint("health", __name__, url_prefix=f"/{service}")
+    routes.add_url_rule("/healthz", view_func=_healthz)
+    routes.add_url_rule("/readyz", view_func=_readyz)
+    routes.add_url_rule("/metrics", view_func=_metrics)
+    return routes
 
 
 def _healthz() -> Response:
@@ -25,17 +25,19 @@ def _healthz() -> Response:
 
 
 def _readyz() -> tuple[Response, int]:
-    """Ready when MongoDB answers and a worker of this service talks with the broker."""
+    """Report ready if MongoDB responds and one of the service's workers has a broker connection."""
     database: Db = current_app.extensions["kindhours"].database
     try:
-        found = kernel.beats(database)
+        workers = kernel.beats(database)
         mongo = True
     except PyMongoError:
-        found, mongo = [], False
-    broker = any(one.get("broker") for one in found)
-    stopped = sorted({name for one in found for name in one.get("stopped", ())})
-    answer = jsonify(mongodb=mongo, broker=broker, workers=len(found), stopped_consumers=stopped)
-    return answer, 200 if mongo and broker else 503
+        workers, mongo = [], False
+    broker = any(worker.get("broker") for worker in workers)
+    stopped = sorted({name for worker in workers for name in worker.get("stopped", ())})
+    response = jsonify(
+        mongodb=mongo, broker=broker, workers=len(workers), stopped_consumers=stopped
+    )
+    return response, 200 if mongo and broker else 503
 
 
 def _metrics() -> Response:

@@ -1,4 +1,4 @@
-"""One table from refusals to HTTP, as problem+json (RFC 9457) in the reader's language."""
+"""Convert exceptions to problem+json responses (RFC 9457) in the caller's language."""
 
 import json
 import re
@@ -32,7 +32,7 @@ STATUS: tuple[tuple[type[refusal.Refusal], int], ...] = (
 
 
 def language() -> str:
-    """The reader's language, "zh" or "en": chosen on a page, asked for, her own, or Chinese."""
+    """Return "zh" or "en" from the page choice, Accept-Language or the profile, in that order."""
     if chosen := g.get("language_chosen"):
         return str(chosen)
     if request.headers.get("Accept-Language"):
@@ -48,11 +48,11 @@ def problem(
     errors: list[dict[str, str]] | None = None,
     retry_after: int | None = None,
 ) -> Response:
-    """A problem+json answer. ``errors`` name field and message; ``retry_after`` is in seconds."""
-    spoken = language()
+    """Build a problem+json response. ``errors`` are field errors; ``retry_after`` is in seconds."""
+    lang = language()
     body: dict[str, Any] = {
         "type": f"/problems/{slug}",
-        "title": TITLES[spoken].get(status, TITLES[spoken][500]),
+        "title": TITLES[lang].get(status, TITLES[lang][500]),
         "status": status,
         "detail": detail,
         "instance": request.path,
@@ -70,59 +70,60 @@ def problem(
     return response
 
 
-def on_refusal(no: refusal.Refusal) -> Response:
-    """A rule said no."""
-    status = next((code for kind, code in STATUS if isinstance(no, kind)), 409)
-    detail = no.text(language())
-    errors = [{"field": no.field, "message": detail}] if no.field else None
-    slug = re.sub(r"(?<!^)(?=[A-Z])", "-", type(no).__name__).lower()
-    wait = no.seconds if isinstance(no, refusal.TooMany) else 1 if status == 503 else None
+def on_refusal(error: refusal.Refusal) -> Response:
+    """Convert a domain error. The problem type is derived from its class name."""
+    status = next((code for kind, code in STATUS if isinstance(error, kind)), 409)
+    detail = error.text(language())
+    errors = [{"field": error.field, "message": detail}] if error.field else None
+    slug = re.sub(r"(?<!^)(?=[A-Z])", "-", type(error).__name__).lower()
+    wait = error.seconds if isinstance(error, refusal.TooMany) else 1 if status == 503 else None
     return problem(status, slug, detail, errors, wait)
 
 
-def on_http(fault: HTTPException) -> Response:
-    """The framework said no: no such path, not JSON, too large, a field that is wrong."""
-    status = fault.code or 500
-    found = getattr(fault, "data", None) or {}
-    errors = list(islice(flat_messages(found.get("messages", {})), 100))
-    slug = re.sub(r"[^a-z]+", "-", (fault.name or "problem").lower()).strip("-")
-    detail = translate(TITLES["en"].get(status, str(fault.description)), language())
+def on_http(error: HTTPException) -> Response:
+    """Convert a framework error: an unknown path, invalid JSON, a size limit or invalid fields."""
+    status = error.code or 500
+    data = getattr(error, "data", None) or {}
+    errors = list(islice(flat_messages(data.get("messages", {})), 100))
+    slug = re.sub(r"[^a-z]+", "-", (error.name or "problem").lower()).strip("-")
+    detail = translate(TITLES["en"].get(status, str(error.description)), language())
     if status == 413:
-        most = (request.max_content_length or LARGEST_BODY) // 1_000_000
-        detail += {"zh": f"最多 {most} MB。", "en": f" It may have {most} MB."}[language()]
+        megabytes = (request.max_content_length or LARGEST_BODY) // 1_000_000
+        detail += {"zh": f"最多 {megabytes} MB。", "en": f" The limit is {megabytes} MB."}[
+            language()
+        ]
     if errors:
-        detail = "；".join(f"{one['field']}: {one['message']}" for one in errors[:3])
+        detail = "；".join(f"{item['field']}: {item['message']}" for item in errors[:3])
     return problem(status, slug, detail, errors or None)
 
 
-def on_wrong(wrong: ValidationError) -> Response:
-    """What can only be checked once the record is known, as an office's own fields."""
-    errors = list(islice(flat_messages(wrong.messages), 100))
+def on_wrong(error: ValidationError) -> Response:
+    """Convert a validation error raised inside an operation, such as for custom fields."""
+    errors = list(islice(flat_messages(error.messages), 100))
     return problem(422, "unprocessable-entity", errors[0]["message"], errors)
 
 
-def on_database(trouble: PyMongoError) -> Response:
-    """MongoDB is away, busy or in some other trouble: worth asking again. Where it refuses what we
-    write, that is a fault of ours."""
-    if is_of_the_data(trouble):
-        return on_fault(trouble)
-    logger().warning("database trouble", reason=str(trouble)[:300])
+def on_database(error: PyMongoError) -> Response:
+    """Respond 503 to a transient MongoDB error, or 500 if MongoDB rejected the data."""
+    if is_of_the_data(error):
+        return on_fault(error)
+    logger().warning("database trouble", reason=str(error)[:300])
     return problem(503, "database-away", TITLES[language()][503], retry_after=2)
 
 
 def on_depth(_: RecursionError) -> Response:
-    """A body nested so deep that no parser follows it."""
+    """Respond 400 to a body that is nested too deeply to parse."""
     return problem(400, "nested-too-deep", TITLES[language()][400])
 
 
-def on_fault(fault: Exception) -> Response:
-    """A fault of ours: logged with its trace, told without it."""
-    logger().error("fault", exc_info=fault, path=request.path)
+def on_fault(error: Exception) -> Response:
+    """Log an unexpected exception with its traceback and respond with a generic 500."""
+    logger().error("fault", exc_info=error, path=request.path)
     return problem(500, "fault", TITLES[language()][500])
 
 
 def register(app: Flask) -> None:
-    """Answer every error of ``app`` as problem+json."""
+    """Register the problem+json error handlers."""
     app.register_error_handler(refusal.Refusal, on_refusal)
     app.register_error_handler(HTTPException, on_http)
     app.register_error_handler(ValidationError, on_wrong)
@@ -132,7 +133,7 @@ def register(app: Flask) -> None:
 
 
 def flat_messages(messages: Any, path: tuple[str, ...] = ()) -> Any:
-    """marshmallow's nested messages as rows of field and message, without the location."""
+    """Flatten marshmallow's nested errors to {field, message}, dropping the request location."""
     if isinstance(messages, dict):
         for key, inner in messages.items():
             yield from flat_messages(inner, (*path, str(key)))
@@ -140,6 +141,8 @@ def flat_messages(messages: Any, path: tuple[str, ...] = ()) -> Any:
         for inner in messages:
             yield from flat_messages(inner, path)
     else:
-        where = path[1:] if path and path[0] in ("json", "query", "form", "files", "path") else path
-        named = [part for part in where if part != "_schema"]
-        yield {"field": ".".join(named) or "body", "message": translate(str(messages), language())}
+        field_path = (
+            path[1:] if path and path[0] in ("json", "query", "form", "files", "path") else path
+        )
+        parts = [part for part in field_path if part != "_schema"]
+        yield {"field": ".".join(parts) or "body", "message": translate(str(messages), language())}

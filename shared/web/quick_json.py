@@ -1,4 +1,4 @@
-"""Answers are written as JSON by orjson: a page of a hundred rows in a tenth of the time."""
+"""A Flask JSON provider based on orjson, about ten times faster for large responses."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ _WRITING = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_N
 
 
 class QuickJson(DefaultJSONProvider):
-    """Flask's JSON. What orjson does not know is written as Flask would: dates, huge numbers."""
+    """An orjson provider that falls back to Flask's encoding for dates and huge integers."""
 
     def dumps(self, obj: Any, **kwargs: Any) -> str:
         try:
@@ -18,7 +18,7 @@ class QuickJson(DefaultJSONProvider):
             return super().dumps(obj, **kwargs)
 
     def response(self, *args: Any, **kwargs: Any) -> Any:
-        """One line: whoever reads it in a terminal finds the prompt below."""
+        """Return compact JSON with a trailing newline, for readability in a terminal."""
         body = f"{self.dumps(self._prepare_response_obj(args, kwargs))}\n"
         return self._app.response_class(body, mimetype="application/json")
 

@@ -1,4 +1,4 @@
-"""Strict input fields: what is not exactly right is refused with the way to mend it."""
+"""Strict marshmallow fields and base schemas for request validation."""
 
 import unicodedata
 from datetime import UTC, datetime
@@ -21,7 +21,7 @@ class Input(Schema):
 
     @pre_load
     def _count_first(self, data: Any, **_: Any) -> Any:
-        """Refuse a list that is too long before its items are looked at: there may be 100,000."""
+        """Reject an overlong list before validating its items, which could number 100,000."""
         for name, field in self.load_fields.items() if isinstance(data, dict) else ():
             value = data.get(key := field.data_key or name)
             for check in field.validators if isinstance(value, list) else ():
@@ -31,7 +31,7 @@ class Input(Schema):
 
 
 class Text(fields.String):
-    """Names, words and numbers: in NFKC, so that full-width digits are digits, and trimmed.
+    """A trimmed string normalised to NFKC, which converts full-width digits.
 
     ``max`` and ``min`` count characters.
     """
@@ -41,21 +41,21 @@ class Text(fields.String):
 
     def __init__(self, *, max: int = 200, min: int = 1, **kwargs: Any) -> None:  # noqa: A002
         checks = kwargs.pop("validate", None)
-        own = validate.Length(min=min, max=max)
-        given = [] if checks is None else checks if isinstance(checks, list) else [checks]
-        super().__init__(validate=[own, *given], **kwargs)
+        length = validate.Length(min=min, max=max)
+        extra = [] if checks is None else checks if isinstance(checks, list) else [checks]
+        super().__init__(validate=[length, *extra], **kwargs)
         self.may_be_empty = min == 0
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        found = super()._deserialize(value, attr, data, **kwargs)
-        if has_control_characters(found):
-            raise ValidationError("Not plain text.")
-        text = unicodedata.normalize(self.form, clean_text(found))
+        parsed = super()._deserialize(value, attr, data, **kwargs)
+        if has_control_characters(parsed):
+            raise ValidationError("Contains characters that cannot be saved.")
+        text = unicodedata.normalize(self.form, clean_text(parsed))
         return text.rstrip() if self.keeps_indent else text.strip()
 
 
 class Prose(Text):
-    """What people read as it was written: “，” stays “，”."""
+    """Free text, normalised only to NFC so that Chinese punctuation is preserved."""
 
     form = "NFC"
 
@@ -67,7 +67,7 @@ class PastedText(Prose):
 
 
 class YesNo(fields.Boolean):
-    """true or false and nothing like them."""
+    """A strict boolean: only JSON true or false."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> bool:
         if not isinstance(value, bool):
@@ -76,30 +76,30 @@ class YesNo(fields.Boolean):
 
 
 class Id(fields.String):
-    """An id of ours: 24 hex digits."""
+    """A record id: 24 hex digits."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        found = str(super()._deserialize(value, attr, data, **kwargs))
-        if len(found) != 24 or any(sign not in "0123456789abcdef" for sign in found):
+        parsed = str(super()._deserialize(value, attr, data, **kwargs))
+        if len(parsed) != 24 or any(char not in "0123456789abcdef" for char in parsed):
             raise ValidationError("Not a valid id.")
-        return found
+        return parsed
 
 
 class Instant(fields.Field[datetime]):
-    """An RFC 3339 instant with its offset, as an aware datetime in UTC and back."""
+    """An RFC 3339 timestamp with an offset, loaded as a UTC datetime."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> datetime:
-        wrong = "Not an instant with its offset, as in 2026-05-04T09:00:00+08:00."
+        message = "Not a valid date and time with an offset, such as 2026-05-04T09:00:00+08:00."
         if not isinstance(value, str) or not 20 <= len(value) <= 40:
-            raise ValidationError(wrong)
+            raise ValidationError(message)
         try:
             moment = datetime.fromisoformat(value)
             if moment.tzinfo is None or not 1900 <= moment.year <= 2200:
-                raise ValidationError(wrong)
-            found = moment.astimezone(UTC)
+                raise ValidationError(message)
+            parsed = moment.astimezone(UTC)
         except (ValueError, OverflowError):
-            raise ValidationError(wrong) from None
-        return found.replace(microsecond=found.microsecond // 1000 * 1000)
+            raise ValidationError(message) from None
+        return parsed.replace(microsecond=parsed.microsecond // 1000 * 1000)
 
     def _serialize(self, value: Any, attr: Any, obj: Any, **kwargs: Any) -> Any:
         return None if value is None else value.astimezone(UTC).isoformat(timespec="milliseconds")
@@ -129,16 +129,16 @@ class WholeNumber(fields.Integer):
 
 
 class QueryNumber(WholeNumber):
-    """A whole number in a query, where everything is text: "3", but not "3.0" or "+3"."""
+    """An integer query parameter: "3", but not "3.0" or "+3"."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         digits = isinstance(value, str) and value.isascii() and value.removeprefix("-").isdigit()
-        found = int(value) if digits and len(value) <= 16 else value
-        return super()._deserialize(found, attr, data, **kwargs)
+        parsed = int(value) if digits and len(value) <= 16 else value
+        return super()._deserialize(parsed, attr, data, **kwargs)
 
 
 class CursorArgs(Input):
-    """Query of every list: ``cursor`` from the last answer, ``limit`` 1 to 200."""
+    """Pagination parameters: ``cursor`` from the previous response, and ``limit`` from 1 to 200."""
 
     cursor = fields.String(load_default=None, validate=validate.Length(max=1000))
     limit = QueryNumber(load_default=50, min=1, max=200)
