@@ -1,16 +1,16 @@
-# `make` alone lists what there is. Every target does the set-up it needs.
+# `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
 .PHONY: help setup run demo test system browser faults compose-test lint bench pictures clean
 PYTHON := .venv/bin/python
 ARGS ?=
 WITHOUT_BROWSER ?= skip
-SIDE_BY_SIDE := -n 2 --dist loadfile --no-loadscope-reorder
-WHOLE := $(addprefix tests/,browser faults journeys releases benchmarks integration/deploy)
+PARALLEL := -n 2 --dist loadfile --no-loadscope-reorder
+SYSTEM_TESTS := $(addprefix tests/,browser faults journeys releases benchmarks integration/deploy)
 VOLUNTEERS ?= 3000
 ONLY ?=
 EVENTS ?= 50000
 
-help: ## this list
+help: ## list the targets
 	@echo 'Kindhours 爱心计时'
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
@@ -20,40 +20,40 @@ setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, n
 run: setup ## start everything on this machine; make run SETUP=yes for your own office
 	@$(PYTHON) -m deploy.cli run
 
-demo: setup ## play a county's season and check its hours; make demo VOLUNTEERS=300 for a small one
+demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 for a small one
 	@$(PYTHON) -m deploy.cli demo --volunteers $(VOLUNTEERS)
 
-test: setup ## all parts, on temporary servers; make test ARGS="tests/unit -k hours" for some
+test: setup ## run unit and integration tests; make test ARGS="tests/unit -k hours" for a subset
 	@sh deploy/setup.sh optional-browser
-	@WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(SIDE_BY_SIDE) $(WHOLE:%=--ignore=%))
+	@WITHOUT_BROWSER=$(WITHOUT_BROWSER) $(PYTHON) -m pytest $(or $(ARGS),$(PARALLEL) $(SYSTEM_TESTS:%=--ignore=%))
 
-system: setup ## the whole: each page in a browser, kills, installation, upgrade, backup
+system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
 	@sh deploy/setup.sh browser
-	@$(PYTHON) -m pytest $(SIDE_BY_SIDE) $(WHOLE)
+	@$(PYTHON) -m pytest $(PARALLEL) $(SYSTEM_TESTS)
 
-browser: setup ## walk every road in chromium: phone and desk, both languages, with a script and without
+browser: setup ## run all browser scenarios: phone and desktop, both languages, JavaScript on and off
 	@sh deploy/setup.sh browser
 	@ROADS=every $(PYTHON) -m pytest tests/browser $(ARGS)
 
-faults: setup ## kill every part of a running season again and again; hours must still add up
+faults: setup ## kill processes repeatedly during a simulated season, then verify the hours
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
 
 compose-test: ## build the containers, start them with HTTPS, use and remove them (needs Docker)
 	@sh deploy/docker/smoke_test.sh
 
-lint: setup ## style, types and who may import whom
+lint: setup ## check style, types and import rules
 	@$(PYTHON) -m ruff check .
 	@$(PYTHON) -m ruff format --check .
 	@$(PYTHON) -m mypy
 	@.venv/bin/lint-imports
 
-bench: ## measure against the peers; make bench ONLY=P1,P4 EVENTS=5000 for a quick one
+bench: ## benchmark against comparable tools; make bench ONLY=P1,P4 EVENTS=5000 for a quick one
 	@sh deploy/setup.sh bench
 	@var/bench/bin/python -m tests.benchmarks.main --only "$(ONLY)" --events $(EVENTS) $(ARGS)
 
-pictures: setup ## take and draw the pictures of the manual again
+pictures: setup ## regenerate the manual's screenshots and diagrams
 	@sh deploy/setup.sh browser
 	@$(PYTHON) -m deploy.pictures --photographs --pages
 
-clean: ## throw away the environment and all local data
+clean: ## delete the virtual environment and all local data
 	@rm -rf .venv var .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache

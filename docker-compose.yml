@@ -185,7 +185,7 @@ services:
       check-settings: {condition: service_completed_successfully}
     # Time to write its last checkpoint; Docker would kill it after 10 s.
     stop_grace_period: 60s
-    # mongod takes a key file only from its owner's hand.
+    # mongod requires a key file that only its own user can read.
     entrypoint:
       - bash
       - -c
@@ -253,7 +253,7 @@ services:
       <<: *probe
       test: [CMD, rabbitmq-diagnostics, -q, check_port_connectivity]
 
-  # Before anything serves: each service's user of MongoDB, data, indexes and queues.
+  # Runs before the services: migrates database users, data, indexes and queues.
   migrate:
     <<: *image
     restart: "no"
@@ -271,7 +271,7 @@ services:
       MONGO_NOTIFICATIONS: "${MONGO_NOTIFICATIONS:?}"
       MONGO_REGISTERS: "${MONGO_REGISTERS:?}"
 
-  # The operators' commands, on these servers: docker compose run --rm operator verify
+  # Runs operator commands, for example: docker compose run --rm operator verify
   operator:
     <<: *image
     profiles: [operator]
@@ -344,7 +344,7 @@ services:
   nginx:
     <<: *guarded
     image: nginxinc/nginx-unprivileged:1.28
-    # By owner, because older versions of runc ignore the mode of a folder that the image has.
+    # Set the owner, because older versions of runc ignore the mode for a folder in the image.
     tmpfs: ["/tmp:mode=1777", "/etc/nginx/conf.d:uid=101,gid=101"]
     depends_on:
       volunteers-web: &front {condition: service_healthy, restart: true}

@@ -31,18 +31,18 @@ class Unfit(Exception):
     """Raised when a setting is missing or cannot be written to a settings file."""
 
 
-def write(kind: str, folder: Path, known: Mapping[str, str]) -> None:
+def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
     """Write the deployment files for ``kind`` to ``folder``. Idempotent. Raises Unfit."""
-    if missing := [name for name in _ASKED if not known.get(name)]:
+    if missing := [name for name in _ASKED if not values.get(name)]:
         raise Unfit(f"not set: {', '.join(missing)}")
     files = {
         f"{name}/settings.env": _lines(variables)
-        for name, variables in settings(kind, known).items()
+        for name, variables in settings(kind, values).items()
     }
-    broker_users = [users.operator(known["BUS_OPERATOR"])]
-    broker_users += [users.service(name, known[f"BUS_{name.upper()}"]) for name in SERVICES]
+    broker_users = [users.operator(values["BUS_OPERATOR"])]
+    broker_users += [users.service(name, values[f"BUS_{name.upper()}"]) for name in SERVICES]
     files["rabbitmq-users.json"] = json.dumps(users.definitions(broker_users), indent=1)
-    files["nginx/kindhours.conf"] = _front(kind, known)
+    files["nginx/kindhours.conf"] = _front(kind, values)
     placeholders = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
     base = ROOT / "deploy" / kind
     for file in base.rglob("*.*"):
@@ -52,10 +52,10 @@ def write(kind: str, folder: Path, known: Mapping[str, str]) -> None:
         _write_private(folder / name, text)
 
 
-def settings(kind: str, known: Mapping[str, str]) -> dict[str, dict[str, str]]:
+def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the environment of each service and of ``operator``, which has full access."""
     environments = {
-        "operator": {**known, **_addresses("root", "ROOT", "operator", "OPERATOR", known)}
+        "operator": {**values, **_addresses("root", "ROOT", "operator", "OPERATOR", values)}
     }
     for index, service in enumerate(SERVICES):
         name = service.upper()
@@ -63,8 +63,8 @@ def settings(kind: str, known: Mapping[str, str]) -> dict[str, dict[str, str]]:
         environments[service] = {
             **SMALLER,
             "WEB_WORKERS": str(WEB_WORKERS.get(service, 1)),
-            **{key: value for key, value in known.items() if key not in others},
-            **_addresses(service, name, service, name, known),
+            **{key: value for key, value in values.items() if key not in others},
+            **_addresses(service, name, service, name, values),
             "SERVICE": service,
             **_listening(kind, index),
         }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Install what the Makefile's targets need: Python, the locked packages, MongoDB, RabbitMQ, nginx.
 # Needs only Python 3.11 or later: no root, pip, ensurepip or compiler. Never prompts.
-#   setup.sh bench             uses a separate environment, var/bench, that also holds the peers
+#   setup.sh bench             uses a separate environment, var/bench, with the tools to compare against
 #   setup.sh browser           also requires Chromium and a Chinese font, from apt-get if permitted
 #   setup.sh optional-browser  the same, but continues without them
 set -eu
@@ -116,7 +116,7 @@ require_browser() {
     [ -z "$missing" ] || fail "Packages are missing. Run: sudo apt-get install $missing"
 }
 
-# medici, one of the ledgers the bench compares with: without npm it is left out there.
+# Install medici, a ledger used in the benchmarks. It is skipped without npm.
 install_medici() {
     packages="medici@7.4.0 mongoose@8.24.10"
     stamp="$environment/medici/$packages"
@@ -126,7 +126,7 @@ install_medici() {
         return 0
     fi
     echo "installing medici with npm"
-    # shellcheck disable=SC2086 # the packages are words
+    # shellcheck disable=SC2086 # a list of package names
     if npm install --prefix "$environment/medici" --no-save --no-audit --no-fund --ignore-scripts \
         $packages </dev/null >>"$log" 2>&1; then
         touch "$stamp"
@@ -140,7 +140,7 @@ if ! synced; then
     find_uv || install_uv
     "$uv" python find --system >/dev/null 2>&1 || provide_python
     echo "installing the locked packages into $environment"
-    # shellcheck disable=SC2086 # the groups are words
+    # shellcheck disable=SC2086 # a list of options
     UV_PROJECT_ENVIRONMENT=$environment \
         "$uv" sync --frozen --quiet --compile-bytecode --extra local --extra sms $groups </dev/null
     touch "$environment/.synced"

@@ -35,7 +35,7 @@ def _start(held: tuple[Plain, Staged]) -> datetime:
 def _hold(stage: Stage, staged: Staged, shift: Plain) -> None:
     stage.clock.move_to(datetime.fromisoformat(shift["start"]) - minutes(30))
     simulation = gather(stage, staged, shift)
-    present = [attendee for attendee in simulation.habits if not attendee.absent]
+    present = [attendee for attendee in simulation.attendees if not attendee.absent]
     if staged.planned.special in ("roll", "camp"):
         _by_roll(simulation, present)
     elif staged.planned.special == LAUNCH:

@@ -65,7 +65,7 @@ class Gathering:
     stage: Stage
     staged: Staged
     shift: Plain
-    habits: list[Habit]
+    attendees: list[Habit]
     board: CodeBoard
 
     @property
@@ -81,9 +81,9 @@ class Gathering:
         self.stage.clock.move_to(moment)
         self.board.look_again()
 
-    def check_in(self, name: str, habits: Sequence[Habit]) -> None:
+    def check_in(self, name: str, attendees: Sequence[Habit]) -> None:
         """Check the volunteers in concurrently; some submit twice."""
-        taps = [attendee for attendee in habits for _ in range(1 + attendee.twice)]
+        taps = [attendee for attendee in attendees for _ in range(1 + attendee.twice)]
         self.stage.random.shuffle(taps)
         ids = self.stage.phases.all(name, taps, self._come)
         first: dict[str, str] = {}
@@ -96,9 +96,9 @@ class Gathering:
         """Check the volunteers out; a duplicate must get the same response."""
         self.stage.phases.all(name, attendees, self._go)
 
-    def call(self, name: str, action: str, habits: Sequence[Habit]) -> None:
+    def call(self, name: str, action: str, attendees: Sequence[Habit]) -> None:
         """Check the volunteers in or out by roll call, sending each request twice."""
-        rolls = [habits[at : at + _AT_ONCE] for at in range(0, len(habits), _AT_ONCE)]
+        rolls = [attendees[at : at + _AT_ONCE] for at in range(0, len(attendees), _AT_ONCE)]
         path = f"/api/v1/shifts/{self.shift['shift_id']}/roll-call"
 
         def send(roll: Sequence[Habit]) -> None:

@@ -48,9 +48,9 @@ def figures(
     }
 
 
-def write(path: Path, found: dict[str, Any]) -> None:
+def write(path: Path, report: dict[str, Any]) -> None:
     """Write the report atomically as JSON."""
     path.parent.mkdir(parents=True, exist_ok=True)
     temporary = path.with_suffix(".new")
-    temporary.write_text(json.dumps(found, ensure_ascii=False, indent=1) + "\n", encoding="utf-8")
+    temporary.write_text(json.dumps(report, ensure_ascii=False, indent=1) + "\n", encoding="utf-8")
     temporary.replace(path)

@@ -1,4 +1,4 @@
-# One image for every web and worker; the command says which one a container is.
+# One image for all web and worker processes; the container's command selects which one runs.
 FROM python:3.11-slim-bookworm AS build
 RUN pip install --no-cache-dir "uv>=0.8,<1"
 WORKDIR /app

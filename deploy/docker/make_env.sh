@@ -6,11 +6,11 @@ umask 077
 private=$(openssl genpkey -algorithm ed25519)
 public=$(printf '%s\n' "$private" | openssl pkey -pubout)
 
-one_line() { # a PEM between double quotes, its line ends written \n
+one_line() { # print a PEM in double quotes, with line breaks as \n
     printf '"%s"' "$(printf '%s\n' "$1" | awk '{printf "%s\\n", $0}')"
 }
 
-is_there() { # in the .env that was named; settings that are not secret have their defaults
+is_already_set() { # whether the given .env covers this line; non-secret settings have defaults
     case $1 in
         [A-Z]*=) grep -q "^$1" "$known" ;;
     esac
@@ -18,7 +18,7 @@ is_there() { # in the .env that was named; settings that are not secret have the
 
 known=${1:-}
 while IFS= read -r line; do
-    if [ -n "$known" ] && is_there "$line"; then continue; fi
+    if [ -n "$known" ] && is_already_set "$line"; then continue; fi
     case $line in
         TOKEN_PRIVATE_KEY=) line=$line$(one_line "$private") ;;
         TOKEN_PUBLIC_KEY=) line=$line$(one_line "$public") ;;

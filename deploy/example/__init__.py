@@ -1,1 +1,1 @@
-"""A small county with three months behind it, on which a first ``make run`` opens."""
+"""Example data for the first ``make run``: a small county with three months of history."""

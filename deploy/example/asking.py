@@ -1,4 +1,4 @@
-"""What waits for somebody's decision, and what the office has given out."""
+"""Create the example's pending approvals, honours, rewards and manually reported figures."""
 
 import io
 from datetime import datetime, timedelta
@@ -12,7 +12,7 @@ from deploy.example.language import translate
 
 
 def ask(cast: Cast, shift: Plain, absent: Plain) -> None:
-    """After yesterday's ``shift``: something for each role."""
+    """Create something for each role to act on, following yesterday's ``shift``."""
     cast.do("messages/read-all", None, "volunteer")
     _enter_afterwards(cast, shift, absent)
     _ask_for_corrections(cast, shift)
@@ -21,15 +21,15 @@ def ask(cast: Cast, shift: Plain, absent: Plain) -> None:
 
 
 def _report(cast: Cast) -> None:
-    """Figures of others, for the work report."""
-    where = {"organisation_id": cast.units[county.COUNTY], "day": cast.today.date().isoformat()}
+    """Enter the figures from other departments that the work report needs."""
+    scope = {"organisation_id": cast.units[county.COUNTY], "day": cast.today.date().isoformat()}
     for fact, number in county.REPORTED.items():
         body = {"fact": fact, "number": number, "paper": "权益部和卫健局报表"}
-        cast.do("reported", where | body, "coordinator")
+        cast.do("reported", scope | body, "coordinator")
 
 
 def _enter_afterwards(cast: Cast, shift: Plain, absent: Plain) -> None:
-    """Her phone was empty: the organiser files her hours with a proof, the coordinator decides."""
+    """Submit a back-entry with proof, pending the coordinator's decision."""
     start, end = times_of(shift)
     body = {
         "shift_id": shift["shift_id"],
@@ -45,23 +45,23 @@ def _enter_afterwards(cast: Cast, shift: Plain, absent: Plain) -> None:
 
 
 def _picture() -> bytes:
-    made = io.BytesIO()
-    segno.make("on site").save(made, kind="png", scale=8)
-    return made.getvalue()
+    buffer = io.BytesIO()
+    segno.make("on site").save(buffer, kind="png", scale=8)
+    return buffer.getvalue()
 
 
 def _ask_for_corrections(cast: Cast, shift: Plain) -> None:
-    """Two say that they left earlier: one request is looked into already."""
-    people = {one.volunteer_id: name for name, one in cast.people.items()}
+    """Submit two correction requests, and have the organiser check one."""
+    people = {person.volunteer_id: name for name, person in cast.people.items()}
     rows = cast.ask(f"rosters?shift_id={shift['shift_id']}&status=accepted&limit=50", "organiser")
-    present = [people[one["volunteer_id"]] for one in rows["items"] if one["attendances"]]
+    present = [people[row["volunteer_id"]] for row in rows["items"] if row["attendances"]]
     for name in present[:2]:
-        line = cast.ask("hours/me/statement?limit=1", name)["items"][0]
-        left = datetime.fromisoformat(line["check_out_at"]) - timedelta(minutes=20)
+        entry = cast.ask("hours/me/statement?limit=1", name)["items"][0]
+        check_out = datetime.fromisoformat(entry["check_out_at"]) - timedelta(minutes=20)
         body = {
-            "journal_id": line["journal_id"],
-            "check_in_at": line["check_in_at"],
-            "check_out_at": left.isoformat(),
+            "journal_id": entry["journal_id"],
+            "check_in_at": entry["check_in_at"],
+            "check_out_at": check_out.isoformat(),
             "text": "我提前二十分钟离开了，请更正。",
         }
         filed = cast.do("corrections", body, name)
@@ -70,8 +70,8 @@ def _ask_for_corrections(cast: Cast, shift: Plain) -> None:
 
 
 def _of_the_office(cast: Cast) -> None:
-    """Honours and offers; rules that a second person has to confirm; a record to be taken over."""
-    where, day = cast.units[county.COUNTY], cast.at(0, 0).date()
+    """Add honours, rewards, signatories, an unconfirmed rule change and a transfer request."""
+    county_id, day = cast.units[county.COUNTY], cast.at(0, 0).date()
     for title, names in county.HONOURS.items():
         for name in names:
             body = {
@@ -82,9 +82,9 @@ def _of_the_office(cast: Cast) -> None:
             }
             cast.do("honours", body, "coordinator")
     for offer in county.OFFERS:
-        cast.do("offers", {"organisation_id": where, **offer}, "coordinator")
-    cast.do(f"certificates/issuers/{where}", county.SIGNS, "coordinator", method="PUT")
+        cast.do("offers", {"organisation_id": county_id, **offer}, "coordinator")
+    cast.do(f"certificates/issuers/{county_id}", county.SIGNS, "coordinator", method="PUT")
     rules = {"from": (day + timedelta(days=14)).isoformat(), "values": {"notice_days": 5}}
-    cast.do("rules", {"organisation_id": where, **rules}, "coordinator")
-    way = {"from_organisation_id": cast.units[county.TOWN], "to_organisation_id": where}
-    cast.do("transfers", way, "顾晓雯")
+    cast.do("rules", {"organisation_id": county_id, **rules}, "coordinator")
+    transfer = {"from_organisation_id": cast.units[county.TOWN], "to_organisation_id": county_id}
+    cast.do("transfers", transfer, "顾晓雯")

@@ -1,4 +1,4 @@
-"""Whether a start of the local run begins with the example, and that it is whole or not there."""
+"""Decide at start-up whether to create, keep or discard the example data."""
 
 import os
 import shutil
@@ -16,25 +16,25 @@ from deploy.local.stack import Stack
 if TYPE_CHECKING:
     from deploy.example.making import Making
 
-_SERVERS = ("mongo", "rabbitmq")  # their folders
+_SERVERS = ("mongo", "rabbitmq")  # data folder names
 
 
 class Beginning:
-    """The example is made in a new installation only, and only where it is ``wanted``.
+    """Start-up hooks that create the example in a new installation, if ``wanted``.
 
-    What was cut off before anybody was told the address is thrown away, and begun again. So is an
-    example that was removed; what is kept of it comes back.
+    A partly created example is discarded and created again. After ``example remove``, the databases
+    are discarded and the user's own records restored.
     """
 
     def __init__(self, folder: Path, *, wanted: bool, language: Language | None = None) -> None:
         self._language = language or choose_language(os.environ)
         self._folder, self._wanted = folder, wanted
-        self._making: Making | None = None
+        self._builder: Making | None = None
 
     def prepare(self) -> Mapping[str, str]:
-        """Before anything runs: settings with which the services begin in the past, if they do."""
-        known, removed = note.read(self._folder), kept.waits(self._folder)
-        if removed or (known and not known.made):
+        """Discard obsolete data before the servers start; return the clock and tour settings."""
+        manifest, removed = note.read(self._folder), kept.waits(self._folder)
+        if removed or (manifest and not manifest.made):
             for folder in (self._folder / name for name in _SERVERS):
                 if folder.exists():
                     shutil.rmtree(folder)
@@ -42,16 +42,16 @@ class Beginning:
             if not removed:
                 note.remove(self._folder)
         if removed or not self._wanted or (self._folder / _SERVERS[0]).exists():
-            return tour.settings(self._folder) if known and known.made and not removed else {}
-        from deploy.example.making import Making  # a later start does without its 10 MB
+            return tour.settings(self._folder) if manifest and manifest.made and not removed else {}
+        from deploy.example.making import Making  # lazy: saves 10 MB on later starts
 
         note.write(self._folder, Note())
         clock_file = self._folder / "clock.json"
-        self._making = Making(clock_file, self._language)
+        self._builder = Making(clock_file, self._language)
         return {"KINDHOURS_CLOCK_FILE": str(clock_file), **tour.settings(self._folder)}
 
     def bring_back(self, stack: Stack) -> None:
-        """Where the example was removed: what stays, before anybody else is there."""
+        """Restore the user's records after the example's removal, before accounts are created."""
         if not kept.waits(self._folder):
             return
         from deploy.example.staying import bring_back
@@ -63,18 +63,20 @@ class Beginning:
         note.remove(self._folder)
         kept.forget(self._folder)
 
-    def complete(self, stack: Stack, first: Sequence[SignIn], tell: Callable[[str], None]) -> None:
-        """Make the example, if this start has to. Raises Unanswered or NeverCame."""
-        if self._making is None:
+    def complete(
+        self, stack: Stack, accounts: Sequence[SignIn], on_progress: Callable[[str], None]
+    ) -> None:
+        """Create the example if this start needs it. Raises Unanswered or NeverCame."""
+        if self._builder is None:
             return
-        stack.tell("making an example: a small county and its last three months")
-        note.write(self._folder, self._making.play(stack, first, tell))
-        tour.enable(stack, first)
+        stack.tell("creating example data: a small county and its last three months")
+        note.write(self._folder, self._builder.play(stack, accounts, on_progress))
+        tour.enable(stack, accounts)
 
     def try_first(self) -> Mapping[str, str] | None:
-        """What to try first, by role, as long as it can be; None where there is no example."""
-        known = note.read(self._folder)
-        if known is None:
+        """Return suggestions by role until the example's current shift ends; None if no example."""
+        manifest = note.read(self._folder)
+        if manifest is None:
             return None
-        on = datetime.now(UTC) < datetime.fromisoformat(known.on_until)
-        return translate(county.TRY_FIRST, self._language) if on else {}
+        is_shift_running = datetime.now(UTC) < datetime.fromisoformat(manifest.on_until)
+        return translate(county.TRY_FIRST, self._language) if is_shift_running else {}

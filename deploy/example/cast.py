@@ -1,4 +1,4 @@
-"""Whoever acts in the example: they sign in and ask the HTTP API, as everybody does."""
+"""An HTTP API client that signs in and acts as any of the example's people."""
 
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -25,7 +25,7 @@ _BEFORE_ITS_END = timedelta(minutes=2)
 
 @dataclass(slots=True)
 class Person:
-    """Somebody who can sign in; her ``token`` is good until ``until``."""
+    """A person's credentials and session; ``token`` is valid until ``until``."""
 
     phone: str
     password: str
@@ -36,44 +36,52 @@ class Person:
     turn: Lock = field(default_factory=Lock, repr=False)
 
     def has_new_role(self) -> None:
-        """Her next request needs a token that says so."""
+        """Force a token refresh, so that the next request carries a newly granted role."""
         self.until = _NEVER
 
 
 class Cast:
-    """``people`` by name, the four printed ones by role; ``units``: ids of organisations by name;
-    ``plan_items``: ids by year and kind of activity; ``projects``: ids by kind of activity;
-    ``places``: ids by the address; ``today``: its midnight, local time."""
+    """An API client for the example's people, with the IDs of the records created so far.
+
+    people      by name; the four initial accounts by role
+    units       organisation IDs by name
+    plan_items  IDs by year and activity kind
+    projects    IDs by activity kind
+    places      venue IDs by address
+    today       local midnight
+    """
 
     def __init__(
         self,
         client: Client,
         clock: RehearsalClock,
         databases: Databases,
-        first: Iterable[SignIn],
+        accounts: Iterable[SignIn],
         today: datetime,
         language: Language,
     ) -> None:
         self.language = language
         self.client, self.clock, self.databases, self.today = client, clock, databases, today
-        self.people = {one.role: Person(one.phone, one.password) for one in first}
+        self.people = {
+            account.role: Person(account.phone, account.password) for account in accounts
+        }
         self.units: dict[str, str] = {}
         self.plan_items: dict[tuple[int, str], str] = {}
         self.projects: dict[str, str] = {}
         self.places: dict[str, str] = {}
-        self._phones = ThreadPoolExecutor(PHONES, thread_name_prefix="phone")
+        self._pool = ThreadPoolExecutor(PHONES, thread_name_prefix="phone")
 
     def close(self) -> None:
-        """What has not begun is dropped; whoever still waits comes back soon."""
+        """Cancel pending requests and stop retrying the running ones."""
         self.client.close()
-        self._phones.shutdown(cancel_futures=True)
+        self._pool.shutdown(cancel_futures=True)
 
     def at(self, day: int, hour: float) -> datetime:
-        """A local hour so many days from today."""
+        """Return the local time at ``hour``, ``day`` days from today."""
         return self.today + timedelta(days=day, hours=hour)
 
     def ask(self, path: str, by: str) -> Plain:
-        """What is answered to a question. Raises Unanswered, as all here do."""
+        """GET ``path`` as the person ``by``. Raises Unanswered, like every request here."""
         return self.client.get(f"/api/v1/{path}", self.token(by))
 
     def do(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> Plain:
@@ -84,28 +92,28 @@ class Cast:
         return self.client.must(method, f"/api/v1/{path}", body, token=token, key=key)
 
     def all(self, work: Callable[[Item], Found], items: Iterable[Item]) -> list[Found]:
-        """``work`` on each item, some at a time; the results in the items' order."""
-        return list(self._phones.map(work, items))
+        """Apply ``work`` to the items concurrently and return the results in order."""
+        return list(self._pool.map(work, items))
 
     def token(self, name: str) -> str:
-        """Hers, good for the next minutes."""
-        who = self.people[name]
-        with who.turn:
-            if self.clock.now() >= who.until:
-                signed = self._renewed(who) or self._signed_in(who)
-                who.volunteer_id, who.token = signed["volunteer_id"], signed["access_token"]
-                who.renewal = signed["refresh_token"]
-                who.until = datetime.fromisoformat(signed["expires_at"]) - _BEFORE_ITS_END
-        return who.token
+        """Return a valid access token for the person, refreshing it if needed."""
+        person = self.people[name]
+        with person.turn:
+            if self.clock.now() >= person.until:
+                session = self._renewed(person) or self._signed_in(person)
+                person.volunteer_id, person.token = session["volunteer_id"], session["access_token"]
+                person.renewal = session["refresh_token"]
+                person.until = datetime.fromisoformat(session["expires_at"]) - _BEFORE_ITS_END
+        return person.token
 
-    def _renewed(self, who: Person) -> Plain | None:
-        """Costs a tenth of a new sign-in; None where there is no session any more."""
-        if not who.renewal:
+    def _renewed(self, person: Person) -> Plain | None:
+        """Refresh the session (a tenth of the cost of a sign-in). Returns None if it ended."""
+        if not person.renewal:
             return None
-        spent = {"refresh_token": who.renewal}
-        answer = self.client.send("POST", "/api/v1/sessions/refresh", spent, key=who.renewal)
-        return answer.data if answer.ok else None
+        body = {"refresh_token": person.renewal}
+        response = self.client.send("POST", "/api/v1/sessions/refresh", body, key=person.renewal)
+        return response.data if response.ok else None
 
-    def _signed_in(self, who: Person) -> Plain:
-        body = {"phone": who.phone, "password": who.password}
+    def _signed_in(self, person: Person) -> Plain:
+        body = {"phone": person.phone, "password": person.password}
         return self.client.must("POST", "/api/v1/sessions", body)

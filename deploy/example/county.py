@@ -1,8 +1,7 @@
-"""The example's county: its places, its people and what the office gives them.
+"""The example's fictional organisations, volunteers, teams, honours and rewards.
 
-All of it is made up; what they do stands in ``programme.py``, and ``making.py`` plays it. The city,
-the district, the first town with its village and the four printed accounts are those of
-``deploy/first_people.py``.
+The activities are in ``programme.py``. The city, the district, the first town and village and the
+four initial accounts come from ``deploy/first_people.py``.
 """
 
 from typing import NamedTuple
@@ -45,7 +44,7 @@ class Resident(NamedTuple):
 
 _F, _M = "female", "male"
 RESIDENTS = (
-    # Those who look after the children on Saturdays, with 王小梅.
+    # The Saturday children's club volunteers, together with 王小梅.
     Resident("沈玉兰", _F, "1962-04-17", "桥头村妇联"),
     Resident("陈丽华", _F, "1965-09-02", "青禾村妇联"),
     Resident("俞春燕", _F, "1974-03-21", "溪南村妇联"),
@@ -89,11 +88,11 @@ RESIDENTS = (
     Resident("石榴花", _F, "1977-08-29", HOSPITAL),
 )
 IN_CHARGE = {COUNTY: "coordinator", TOWN: "organiser", STONE: "王佩芬", WILLOW: "叶淑芬"}
-"""Who organises what: the printed accounts by their role."""
+"""Each organisation's organiser; initial accounts are named by role."""
 
 
 class Team(NamedTuple):
-    """A service team of ``unit`` with its leader and members, the printed accounts by role."""
+    """A team with its leader and members; initial accounts are named by role."""
 
     name: str
     unit: str
@@ -115,18 +114,18 @@ TEAMS = (
 
 HONOURS = {"季度优秀志愿者": ("volunteer", "沈玉兰", "胡美娟"), "最美巾帼志愿者": ("余素琴",)}
 SIGNS = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
-"""Who signs the county's certificates."""
+"""The signatories of the county's certificates."""
 OFFERS = (
     {"title": "晴雨伞", "place": "柯桥区妇女之家", "minutes": 600, "stock": 20},
     {"title": "妇女之家瑜伽课五次", "place": "柯桥区妇女之家", "minutes": 1_200, "stock": 12},
 )
 
 REPORTED = {"visits": 38, "calls": 61, "legal_aid": 7, "handled": 99, "screened": 1286}
-"""What no record tells; the coordinator has typed it from the offices' tables."""
+"""Indicators that the coordinator enters by hand."""
 
 TRY_FIRST = {
     "administrator": "在“办公”中确认一条新的计时规则。",
     "coordinator": "在“办公”中处理待办事项；在“报告 > 工作总结”中下载 Word 文档。",
     "organiser": "在“办公”的“正在进行”中查看签到码和到场人员。",
-    "volunteer": "在首页点“开始导览”，再到“我的时间”查看时长和星级。",
+    "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }

@@ -1,4 +1,4 @@
-"""A course: one sign-up for three lessons, most pass, and a duty that asks for what it gave."""
+"""Create the example's first aid courses, and a shift that requires their qualification."""
 
 from datetime import datetime, timedelta
 from functools import partial
@@ -13,38 +13,38 @@ from shared.ids import id_from
 _LESSONS = 3
 
 
-def teach(cast: Cast, line: Timeline, turns: Turns) -> None:
-    """The course that is over. Two missed a lesson, one of them two: she has not passed."""
+def teach(cast: Cast, timeline: Timeline, turns: Turns) -> None:
+    """Schedule the completed course. One learner misses a lesson; another misses two and fails."""
     event = programme.COURSE
-    made = publish(cast, event, _weekly(cast, event.day, event.hour))
-    rows = sign_up(cast, made["shifts"][0], ["volunteer", *turns.take(event)])
+    activity = publish(cast, event, _weekly(cast, event.day, event.hour))
+    rows = sign_up(cast, activity["shifts"][0], ["volunteer", *turns.take(event)])
     learners = [row["volunteer_id"] for row in rows]
-    for lesson, shift in enumerate(made["shifts"]):
-        there = learners[: len(learners) - lesson]
-        _hold(cast, line, shift, there)
-    last = times_of(made["shifts"][-1])[1]
-    line.at(last, partial(step, cast, made["activity_id"], "close", event))
+    for lesson, shift in enumerate(activity["shifts"]):
+        present = learners[: len(learners) - lesson]
+        _hold(cast, timeline, shift, present)
+    last = times_of(activity["shifts"][-1])[1]
+    timeline.at(last, partial(step, cast, activity["activity_id"], "close", event))
 
 
 def _weekly(cast: Cast, day: int, hour: float) -> list[datetime]:
     return [cast.at(day + 7 * week, hour) for week in range(_LESSONS)]
 
 
-def _hold(cast: Cast, line: Timeline, shift: Plain, learners: list[str]) -> None:
-    boss, (start, end) = county.IN_CHARGE[programme.COURSE.unit], times_of(shift)
-    rows = [{"sign_up_id": id_from(shift["shift_id"], one)} for one in learners]
-    line.at(start, partial(call, cast, shift, "in", rows, boss))
-    line.at(end - timedelta(minutes=1), partial(call, cast, shift, "out", rows, boss))
+def _hold(cast: Cast, timeline: Timeline, shift: Plain, learners: list[str]) -> None:
+    organiser, (start, end) = county.IN_CHARGE[programme.COURSE.unit], times_of(shift)
+    rows = [{"sign_up_id": id_from(shift["shift_id"], learner)} for learner in learners]
+    timeline.at(start, partial(call, cast, shift, "in", rows, organiser))
+    timeline.at(end - timedelta(minutes=1), partial(call, cast, shift, "out", rows, organiser))
 
 
 def announce_next(cast: Cast, turns: Turns) -> None:
-    """The next course, and a duty only for those who have passed one."""
+    """Publish the next course, and a shift open only to those who passed the first."""
     event = programme.NEXT_COURSE
-    made = publish(cast, event, _weekly(cast, event.day, event.hour))
-    sign_up(cast, made["shifts"][0], turns.take(event))
+    activity = publish(cast, event, _weekly(cast, event.day, event.hour))
+    sign_up(cast, activity["shifts"][0], turns.take(event))
     passed = {"earned": {"$elemMatch": {"activity_id": {"$exists": True}, "void": False}}}
     people = cast.databases.activities["people"]
-    wait_for(lambda: people.count_documents(passed) > 0, "the first who passed")
+    wait_for(lambda: people.count_documents(passed) > 0, "the course qualifications")
     duty = programme.DUTY
-    made = publish(cast, duty, [cast.at(duty.day, duty.hour)])
-    sign_up(cast, made["shifts"][0], ["volunteer"])
+    activity = publish(cast, duty, [cast.at(duty.day, duty.hour)])
+    sign_up(cast, activity["shifts"][0], ["volunteer"])

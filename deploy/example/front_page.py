@@ -1,5 +1,7 @@
-"""The news on the front page: ``python -m deploy.example.front_page``, in the surroundings of the
-activities service."""
+"""Create the example's home page news.
+
+Run ``python -m deploy.example.front_page`` with the activities service's environment.
+"""
 
 import os
 from datetime import timedelta
@@ -40,16 +42,16 @@ NEWS = (
 
 
 def write(context: Context, language: Language) -> str:
-    """The id of the last of them."""
-    root, written = context.store.copies.root() or {"path": "/"}, ""
+    """Create the news items and return the ID of the last."""
+    root, news_id = context.store.copies.root() or {"path": "/"}, ""
     office = Identity("example", "", (Grant("coordinator", root["path"]),))
     for days, title, text in NEWS:
         at = context.clock() - timedelta(days=days)
         news = WriteNews(
             title=translate(title, language), text=translate(text, language), shown_from=at
         )
-        written = write_news(news, by=office, context=context)
-    return written
+        news_id = write_news(news, by=office, context=context)
+    return news_id
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Activities as they are published, filled and held."""
+"""Helpers that publish the example's activities, sign volunteers up and take the roll call."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
@@ -12,47 +12,49 @@ from deploy.example.programme import Event
 
 
 class Turns:
-    """Whose turn it is to help: one after the other, but never who is in charge."""
+    """A round-robin rota of volunteers that skips each activity's organiser."""
 
     def __init__(self) -> None:
         regular = {*programme.CARERS}
-        self._rest = cycle(one.name for one in county.RESIDENTS if one.name not in regular)
+        self._rest = cycle(
+            resident.name for resident in county.RESIDENTS if resident.name not in regular
+        )
 
     def take(self, event: Event) -> list[str]:
-        """As many as are wanted."""
-        boss = county.IN_CHARGE[event.unit]
-        return list(islice((name for name in self._rest if name != boss), event.wanted))
+        """Return the next ``event.wanted`` volunteers."""
+        organiser = county.IN_CHARGE[event.unit]
+        return list(islice((name for name in self._rest if name != organiser), event.wanted))
 
 
 def publish(cast: Cast, event: Event, starts: Sequence[datetime]) -> Plain:
-    """The activity, with a shift from each of ``starts``."""
-    made = draft(cast, event, starts)
-    return step(cast, made["activity_id"], "publish", event)
+    """Create and publish an activity with a shift at each of ``starts``."""
+    activity = draft(cast, event, starts)
+    return step(cast, activity["activity_id"], "publish", event)
 
 
 def step(cast: Cast, activity_id: str, step: str, event: Event) -> Plain:
-    """Publish or close it, by who is in charge."""
+    """Publish or close the activity as its organiser."""
     return cast.do(f"activities/{activity_id}/{step}", None, county.IN_CHARGE[event.unit])
 
 
 def came_to(cast: Cast, activity_id: str, event: Event) -> None:
-    """What its organiser counted: the year's report tells it."""
+    """Record the activity's results, which feed the work report."""
     body = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
-    boss = county.IN_CHARGE[event.unit]
-    cast.do(f"activities/{activity_id}/results", body, boss, method="PUT")
+    organiser = county.IN_CHARGE[event.unit]
+    cast.do(f"activities/{activity_id}/results", body, organiser, method="PUT")
 
 
 def draft(cast: Cast, event: Event, starts: Sequence[datetime]) -> Plain:
-    """It as a draft."""
-    learns = event.gives == "training"
-    places = [
-        {"name": "学员" if learns else "志愿者", "places": event.places, "gives": event.gives}
+    """Create the activity as a draft."""
+    is_course = event.gives == "training"
+    roles = [
+        {"name": "学员" if is_course else "志愿者", "places": event.places, "gives": event.gives}
     ]
-    about = programme.ABOUT_COURSE if learns else programme.ABOUT[event.kind]
+    about = programme.ABOUT_COURSE if is_course else programme.ABOUT[event.kind]
     years = sorted({start.year for start in starts})
     belongs_to = [cast.plan_items.get((year, event.kind)) for year in years]
     belongs_to.append(cast.projects.get(event.kind))
-    lasts = timedelta(hours=event.hours)
+    duration = timedelta(hours=event.hours)
     body = {
         "title": event.title,
         "kind": event.kind,
@@ -65,37 +67,37 @@ def draft(cast: Cast, event: Event, starts: Sequence[datetime]) -> Plain:
         "place_id": cast.places.get(event.address),
         "qualifications": [event.needs] if event.needs else [],
         "course": {"qualification": programme.FIRST_AID, "share": 60, "months": 24}
-        if learns
+        if is_course
         else None,
         "mode": "organiser_chooses" if event.chosen else "first_come",
         "shifts": [
-            {"start": one.isoformat(), "end": (one + lasts).isoformat(), "roles": places}
-            for one in starts
+            {"start": start.isoformat(), "end": (start + duration).isoformat(), "roles": roles}
+            for start in starts
         ],
     }
     return cast.do("activities", body, county.IN_CHARGE[event.unit])
 
 
 def sign_up(cast: Cast, shift: Plain, names: Iterable[str]) -> list[Plain]:
-    """Their sign-ups."""
+    """Sign the named volunteers up for the shift and return their sign-ups."""
     path = f"shifts/{shift['shift_id']}/sign-ups"
     return cast.all(lambda name: cast.do(path, {}, name), names)
 
 
-def call(cast: Cast, shift: Plain, action: str, rows: Sequence[Plain], boss: str) -> None:
-    """The organiser calls these sign-ups "in" or "out". Raises Unanswered when one is refused."""
-    calls = [{"sign_up_id": one["sign_up_id"], "action": action} for one in rows]
-    told = cast.do(f"shifts/{shift['shift_id']}/roll-call", {"rows": calls}, boss)
-    if refused := [one["reason"] for one in told["rows"] if one["outcome"] == "refused"]:
+def call(cast: Cast, shift: Plain, action: str, rows: Sequence[Plain], organiser: str) -> None:
+    """Check the sign-ups "in" or "out" by roll call. Raises Unanswered if any is rejected."""
+    calls = [{"sign_up_id": row["sign_up_id"], "action": action} for row in rows]
+    response = cast.do(f"shifts/{shift['shift_id']}/roll-call", {"rows": calls}, organiser)
+    if refused := [row["reason"] for row in response["rows"] if row["outcome"] == "refused"]:
         raise Unanswered(f"roll call: {refused[0]}")
 
 
 def credited(cast: Cast, shift: Plain, people: int) -> None:
-    """Wait until so many have their hours: they are credited on that day and not later."""
-    journals, of_it = cast.databases.hours["journals"], {"shift_id": shift["shift_id"]}
-    wait_for(lambda: journals.count_documents(of_it) >= people, "the hours of a shift")
+    """Wait for the shift's hours to be credited, so that they are dated before the clock moves."""
+    journals, query = cast.databases.hours["journals"], {"shift_id": shift["shift_id"]}
+    wait_for(lambda: journals.count_documents(query) >= people, "the hours of a shift")
 
 
 def times_of(shift: Plain) -> tuple[datetime, datetime]:
-    """Its start and its end."""
+    """Return the shift's start and end."""
     return datetime.fromisoformat(shift["start"]), datetime.fromisoformat(shift["end"])

@@ -1,4 +1,4 @@
-"""``kept.bson``: what stays of an installation whose example was removed, until the next start."""
+"""``kept.bson``: the user's records, saved between ``example remove`` and the next start."""
 
 import os
 from pathlib import Path
@@ -14,17 +14,17 @@ _WITH_ZONES: CodecOptions[dict[str, Any]] = CodecOptions(tz_aware=True)
 
 
 def waits(folder: Path) -> bool:
-    """Whether the next start begins with fresh databases and with what was kept."""
+    """Check whether saved records are waiting to be restored into fresh databases."""
     return (folder / _NAME).exists()
 
 
-def keep(folder: Path, found: Kept) -> None:
-    """From this moment on the example is gone."""
-    fresh = folder / f"{_NAME}.new"
-    fresh.unlink(missing_ok=True)
-    with os.fdopen(os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as out:
-        out.write(bson.encode(found))
-    fresh.replace(folder / _NAME)
+def keep(folder: Path, records: Kept) -> None:
+    """Save the records atomically, which commits the example's removal."""
+    temporary = folder / f"{_NAME}.new"
+    temporary.unlink(missing_ok=True)
+    with os.fdopen(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as out:
+        out.write(bson.encode(records))
+    temporary.replace(folder / _NAME)
 
 
 def read(folder: Path) -> Kept:

@@ -1,4 +1,4 @@
-"""Make the example over the HTTP API and the bus: three months in half a minute."""
+"""Create the example through the HTTP API, simulating three months in half a minute."""
 
 import os
 from collections.abc import Callable, Sequence
@@ -29,12 +29,12 @@ Tell = Callable[[str], None]
 
 
 def midnight(now: datetime) -> datetime:
-    """The beginning of this day."""
+    """Return the start of the day."""
     return now.replace(hour=0, minute=0, second=0, microsecond=0)
 
 
 class Making:
-    """Its ``clock`` is set to the past before the services start."""
+    """The example's builder. It sets ``clock`` to the past, so create it before services start."""
 
     def __init__(self, clock_file: Path, language: Language) -> None:
         self.language = language
@@ -43,25 +43,27 @@ class Making:
         begins = self.today - timedelta(days=_DAYS) + timedelta(hours=_MORNING)
         self.clock = RehearsalClock(clock_file, begins)
 
-    def play(self, stack: Stack, first: Sequence[SignIn], tell: Tell) -> Note:
-        """All of it; ``tell`` hears how far it is. Returns what there is to know of it.
+    def play(self, stack: Stack, accounts: Sequence[SignIn], on_progress: Tell) -> Note:
+        """Create all example data, reporting progress, and return its manifest.
 
         Raises Unanswered or NeverCame.
         """
         databases = open_databases(stack.run.mongo_uri)
         client = Client(stack.url, connections=PHONES)
-        cast = Cast(client, self.clock, databases, first, self.today, self.language)
+        cast = Cast(client, self.clock, databases, accounts, self.today, self.language)
         turns = Turns()
         try:
             before = written(databases)
-            tell("an example: a small county")
+            on_progress("example data: a small county")
             found(cast)
             plan(cast)
-            shift, absent = play_season(cast, turns, lambda day: tell(f"an example: {day:%d %B}"))
+            shift, absent = play_season(
+                cast, turns, lambda day: on_progress(f"example data: {day:%d %B}")
+            )
             self.clock.move_to(cast.at(-1, _EVENING))
             ask(cast, shift, absent)
             announce(cast, turns)
-            on = open_station(cast, turns, self.now)
+            current_shift = open_station(cast, turns, self.now)
             finish_last_year(cast)
             self.clock.catch_up()
             stack.run_beside(
@@ -69,10 +71,10 @@ class Making:
             )
             wait_for(lambda: at_rest(databases, stack.run.amqp_uri), "the example's hours")
             ids = {
-                name: sorted({*found} - {*before[name]})
-                for name, found in written(databases).items()
+                name: sorted({*after} - {*before[name]})
+                for name, after in written(databases).items()
             }
-            return Note(True, on["end"], {**ids, "printed": before["people"]})
+            return Note(True, current_shift["end"], {**ids, "printed": before["people"]})
         finally:
             cast.close()
             databases.hours.client.close()

@@ -1,4 +1,4 @@
-"""``example.json``: what is known of the example in an installation's folder."""
+"""Read and write ``example.json``, the manifest of an installation's example data."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -10,9 +10,12 @@ _NAME = "example.json"
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """``made``: all of it is there; until then nobody was told the address. ``on_until``: when the
-    shift ends that was going on, ISO 8601. ``ids``: what the example wrote, by collection; and
-    under "printed" the people whose sign-ins are told, who are there without it too."""
+    """The state of the example.
+
+    made      whether creation finished; the URL is printed only after that
+    on_until  end of the shift that was in progress at creation, ISO 8601
+    ids       the example's record IDs by collection; "printed" lists the initial accounts
+    """
 
     made: bool = False
     on_until: str = ""
@@ -20,16 +23,16 @@ class Note:
 
 
 def read(folder: Path) -> Note | None:
-    """None: the installation has no example."""
+    """Return the manifest, or None if the installation has no example."""
     path = folder / _NAME
     return Note(**json.loads(path.read_text())) if path.exists() else None
 
 
 def write(folder: Path, note: Note) -> None:
-    """A reader sees the old note or the new one, nothing between."""
-    fresh = folder / f"{_NAME}.new"
-    fresh.write_text(json.dumps(asdict(note)))
-    fresh.replace(folder / _NAME)
+    """Write the manifest atomically."""
+    temporary = folder / f"{_NAME}.new"
+    temporary.write_text(json.dumps(asdict(note)))
+    temporary.replace(folder / _NAME)
 
 
 def remove(folder: Path) -> None:

@@ -1,4 +1,4 @@
-"""The county's plan of the year, projects and a place: the example's activities belong to them."""
+"""Create the example's work plan, projects and venue, to which its activities are linked."""
 
 from deploy.demo.waiting import wait_for
 from deploy.example import county
@@ -26,13 +26,13 @@ _APPLICATIONS = (
         "budget": "材料 15000\n展销 5000",
     },
 )
-"""The first one is signed, the second one waits for the panel."""
+"""The first is signed; the second awaits review."""
 _PLACE = "青禾村儿童之家"
 
 
 def plan(cast: Cast) -> None:
-    """What organisers choose from when they publish."""
-    where = {"organisation_id": cast.units[county.COUNTY]}
+    """Create the plan items, projects and venue, and wait for the activities service's replicas."""
+    scope = {"organisation_id": cast.units[county.COUNTY]}
     for item in plan_items(cast.today.date()):
         fields = {
             "title": item.title,
@@ -43,7 +43,7 @@ def plan(cast: Cast) -> None:
             "last_month": item.last_month,
             **{name: target.wanted for name, target in item.targets.items()},
         }
-        task = cast.do("tasks", where | fields, "coordinator")
+        task = cast.do("tasks", scope | fields, "coordinator")
         cast.plan_items[item.year, item.kind] = task["task_id"]
     body = {
         "title": _PROJECT,
@@ -53,15 +53,15 @@ def plan(cast: Cast) -> None:
         "fund": "省级公益创投资金",
         "purpose": "让独居老人每月有人上门、有病有人陪、有难有人帮。",
     }
-    project = cast.do("projects", where | body, "coordinator")["project_id"]
+    project = cast.do("projects", scope | body, "coordinator")["project_id"]
     cast.projects[_OF_THE_PROJECT] = project
-    spent = {
+    expense = {
         "reason": "购买血压计和理发工具",
         "yuan": 1_860,
         "day": body["starts"],
         "paper": "00317",
     }
-    cast.do("expenses", spent | {"project_id": project}, "coordinator")
+    cast.do("expenses", expense | {"project_id": project}, "coordinator")
     _call(cast, {name: f"{body[name]}" for name in ("starts", "ends")})
     place = {
         "organisation_id": cast.units["青禾村妇联"],
@@ -74,8 +74,8 @@ def plan(cast: Cast) -> None:
         **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
     }
     cast.places[_PLACE] = cast.do("places", place, "organiser")["place_id"]
-    known, many = cast.databases.activities["cases"], len(cast.plan_items) + 3
-    wait_for(lambda: known.count_documents({}) >= many, "the plan among the activities")
+    replicas, expected = cast.databases.activities["cases"], len(cast.plan_items) + 3
+    wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
 
 
 def finish_last_year(cast: Cast) -> None:
@@ -86,14 +86,14 @@ def finish_last_year(cast: Cast) -> None:
 
 
 def _call(cast: Cast, days: dict[str, str]) -> None:
-    """The county calls for projects, and the town applies with two partners."""
-    where = {"organisation_id": cast.units[county.COUNTY], "starts": days["starts"]}
+    """Create a call for projects and two applications from the town."""
+    scope = {"organisation_id": cast.units[county.COUNTY], "starts": days["starts"]}
     until = {"apply_by": f"{cast.at(30, 0):%Y-%m-%d}"}
-    call = cast.do("calls", _CALL | where | until, "coordinator")["call_id"]
-    where = {"organisation_id": cast.units[county.TOWN], "call_id": call}
+    call = cast.do("calls", _CALL | scope | until, "coordinator")["call_id"]
+    scope = {"organisation_id": cast.units[county.TOWN], "call_id": call}
     first, _ = [
-        cast.do("applications", one | days | where, "organiser")["application_id"]
-        for one in _APPLICATIONS
+        cast.do("applications", application | days | scope, "organiser")["application_id"]
+        for application in _APPLICATIONS
     ]
     cast.do(f"applications/{first}/judge", {"verdict": "judged"}, "coordinator")
     cast.do(f"applications/{first}/sign", {"number": f"{cast.at(-86, 0).year}-01"}, "coordinator")

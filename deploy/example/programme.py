@@ -1,6 +1,6 @@
-"""What the example's people did in three months, what is on now and what is ahead.
+"""The example's past, current and upcoming activities.
 
-Days are counted from today, hours are local ones.
+Days are relative to today, and hours are in local time.
 """
 
 from calendar import SATURDAY
@@ -11,8 +11,9 @@ from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
 
 
 class Event(NamedTuple):
-    """An activity. ``day``: from today, below zero it is over; so many sign up as are ``wanted``,
-    and who finds no place waits for one."""
+    """An example activity. ``day`` is negative for the past. ``wanted`` is the number of sign-ups;
+    those beyond ``places`` join the waitlist.
+    """
 
     title: str
     kind: str
@@ -25,10 +26,10 @@ class Event(NamedTuple):
     wanted: int
     bring: str = ""
     chosen: bool = False
-    """The organiser chooses among those who apply."""
+    """Whether the organiser selects among the applicants."""
     gives: str = "service"
     needs: str = ""
-    """A qualification."""
+    """The required qualification, if any."""
 
     @property
     def guests(self) -> int:
@@ -48,7 +49,7 @@ ABOUT = {
     _CULTURE: "布置场地、引导观众入座，活动结束后一起把场地收拾干净。",
     _SUPPORT: "为环卫工人、快递员和有需要的居民提供热水和歇脚的地方。",
 }
-"""What is done at an activity of each kind."""
+"""The description of each kind of activity."""
 PAST = (
     Event("环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 12, 8, "手套、饮用水"),
     Event("高龄老人入户探访", _OLD, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
@@ -83,7 +84,7 @@ AHEAD = (
 )
 DRAFT = Event("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
-# A course of three lessons, what it gives, and where that is asked for.
+# A three-lesson course, its qualification, and a shift that requires it.
 FIRST_AID = "急救证"
 ABOUT_COURSE = "三次课学习心肺复苏、止血和包扎，至少出勤两次可获得急救证。"
 COURSE = Event(
@@ -98,8 +99,9 @@ DUTY = Event("邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场"
 SATURDAYS = Event("周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐")
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
 HER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
-"""Where the printed volunteer was besides, and how many minutes she left before the end: she lacks
-just these of her first hundred hours."""
+"""The volunteer account's evening activities, with the minutes left early: exactly the minutes the
+account lacks of its first hundred hours.
+"""
 
 _WEEKS = 12
 

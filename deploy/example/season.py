@@ -1,4 +1,4 @@
-"""The three months that are over: every activity from its sign-ups to its close."""
+"""Simulate the example's past three months of activities, from sign-up to closing."""
 
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
@@ -14,41 +14,46 @@ from deploy.example.timeline import Timeline
 _EARLY = 10
 
 
-def play_season(cast: Cast, turns: Turns, tell: Callable[[datetime], None]) -> tuple[Plain, Plain]:
-    """Publish and fill all of it, then hold it day by day.
+def play_season(
+    cast: Cast, turns: Turns, on_progress: Callable[[datetime], None]
+) -> tuple[Plain, Plain]:
+    """Publish and fill the past activities, then run them in chronological order.
 
-    Returns the last shift, and the sign-up of somebody who was there and could not check in.
+    Returns the last shift, and a sign-up for it that has no check-in and needs a back-entry.
     """
-    line = Timeline()
+    timeline = Timeline()
     saturdays = [cast.at(week.day, week.hour) for week in programme.saturdays(cast.today.date())]
-    made = publish(cast, programme.SATURDAYS, saturdays)
-    for shift in made["shifts"]:
+    activity = publish(cast, programme.SATURDAYS, saturdays)
+    for shift in activity["shifts"]:
         rows = sign_up(cast, shift, programme.CARERS)
-        _plan(cast, line, programme.SATURDAYS, shift, rows)
-    line.at(
-        times_of(shift)[1], partial(step, cast, made["activity_id"], "close", programme.SATURDAYS)
+        _plan(cast, timeline, programme.SATURDAYS, shift, rows)
+    timeline.at(
+        times_of(shift)[1],
+        partial(step, cast, activity["activity_id"], "close", programme.SATURDAYS),
     )
     for event in programme.past(cast.today.date()):
-        made = publish(cast, event, [cast.at(event.day, event.hour)])
-        [shift] = made["shifts"]
-        hers = ["volunteer"] if event.title in programme.HER_EVENINGS else []
-        rows = sign_up(cast, shift, [*turns.take(event), *hers])
+        activity = publish(cast, event, [cast.at(event.day, event.hour)])
+        [shift] = activity["shifts"]
+        extra = ["volunteer"] if event.title in programme.HER_EVENINGS else []
+        rows = sign_up(cast, shift, [*turns.take(event), *extra])
         absent = rows.pop(0) if event is programme.PAST[-1] else {}
-        _plan(cast, line, event, shift, rows)
+        _plan(cast, timeline, event, shift, rows)
         if event.title in programme.CLOSED:
             end = times_of(shift)[1]
-            line.at(end, partial(came_to, cast, made["activity_id"], event))
-            line.at(end, partial(step, cast, made["activity_id"], "close", event))
-    teach(cast, line, turns)
-    line.play(cast.clock, tell)
+            timeline.at(end, partial(came_to, cast, activity["activity_id"], event))
+            timeline.at(end, partial(step, cast, activity["activity_id"], "close", event))
+    teach(cast, timeline, turns)
+    timeline.play(cast.clock, on_progress)
     return shift, absent
 
 
-def _plan(cast: Cast, line: Timeline, event: Event, shift: Plain, rows: Sequence[Plain]) -> None:
-    """They come, and go at the end, the last of them a little earlier."""
-    boss, (start, end) = county.IN_CHARGE[event.unit], times_of(shift)
+def _plan(
+    cast: Cast, timeline: Timeline, event: Event, shift: Plain, rows: Sequence[Plain]
+) -> None:
+    """Schedule a shift's roll calls; the last volunteer leaves a little early."""
+    organiser, (start, end) = county.IN_CHARGE[event.unit], times_of(shift)
     early = timedelta(minutes=programme.HER_EVENINGS.get(event.title, _EARLY))
-    line.at(start, partial(call, cast, shift, "in", rows, boss))
-    line.at(end - early, partial(call, cast, shift, "out", rows[-1:], boss))
-    line.at(end, partial(call, cast, shift, "out", rows[:-1], boss))
-    line.at(end, partial(credited, cast, shift, len(rows)))
+    timeline.at(start, partial(call, cast, shift, "in", rows, organiser))
+    timeline.at(end - early, partial(call, cast, shift, "out", rows[-1:], organiser))
+    timeline.at(end, partial(call, cast, shift, "out", rows[:-1], organiser))
+    timeline.at(end, partial(credited, cast, shift, len(rows)))

@@ -1,5 +1,6 @@
-"""What stays when the example goes: the organisations, people, teams and settings that somebody
-added to it. A new installation begins with them."""
+"""Select and restore the organisations, people, teams and settings that users added, so that they
+survive the example's removal.
+"""
 
 from collections.abc import Collection, Iterator, Mapping
 from datetime import UTC, datetime
@@ -21,53 +22,55 @@ _HIDDEN = {"outbox": 0}
 
 
 def written(databases: Databases) -> dict[str, list[str]]:
-    """The ids of all there is, by collection."""
-    return {name: [one["_id"] for one in rows.find({}, {})] for name, rows in _all(databases)}
+    """Return the IDs of all records, by collection."""
+    return {name: [record["_id"] for record in rows.find({}, {})] for name, rows in _all(databases)}
 
 
 def people_with_hours(databases: Databases, ids: Ids) -> int:
-    """How many have served here, or serve now, who are not of the example (``Note.ids``)."""
+    """Count the people outside the example's ``ids`` who have checked in or have hours."""
     real = {"volunteer_id": {"$nin": [*ids.get("people", ()), *ids.get("printed", ())]}}
-    came = {"$or": [{"open": {"$ne": None}}, {"intervals.0": {"$exists": True}}]}
-    served = databases.activities["sign_ups"].distinct("volunteer_id", {**real, **came})
+    checked_in = {"$or": [{"open": {"$ne": None}}, {"intervals.0": {"$exists": True}}]}
+    served = databases.activities["sign_ups"].distinct("volunteer_id", {**real, **checked_in})
     credited = databases.hours["journals"].distinct("volunteer_id", {**real, **NO_PAGE})
     return len({*served, *credited})
 
 
 def choose(databases: Databases, ids: Ids) -> Kept:
-    """All that is not the example's, with the organisations it needs.
+    """Return the user's records, with the organisations they depend on.
 
-    An organisation with another name, and another one who signs, are somebody's own by now.
+    Renamed example organisations and changed signatories count as the user's.
     """
-    found = {
-        name: [one for one in rows.find({}, _HIDDEN) if not _of_example(name, one, ids)]
+    records = {
+        name: [record for record in rows.find({}, _HIDDEN) if not _of_example(name, record, ids)]
         for name, rows in _all(databases)
     }
-    people, teams = ({one["_id"] for one in found[name]} for name in ("people", "teams"))
-    for one in found["people"]:
-        one["team_ids"] = [team for team in one["team_ids"] if team in teams]
-    for one in found["teams"]:
-        one["leader_ids"] = [leader for leader in one["leader_ids"] if leader in people]
-    tree = {one["_id"]: one for one in databases.volunteers["organisations"].find({}, _HIDDEN)}
-    needed = {above for one in _places(found) for above in ids_of(tree[one]["path"])}
-    return {**found, "organisations": [one for key, one in tree.items() if key in needed]}
+    people, teams = ({record["_id"] for record in records[name]} for name in ("people", "teams"))
+    for record in records["people"]:
+        record["team_ids"] = [team for team in record["team_ids"] if team in teams]
+    for record in records["teams"]:
+        record["leader_ids"] = [leader for leader in record["leader_ids"] if leader in people]
+    tree = {
+        record["_id"]: record for record in databases.volunteers["organisations"].find({}, _HIDDEN)
+    }
+    needed = {ancestor for key in _places(records) for ancestor in ids_of(tree[key]["path"])}
+    return {**records, "organisations": [record for key, record in tree.items() if key in needed]}
 
 
-def bring_back(databases: Databases, kept: Kept) -> None:
-    """Write what was kept into new databases; the services tell each other of it."""
+def bring_back(databases: Databases, records: Kept) -> None:
+    """Insert the saved records into fresh databases; their events rebuild the replicas."""
     at, volunteers = datetime.now(UTC), databases.volunteers
-    for node in kept["organisations"]:
+    for node in records["organisations"]:
         Organisations(volunteers).insert(node, at)
-    for team in kept["teams"]:
+    for team in records["teams"]:
         Teams(volunteers).insert(team, at)
     people = People(volunteers)
-    for person in kept["people"]:
+    for person in records["people"]:
         people.insert(people.complete(person, at))
-    for site in kept.get(SITE, ()):
+    for site in records.get(SITE, ()):
         Sites(volunteers).change(dict(NEW), site, at)
     for name in SETTINGS:
-        if kept[name]:
-            databases.hours[name].insert_many(kept[name])
+        if records[name]:
+            databases.hours[name].insert_many(records[name])
 
 
 def _all(databases: Databases) -> Iterator[tuple[str, Any]]:
@@ -76,21 +79,21 @@ def _all(databases: Databases) -> Iterator[tuple[str, Any]]:
     yield SITE, databases.volunteers[SITE]
 
 
-def _of_example(name: str, one: Document, ids: Ids) -> bool:
-    if one["_id"] not in ids.get(name, ()):
+def _of_example(name: str, record: Document, ids: Ids) -> bool:
+    if record["_id"] not in ids.get(name, ()):
         return False
     if name == SITE:
-        return bool(one["revision"] == 1)  # nobody has touched it
+        return bool(record["revision"] == 1)  # never edited
     if name == "organisations":
-        return one["name"] in {unit.name for unit in county.UNITS}
-    return name != "issuers" or one["responsible"] == county.SIGNS["responsible"]
+        return record["name"] in {unit.name for unit in county.UNITS}
+    return name != "issuers" or record["responsible"] == county.SIGNS["responsible"]
 
 
-def _places(found: Kept) -> Iterator[str]:
-    """The ids of organisations that something stands in."""
-    for one in (*found["organisations"], *found["issuers"]):
-        yield one["_id"]
+def _places(records: Kept) -> Iterator[str]:
+    """Yield the IDs of the organisations that the records refer to."""
+    for record in (*records["organisations"], *records["issuers"]):
+        yield record["_id"]
     for name in ("people", "teams", "rules", "offers"):
-        yield from (one["organisation_id"] for one in found[name])
-    for one in found["people"]:
-        yield from (grant["organisation_id"] for grant in one["grants"])
+        yield from (record["organisation_id"] for record in records[name])
+    for record in records["people"]:
+        yield from (grant["organisation_id"] for grant in record["grants"])

@@ -1,26 +1,26 @@
-"""Deeds at their moments: the clock is put forward to each."""
+"""Run scheduled actions against the simulated clock."""
 
 from collections.abc import Callable
 from datetime import datetime
 
 from deploy.demo.rehearsal_clock import RehearsalClock
 
-Deed = Callable[[], object]
+Action = Callable[[], object]
 
 
 class Timeline:
-    """Deeds in the order of their moments; those of one moment in the order they were added."""
+    """A schedule of actions, ordered by time and then by insertion."""
 
     def __init__(self) -> None:
-        self._deeds: list[tuple[datetime, Deed]] = []
+        self._actions: list[tuple[datetime, Action]] = []
 
-    def at(self, moment: datetime, deed: Deed) -> None:
-        """Do ``deed`` at ``moment``."""
-        self._deeds.append((moment, deed))
+    def at(self, moment: datetime, action: Action) -> None:
+        """Schedule ``action`` for ``moment``."""
+        self._actions.append((moment, action))
 
-    def play(self, clock: RehearsalClock, tell: Callable[[datetime], None]) -> None:
-        """All of them; ``tell`` hears how far it is."""
-        for moment, deed in sorted(self._deeds, key=lambda one: one[0]):
+    def play(self, clock: RehearsalClock, on_progress: Callable[[datetime], None]) -> None:
+        """Advance the clock to each action and run it, reporting the time reached."""
+        for moment, action in sorted(self._actions, key=lambda entry: entry[0]):
             clock.move_to(moment)
-            tell(moment)
-            deed()
+            on_progress(moment)
+            action()

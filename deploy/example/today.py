@@ -1,4 +1,4 @@
-"""What is ahead, and what is going on now."""
+"""Create the example's upcoming activities and the shift that is in progress."""
 
 from datetime import datetime
 
@@ -13,8 +13,8 @@ _HERE = 4
 def announce(cast: Cast, turns: Turns) -> None:
     """Publish the activities of the next two weeks."""
     for event in programme.AHEAD:
-        made = publish(cast, event, [cast.at(event.day, event.hour)])
-        sign_up(cast, made["shifts"][0], turns.take(event))
+        activity = publish(cast, event, [cast.at(event.day, event.hour)])
+        sign_up(cast, activity["shifts"][0], turns.take(event))
     announce_next(cast, turns)
     draft(cast, programme.DRAFT, [cast.at(programme.DRAFT.day, programme.DRAFT.hour)])
 

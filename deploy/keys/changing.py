@@ -32,7 +32,7 @@ class NotYet(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A rotation step: the ``secrets`` to set (None removes one) and, in ``then``, what to do next."""
+    """A rotation step: the ``secrets`` to set (None removes one) and what to do ``then``."""
 
     secrets: Mapping[str, str | None]
     then: str

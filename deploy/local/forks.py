@@ -33,7 +33,7 @@ class Template(Process):
             super().start()
 
     def fork(self, process: Process) -> int:
-        """Fork a ``python -m …`` process and return its PID. Raises OSError if the template died."""
+        """Fork a ``python -m …`` process; return its PID. Raises OSError if the template died."""
         if self._socket is None:
             raise ConnectionError(f"{self.name} was not started")
         request = {

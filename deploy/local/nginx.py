@@ -40,9 +40,9 @@ http {{
 """
 
 
-def fill(template: str, words: Mapping[str, str]) -> str:
+def fill(template: str, values: Mapping[str, str]) -> str:
     """Substitute ``${NAME}`` placeholders as the nginx image does. Raises KeyError."""
-    return re.sub(r"\$\{([A-Z_]+)\}", lambda match: words[match[1]], template)
+    return re.sub(r"\$\{([A-Z_]+)\}", lambda match: values[match[1]], template)
 
 
 def process(

@@ -42,7 +42,7 @@ def port_mapper(log: Path, port: int) -> Process:
 def process(
     folder: Path, log: Path, ports: Mapping[str, int], definitions: Mapping[str, Any]
 ) -> Process:
-    """Write the broker's configuration and build its process. ``ports``: amqp, distribution, epmd."""
+    """Write the broker's files and build its process. ``ports``: amqp, distribution, epmd."""
     (folder / "home").mkdir(parents=True, exist_ok=True)
     (folder / "definitions.json").write_text(json.dumps(definitions))
     (folder / "definitions.json").chmod(0o600)

@@ -40,10 +40,14 @@ def show_address(
     else:
         console.print(f"Kindhours is ready: {url}", soft_wrap=True)
         for account in sign_ins:
-            line = f"{account.role:14} {account.name} {account.organisation}  {account.phone}  {account.password}"
+            line = (
+                f"{account.role:14} {account.name} {account.organisation}  "
+                f"{account.phone}  {account.password}"
+            )
             console.print(line, soft_wrap=True)
     console.print(
-        f"API: {url}/api/<service>/docs   Press Ctrl-C to stop. Your data is kept.", soft_wrap=True
+        f"API: {url}/api/<service>/docs   Press Ctrl-C to stop. Your data is kept.",
+        soft_wrap=True,
     )
     if try_first is not None:
         program = "./kindhours" if (ROOT / "kindhours").exists() else "kindhours"

@@ -76,7 +76,7 @@ class Supervisor:
         return max(0, self._entries[name].starts - 1)
 
     def stop(self, *waves: list[str]) -> None:
-        """Stop each group of names in turn, in parallel within a group, then all other processes."""
+        """Stop each group of names in turn, in parallel within a group, then the rest."""
         with self._lock:
             self._stopping.set()
         rest = [name for name in self._entries if not any(name in wave for wave in waves)]

@@ -1,4 +1,4 @@
-// The health check: healthy is who takes writes. A new server is made a replica set of one.
+// Health check: passes if the server accepts writes. Initiates a single-node replica set if needed.
 db.getSiblingDB("admin").auth("root", process.env.MONGO_INITDB_ROOT_PASSWORD);
 try {
   rs.status();

@@ -1,8 +1,8 @@
-"""Make the pictures of the manual.
+"""Generate the manual's pictures and the activity illustrations.
 
-python -m deploy.pictures                 draws the parts, and the activities by their kinds
-python -m deploy.pictures --photographs   also takes those of a certificate and its check page
-python -m deploy.pictures --pages         also takes the main pages, and composes one of them
+python -m deploy.pictures                 draws the architecture diagram and illustrations
+python -m deploy.pictures --photographs   also captures a certificate and its verification page
+python -m deploy.pictures --pages         also captures the main pages and composes an overview
 """
 
 from pathlib import Path
@@ -21,23 +21,23 @@ PAGES = ROOT / "services" / "activities" / "static"
 
 
 def drawings() -> dict[Path, str]:
-    """The text of each picture that is drawn, not taken."""
-    parts = {PICTURES / f"parts.{name}.svg": diagram(words) for name, words in WORDS.items()}
-    return parts | {PAGES / name: drawn for name, drawn in scenes().items()}
+    """Return the SVG source of each drawing, by path."""
+    parts = {PICTURES / f"parts.{name}.svg": diagram(labels) for name, labels in WORDS.items()}
+    return parts | {PAGES / name: svg for name, svg in scenes().items()}
 
 
 @click.command()
-@click.option("--photographs", "photographed", is_flag=True, help="Take those of pages and paper.")
-@click.option("--pages", "paged", is_flag=True, help="Take those of the main pages.")
+@click.option("--photographs", "photographed", is_flag=True, help="Also capture a certificate.")
+@click.option("--pages", "paged", is_flag=True, help="Also capture the main pages.")
 def main(photographed: bool, paged: bool) -> None:
     """Write the pictures."""
-    found: dict[Path, str | bytes] = {**drawings()}
+    files: dict[Path, str | bytes] = {**drawings()}
     if photographed:
-        found |= {PICTURES / name: picture_ for name, picture_ in photographs().items()}
+        files |= {PICTURES / name: png for name, png in photographs().items()}
     if paged:
-        found |= {PICTURES / name: picture_ for name, picture_ in pages().items()}
+        files |= {PICTURES / name: png for name, png in pages().items()}
     (PICTURES / "pages").mkdir(parents=True, exist_ok=True)
-    for path, content in found.items():
+    for path, content in files.items():
         path.write_bytes(content.encode() if isinstance(content, str) else content)
         click.echo(path)
 

@@ -1,7 +1,7 @@
-"""What the drawings of activities are made of: people, trees, houses. Each is a piece of SVG.
+"""SVG fragments for the activity illustrations: people, trees, houses and basic shapes.
 
-Sizes are units of a scene (scenes.py); a grown person is 100 units tall. Where somebody stands is
-the point between her feet.
+Sizes are in scene units; an adult is 100 units tall. A person's position is the point between their
+feet.
 """
 
 from typing import Literal
@@ -12,15 +12,15 @@ WOOD, DARK, GREY, WHITE, SKIN = "#a8744f", "#3b2a26", "#c9c1bc", "#fffdfa", "#f1
 Arm = Literal["down", "up", "out", "hold"]
 
 _HANDS = {"down": (5, 50), "up": (14, -36), "out": (27, 30), "hold": (16, 36)}
-"""Where the hand is, from the shoulder's side and height."""
+"""The hand's (x, y) offset from the shoulder, by arm pose."""
 
 
 def shape(path: str, fill: str) -> str:
     return f'<path fill="{fill}" d="{path}"/>'
 
 
-def block(x: float, y: float, wide: float, high: float, fill: str, round_: float = 3) -> str:
-    size = f'width="{wide:g}" height="{high:g}" rx="{round_:g}"'
+def block(x: float, y: float, width: float, height: float, fill: str, round_: float = 3) -> str:
+    size = f'width="{width:g}" height="{height:g}" rx="{round_:g}"'
     return f'<rect x="{x:g}" y="{y:g}" {size} fill="{fill}"/>'
 
 
@@ -47,13 +47,13 @@ def person(
     long: bool = False,
     vest: bool = False,
 ) -> str:
-    """Somebody who stands; ``vest``: in the red one of volunteers. ``long``: long hair."""
+    """Draw a standing person, optionally with a red volunteer ``vest`` and ``long`` hair."""
     legs = line("M-6 -34V-3M6 -34V-3", DARK, 9)
     back = shape("M-13 -86Q-15 -62-9 -60H9Q15 -62 13 -86z", hair) if long else ""
     body = shape("M-15 -62Q-15 -70-6 -70H6Q15 -70 15 -62L17 -30Q0 -24-17 -30z", cloth)
     coat = shape("M-15 -62Q-15 -70-7 -70L-3 -70-2 -27-17 -30z", RED) if vest else ""
     coat += shape("M15 -62Q15 -70 7 -70L3 -70 2 -27 17 -30z", RED) if vest else ""
-    arms = "".join(_arm(side, way, cloth) for side, way in ((-1, left), (1, right)))
+    arms = "".join(_arm(side, pose, cloth) for side, pose in ((-1, left), (1, right)))
     head = disc(0, -83, 12, SKIN) + shape(
         "M-13 -82Q-13 -98 0 -98T13 -82Q6 -91-2 -91T-13 -82z", hair
     )
@@ -68,8 +68,8 @@ def person(
     )
 
 
-def _arm(side: int, way: Arm, cloth: str) -> str:
-    across, down = _HANDS[way]
+def _arm(side: int, pose: Arm, cloth: str) -> str:
+    across, down = _HANDS[pose]
     hand = (side * (13 + across), -64 + down)
     bend = (side * (18 + across / 3), -64 + down * 0.55)
     start = f"M{side * 13} -64Q{bend[0]:g} {bend[1]:g} {hand[0]:g} {hand[1]:g}"
@@ -83,7 +83,7 @@ def tree(x: float, y: float, size: float = 1, leaf: str = LEAF) -> str:
 
 
 def house(x: float, y: float, size: float = 1, wall: str = WHITE) -> str:
-    """With the grey tiles and turned-up eaves of a village in the south."""
+    """Draw a southern village house with grey tiles and upturned eaves."""
     walls = block(-46, -52, 92, 52, wall, 0) + block(-9, -32, 18, 32, WOOD, 1)
     panes = block(-36, -36, 16, 14, SKY, 1) + block(20, -36, 16, 14, SKY, 1)
     roof = shape("M-60 -52Q-46 -56-36 -78H36Q46 -56 60 -52z", "#6d6a6c")
@@ -97,14 +97,18 @@ def lantern(x: float, y: float, size: float = 1) -> str:
     return f'<g transform="translate({x:g} {y:g}) scale({size:g})">{hung}</g>'
 
 
-def lanterns(since: float, until: float, top: float, hang: float, number: int, size: float) -> str:
-    """So many on a rope that hangs through by half of ``hang``."""
+def lanterns(
+    start_x: float, end_x: float, top: float, hang: float, number: int, size: float
+) -> str:
+    """Draw ``number`` lanterns on a rope that sags by half of ``hang``."""
     rope = line(
-        f"M{since:g} {top:g}Q{(since + until) / 2:g} {top + hang:g} {until:g} {top:g}", WOOD, 2
+        f"M{start_x:g} {top:g}Q{(start_x + end_x) / 2:g} {top + hang:g} {end_x:g} {top:g}", WOOD, 2
     )
-    parts = [(at + 1) / (number + 1) for at in range(number)]
+    parts = [(index + 1) / (number + 1) for index in range(number)]
     return rope + "".join(
-        lantern(since + (until - since) * part, top + 2 * hang * part * (1 - part) + 8 * size, size)
+        lantern(
+            start_x + (end_x - start_x) * part, top + 2 * hang * part * (1 - part) + 8 * size, size
+        )
         for part in parts
     )
 

@@ -1,4 +1,4 @@
-"""Activities under a roof, as scenes of 320 by 180."""
+"""SVG illustrations of indoor activities, 320 by 180 units."""
 
 from deploy.pictures.figures import (
     BLUE,
@@ -31,7 +31,7 @@ def _room(wall: str = CREAM, floor: str = SAND) -> str:
 
 
 def elderly() -> str:
-    """Tea for an old lady in her armchair."""
+    """Draw a volunteer serving tea to an older woman."""
     window = block(26, 22, 74, 58, SKY, 4) + line("M63 22V80M26 51H100", WHITE, 4)
     plant = block(262, 122, 22, 26, CORAL) + disc(273, 104, 15, LEAF) + disc(262, 114, 10, DEEP)
     chair = block(158, 74, 76, 78, BLUE, 16) + block(150, 108, 92, 44, BLUE, 12)
@@ -42,30 +42,30 @@ def elderly() -> str:
 
 
 def children() -> str:
-    """A book read to two children."""
+    """Draw a volunteer reading to two children."""
     shelf = (
         block(204, 28, 88, 66, WOOD, 4)
         + block(210, 34, 76, 24, CREAM, 1)
         + block(210, 63, 76, 25, CREAM, 1)
     )
     books = "".join(
-        block(214 + 9 * at, top, 7, 21, colour, 1)
+        block(214 + 9 * index, top, 7, 21, colour, 1)
         for top in (36, 66)
-        for at, colour in enumerate((RED, GOLD, BLUE, DEEP, CORAL, GOLD, BLUE))
+        for index, colour in enumerate((RED, GOLD, BLUE, DEEP, CORAL, GOLD, BLUE))
     )
     rug = f'<ellipse cx="160" cy="160" rx="126" ry="17" fill="{CORAL}" opacity=".45"/>'
     book = shape("M143 112L160 117 177 112V130L160 135 143 130z", WHITE) + line(
         "M160 117V135", GREY, 1.5
     )
     reader = person(160, 168, WHITE, vest=True, left="hold", right="hold", long=True)
-    two = person(92, 170, GOLD, size=0.68, right="up") + person(
+    listeners = person(92, 170, GOLD, size=0.68, right="up") + person(
         230, 170, BLUE, size=0.62, left="out", long=True
     )
-    return _room() + shelf + books + rug + reader + book + two
+    return _room() + shelf + books + rug + reader + book + listeners
 
 
 def law() -> str:
-    """Advice at a table, between the scales."""
+    """Draw a legal consultation under the scales of justice."""
     scales = line("M160 26V58M124 34H196", GOLD, 5) + disc(160, 24, 5, GOLD)
     pans = "".join(
         line(f"M{x} 34L{x - 14} 56H{x + 14}z", GOLD, 2)
@@ -86,11 +86,11 @@ def law() -> str:
 
 
 def learning() -> str:
-    """A lesson with a telephone as large as a door."""
+    """Draw a lesson around an oversized smartphone."""
     phone = block(132, 18, 62, 112, DARK, 9) + block(137, 27, 52, 92, WHITE, 3)
     icons = "".join(
-        block(143 + 15 * (at % 3), 34 + 16 * (at // 3), 10, 10, colour, 3)
-        for at, colour in enumerate((RED, GOLD, BLUE, LEAF, CORAL, DEEP))
+        block(143 + 15 * (index % 3), 34 + 16 * (index // 3), 10, 10, colour, 3)
+        for index, colour in enumerate((RED, GOLD, BLUE, LEAF, CORAL, DEEP))
     )
     words = block(143, 74, 40, 5, GREY, 2) + block(143, 84, 28, 5, GREY, 2) + heart(163, 104, 0.45)
     people = person(92, 168, WHITE, vest=True, right="up", long=True) + person(
@@ -107,7 +107,7 @@ def learning() -> str:
 
 
 def culture() -> str:
-    """Dancing with fans under lanterns."""
+    """Draw fan dancers under lanterns."""
     stage = block(0, 146, WIDTH, 34, WOOD, 0) + block(0, 142, WIDTH, 8, RED, 0)
     lights = lanterns(-20, 340, 4, 36, 5, 0.8)
     fan = "M0 0L-17 -13A21 21 0 0 1 17 -13z"
@@ -130,7 +130,7 @@ def culture() -> str:
 
 
 def health() -> str:
-    """Blood pressure taken at the village's table."""
+    """Draw a blood pressure check."""
     sign = (
         block(126, 26, 68, 44, WHITE, 8)
         + heart(160, 50, 0.9)

@@ -1,4 +1,4 @@
-"""An hour bank with one volunteer's May in it, to take pictures of what it really shows."""
+"""Run the hours service with one volunteer's sample data, for pictures of a real certificate."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -46,7 +46,7 @@ _SERVED = (
 
 @dataclass(frozen=True)
 class Office:
-    """Where it can be reached; what it printed, and that paper's check page."""
+    """The service's URL, a certificate's PDF and the URL of its verification page."""
 
     url: str
     paper: bytes
@@ -55,7 +55,7 @@ class Office:
 
 @contextmanager
 def office() -> Iterator[Office]:
-    """The bank, filled the way it is filled in life, with a certificate made over its API."""
+    """Start the service, seed it and issue a certificate through its API."""
     keys = _keys()
     with temporary_mongo() as uri:
         site = "https://kindhours.example"
@@ -63,46 +63,50 @@ def office() -> Iterator[Office]:
         app = create(settings, clock=lambda: _NOW, own=HoursSettings(master_keys=_MASTER))
         migrate(app.extensions["kindhours"].database, FORMAT)
         _fill(settings)
-        made, paper = _print(app, keys[0])
+        certificate, pdf = _print(app, keys[0])
         server = make_server("127.0.0.1", 0, app, threaded=True)
         Thread(target=server.serve_forever, daemon=True).start()
         try:
             url = f"http://127.0.0.1:{server.server_port}"
-            yield Office(url, paper, made["check_url"].replace(site, url))
+            yield Office(url, pdf, certificate["check_url"].replace(site, url))
         finally:
             server.shutdown()
 
 
 def _fill(settings: Settings) -> None:
-    """What the bus would bring."""
+    """Seed the database by passing sample events to the service's handlers."""
     store = Store(connect(settings), _MASTER)
-    hears = handlers(Context.of(settings, store, HoursSettings(), lambda: _NOW))
+    event_handlers = handlers(Context.of(settings, store, HoursSettings(), lambda: _NOW))
 
-    def tell(handler: str, contract: type[Contract], data: Mapping[str, Any]) -> None:
+    def deliver(handler: str, contract: type[Contract], data: Mapping[str, Any]) -> None:
         event = new_event(
             CONTRACTS[contract.type], "x", data, event_id=new_id(), at=_NOW, request_id=""
         )
-        settle(handler, hears[handler], [event])
+        settle(handler, event_handlers[handler], [event])
 
     for key, name in ((_COUNTY, "青云县妇女联合会"), (_TOWN, "青云县城东街道妇女联合会")):
-        tell("hours.keep_organisation", volunteers.OrganisationChanged, _unit(key, name))
+        deliver("hours.keep_organisation", volunteers.OrganisationChanged, _unit(key, name))
     for key, name, number in ((_HER, "王秀英", "V00012345"), (_LEADER, "李桂兰", "V00000021")):
-        tell("hours.keep_volunteer", volunteers.VolunteerRegistered, _person(key, name, number))
+        deliver("hours.keep_volunteer", volunteers.VolunteerRegistered, _person(key, name, number))
     for served in _SERVED:
-        tell("hours.keep_activity", activities.ActivityPublished, _activity(*served))
-        tell("hours.credit_attendance", activities.AttendanceRecorded, _attendance(*served))
+        deliver("hours.keep_activity", activities.ActivityPublished, _activity(*served))
+        deliver("hours.credit_attendance", activities.AttendanceRecorded, _attendance(*served))
 
 
 def _print(app: Flask, key: str) -> tuple[dict[str, Any], bytes]:
-    """The clerk names who signs, the volunteer makes her certificate and prints it."""
+    """Set the signatories, issue the volunteer's certificate and return it with its PDF."""
     api, root = app.test_client(), "/api/v1/certificates"
-    signs = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号，0571-88001234"}
+    signatories = {
+        "responsible": "陈月华",
+        "handler": "李敏",
+        "contact": "人民路 12 号，0571-88001234",
+    }
     clerk = _bearer(key, _CLERK, Grant("coordinator", _PATHS[_COUNTY]))
-    api.put(f"{root}/issuers/{_TOWN}", json=signs, headers=clerk)
-    her = _bearer(key, _HER)
+    api.put(f"{root}/issuers/{_TOWN}", json=signatories, headers=clerk)
+    volunteer = _bearer(key, _HER)
     period = {"from": "2026-05-01", "to": "2026-11-21"}
-    [made] = api.post(root, json=period, headers=her).get_json()["items"]
-    return made, api.get(f"{root}/{made['number']}.pdf", headers=her).data
+    [certificate] = api.post(root, json=period, headers=volunteer).get_json()["items"]
+    return certificate, api.get(f"{root}/{certificate['number']}.pdf", headers=volunteer).data
 
 
 def _bearer(key: str, volunteer_id: str, *grants: Grant) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""Activities in the open, as scenes of 320 by 180, and the square of the front page."""
+"""SVG illustrations of outdoor activities (320 by 180 units) and the home page banner."""
 
 from deploy.pictures.figures import (
     BLUE,
@@ -37,7 +37,7 @@ def _outside(hills: str = GREEN) -> str:
 
 
 def green() -> str:
-    """A clean bank of the stream."""
+    """Draw a riverside clean-up."""
     stream = shape("M0 150Q90 134 180 152T320 148V180H0z", BLUE)
     broom = line("M150 78L128 150", WOOD, 4) + shape("M120 146L137 150 134 166H112z", GOLD)
     bag = shape("M226 130Q238 122 250 130L256 158H220z", DEEP)
@@ -55,10 +55,10 @@ def green() -> str:
 
 
 def large() -> str:
-    """A fair of the whole neighbourhood."""
+    """Draw a neighbourhood fair."""
     flags = "".join(
-        shape(f"M{x} {22 + 6 * (at % 2)}h16l-8 15z", colour)
-        for at, (x, colour) in enumerate(
+        shape(f"M{x} {22 + 6 * (index % 2)}h16l-8 15z", colour)
+        for index, (x, colour) in enumerate(
             zip(range(8, 312, 25), (RED, GOLD, BLUE, WHITE) * 4, strict=False)
         )
     )
@@ -71,15 +71,15 @@ def large() -> str:
     crowd = "".join(
         person(
             x,
-            172 - 4 * (at % 2),
+            172 - 4 * (index % 2),
             cloth,
             size=0.78,
-            vest=at % 3 == 0,
-            long=at % 2 == 0,
-            right="up" if at % 3 == 0 else "down",
-            hair=GREY if at == 4 else DARK,
+            vest=index % 3 == 0,
+            long=index % 2 == 0,
+            right="up" if index % 3 == 0 else "down",
+            hair=GREY if index == 4 else DARK,
         )
-        for at, (x, cloth) in enumerate(
+        for index, (x, cloth) in enumerate(
             zip(range(34, 300, 42), (WHITE, BLUE, CORAL, WHITE, GOLD, DEEP, WHITE), strict=True)
         )
     )
@@ -87,8 +87,8 @@ def large() -> str:
 
 
 def kindness() -> str:
-    """For all other kinds: neighbours, and what they have at heart."""
-    three = person(104, 166, WHITE, vest=True, right="out", long=True) + person(
+    """Draw neighbours under a heart, the default for other kinds of activity."""
+    adults = person(104, 166, WHITE, vest=True, right="out", long=True) + person(
         216, 166, BLUE, left="out", hair=GREY
     )
     return (
@@ -96,15 +96,15 @@ def kindness() -> str:
         + house(60, 138, 0.7)
         + tree(286, 142, 0.9)
         + heart(160, 52, 1.5)
-        + three
+        + adults
         + person(160, 168, GOLD, size=0.72, left="out", right="out")
     )
 
 
 def front() -> str:
-    """A village square on a Saturday morning, 1,200 units wide; what matters is in the middle."""
-    wide, high = FRONT
-    sky = block(0, 0, wide, high, "#fdeee0", 0) + disc(930, 120, 40, GOLD)
+    """Draw the banner: a village square, 1,200 units wide, with its subject in the centre."""
+    width, height = FRONT
+    sky = block(0, 0, width, height, "#fdeee0", 0) + disc(930, 120, 40, GOLD)
     hills = shape("M0 250Q180 120 400 220T800 190 1200 230V420H0z", "#c8d6bd") + shape(
         "M0 290Q260 200 560 270T1200 262V420H0z", GREEN
     )

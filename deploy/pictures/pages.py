@@ -1,4 +1,4 @@
-"""Pictures of the main pages, taken of the example that `make run` opens on."""
+"""Take screenshots of the main pages, using the example data."""
 
 import io
 import os
@@ -23,12 +23,13 @@ from deploy.pictures.photographs import small_png
 from deploy.pictures.product import composed
 from deploy.pictures.today import Today
 
-_HIGHEST = {390: 1400, 1280: 1100}  # a picture shows no more of a long page
+_HIGHEST = {390: 1400, 1280: 1100}  # by width; longer pages are cropped
 
 
 class Shown(NamedTuple):
-    """A page: the name of its picture, who looks at it, its address with ``{ids}``, and how wide
-    the manual shows it; 0: not at all."""
+    """A page to capture: picture name, viewer's role, path with ``{id}`` placeholders, and viewport
+    width (0 leaves it out of the manual).
+    """
 
     name: str
     who: str
@@ -53,15 +54,19 @@ PAGES = (
 
 
 def pages() -> dict[str, bytes]:
-    """Each page in both languages, by file name, with the picture composed of some of them."""
+    """Return the screenshots and the overview picture in both languages, by file name."""
     pictures = {}
     for language in get_args(Language):
-        shown = [page for page in PAGES if page.width]
+        selected = [page for page in PAGES if page.width]
         with _example(language) as (url, today), chromium() as browser:
-            taken = {page.name: _take(browser, url, today, page, language) for page in shown}
-        for page in shown:
-            pictures[f"pages/{page.name}.{page.width}.{language}.png"] = small_png(taken[page.name])
-        pictures[f"product.{language}.png"] = composed(taken)
+            screenshots = {
+                page.name: _take(browser, url, today, page, language) for page in selected
+            }
+        for page in selected:
+            pictures[f"pages/{page.name}.{page.width}.{language}.png"] = small_png(
+                screenshots[page.name]
+            )
+        pictures[f"product.{language}.png"] = composed(screenshots)
     return pictures
 
 
@@ -69,16 +74,16 @@ def pages() -> dict[str, bytes]:
 def _example(language: Language) -> Iterator[tuple[str, Today]]:
     """Run the example in one language; yield its URL, access tokens and record ids."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
-        beginning = Beginning(Path(name), wanted=True, language=language)
-        with Stack(Path(name), prepare=beginning.prepare) as stack:
-            first = found_first_people(stack)
-            beginning.complete(stack, first, lambda _: None)
+        lifecycle = Beginning(Path(name), wanted=True, language=language)
+        with Stack(Path(name), prepare=lifecycle.prepare) as stack:
+            accounts = found_first_people(stack)
+            lifecycle.complete(stack, accounts, lambda _: None)
             tour.disable(Path(name))  # the manual shows the pages as an office sees them
             client, tokens = Client(stack.url, connections=1), {}
-            for one in first:
-                asked = {"phone": one.phone, "password": one.password}
-                signed = client.must("POST", "/api/v1/sessions", asked)
-                tokens[one.role] = signed["access_token"]
+            for account in accounts:
+                credentials = {"phone": account.phone, "password": account.password}
+                session = client.must("POST", "/api/v1/sessions", credentials)
+                tokens[account.role] = session["access_token"]
             yield stack.url, Today(tokens, _record_ids(client))
 
 
@@ -111,11 +116,13 @@ def _take(browser: Browser, url: str, today: Today, page: Shown, language: str) 
     context = browser.new_context(
         base_url=url, viewport={"width": page.width, "height": 844 if page.width == 390 else 800}
     )
-    context.add_cookies([{"name": key, "value": one, "url": url} for key, one in cookies.items()])
+    context.add_cookies(
+        [{"name": key, "value": value, "url": url} for key, value in cookies.items()]
+    )
     opened_page = context.new_page()
-    answer = opened_page.goto(page.path.format(**today.ids), wait_until="networkidle")
-    if answer is None or answer.status != 200:
-        raise click.ClickException(f"{page.path} is not answered; no picture is taken of that")
+    response = opened_page.goto(page.path.format(**today.ids), wait_until="networkidle")
+    if response is None or response.status != 200:
+        raise click.ClickException(f"{page.path} did not return 200, so it cannot be captured")
     shot = Image.open(io.BytesIO(opened_page.screenshot(full_page=True)))
     context.close()
     return shot.crop((0, 0, shot.width, min(shot.height, _HIGHEST[page.width])))

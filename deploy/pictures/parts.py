@@ -1,6 +1,6 @@
-"""The picture of the parts: the services, all alike, what joins them, the road of one check-out.
+"""Draw the architecture diagram: the services, their connections and a check-out's path.
 
-Upright and 380 units wide with letters of 12, so that a phone shows it at its own size.
+It is 380 units wide with 12-unit text, so that a phone shows it unscaled.
 """
 
 from collections.abc import Iterator
@@ -29,13 +29,13 @@ text { font: 12px system-ui, "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC
 """
 
 
-def diagram(words: Words) -> str:
-    """The whole picture as SVG."""
-    parts = [*_frame(words)]
-    for row, (service, owns) in enumerate(zip(SERVICES, words.owns, strict=True)):
-        parts += _service(row, service, owns, words)
+def diagram(labels: Words) -> str:
+    """Return the diagram as SVG."""
+    parts = [*_frame(labels)]
+    for row, (service, owns) in enumerate(zip(SERVICES, labels.owns, strict=True)):
+        parts += _service(row, service, owns, labels)
     parts += _road_lines()
-    parts += _legend(words)
+    parts += _legend(labels)
     heads = "".join(
         f'<marker id="{name}" viewBox="0 0 6 6" refX="5" refY="3" markerWidth="5" '
         f'markerHeight="5" orient="auto"><path d="M0 0 6 3 0 6z" fill="{colour}"/></marker>'
@@ -48,45 +48,45 @@ def diagram(words: Words) -> str:
     )
 
 
-def _frame(words: Words) -> Iterator[str]:
-    """The sheet, the people, and the two bars that join the services."""
+def _frame(labels: Words) -> Iterator[str]:
+    """Draw the background, the captions, and the nginx and RabbitMQ bars."""
     yield f'<rect width="{WIDTH}" height="{_HEIGHT}" rx="10" fill="#fff"/>'
-    yield _text(10, 24, words.people, "name")
-    yield _text(_WEB[0], _FIRST_ROW - 12, words.each, "small")
+    yield _text(10, 24, labels.people, "name")
+    yield _text(_WEB[0], _FIRST_ROW - 12, labels.each, "small")
     middle = _NGINX[0] + _NGINX[1] / 2
     yield f'<path class="line" d="M{middle} 31V{_FIRST_ROW - 8}"/>'
-    for (x, width), kind, words_on_it in (
-        (_NGINX, "bar", words.one_address),
-        (_BUS, "bus", words.bus),
+    for (x, width), kind, label in (
+        (_NGINX, "bar", labels.one_address),
+        (_BUS, "bus", labels.bus),
     ):
         top, height = _FIRST_ROW - 6, _ROWS * _ROW - 8
         yield f'<rect class="{kind}" x="{x}" y="{top}" width="{width}" height="{height}" rx="6"/>'
         at = f"{x + width / 2 + 4} {top + height / 2}"
         yield (
             f'<text class="name light middle" transform="translate({at}) rotate(-90)">'
-            f"{escape(words_on_it)}</text>"
+            f"{escape(label)}</text>"
         )
 
 
-def _service(row: int, service: str, owns: str, words: Words) -> Iterator[str]:
-    """One row: name, web, database, worker, and the plain lines between them."""
+def _service(row: int, service: str, owns: str, labels: Words) -> Iterator[str]:
+    """Draw a service's row: name, web process, database, worker and connectors."""
     top = _FIRST_ROW + row * _ROW
     yield (
         f'<text x="{_WEB[0]}" y="{top + 18}"><tspan class="name">{service}</tspan>'
         f'<tspan class="small" dx="7">{escape(owns)}</tspan></text>'
     )
     box, middle = top + _BOX_TOP, top + _BOX_TOP + _BOX_HEIGHT // 2
-    for (x, width), words_in_it in ((_WEB, words.web), (_WORKER, words.worker)):
+    for (x, width), label in ((_WEB, labels.web), (_WORKER, labels.worker)):
         yield (
             f'<rect class="box" x="{x}" y="{box}" width="{width}" height="{_BOX_HEIGHT}" rx="6"/>'
         )
-        yield _text(x + width / 2, middle + 4, words_in_it, "middle")
+        yield _text(x + width / 2, middle + 4, label, "middle")
     yield _cylinder(box)
-    yield _text(_DATABASE[0] + _DATABASE[1] / 2, middle + 8, words.database, "middle")
+    yield _text(_DATABASE[0] + _DATABASE[1] / 2, middle + 8, labels.database, "middle")
     yield _line("line", _end(_NGINX), _WEB[0], middle)
     yield _line("line", _end(_WEB), _DATABASE[0], middle)
     yield _line("line", _WORKER[0], _end(_DATABASE), middle)
-    if row in (0, 4):  # on the others lies the road
+    if row in (0, 4):  # the other rows get the check-out's arrows
         yield _line("line", _end(_WORKER), _BUS[0], middle)
 
 
@@ -100,7 +100,7 @@ def _cylinder(top: int) -> str:
 
 
 def _road_lines() -> Iterator[str]:
-    """The numbered steps of one check-out, over the plain lines."""
+    """Draw the numbered steps of a check-out over the connectors."""
     activities, hours, notifications = (
         _FIRST_ROW + row * _ROW + _BOX_TOP + _BOX_HEIGHT // 2 for row in (1, 2, 3)
     )
@@ -119,9 +119,9 @@ def _step(number: int, start: int, end: int, y: int) -> Iterator[str]:
     yield f'<text class="number" x="{x}" y="{y - 5}">{number}</text>'
 
 
-def _legend(words: Words) -> Iterator[str]:
-    yield _text(10, _BOTTOM + 20, words.road_title, "name")
-    for number, line in enumerate(words.road, start=1):
+def _legend(labels: Words) -> Iterator[str]:
+    yield _text(10, _BOTTOM + 20, labels.road_title, "name")
+    for number, line in enumerate(labels.road, start=1):
         y = _BOTTOM + 20 + number * 22
         yield f'<circle class="dot" cx="18" cy="{y - 4}" r="7.5"/>'
         yield f'<text class="number" x="18" y="{y}">{number}</text>'
@@ -132,8 +132,8 @@ def _line(kind: str, start: int, end: int, y: int) -> str:
     return f'<path class="{kind}" d="M{start} {y}H{end}"/>'
 
 
-def _text(x: float, y: float, words: str, kind: str = "") -> str:
-    return f'<text class="{kind}" x="{x}" y="{y}">{escape(words)}</text>'
+def _text(x: float, y: float, text: str, kind: str = "") -> str:
+    return f'<text class="{kind}" x="{x}" y="{y}">{escape(text)}</text>'
 
 
 def _end(span: tuple[int, int]) -> int:

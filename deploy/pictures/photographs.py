@@ -1,4 +1,4 @@
-"""Pictures of what a browser and a PDF reader show, as PNG."""
+"""Capture a certificate's PDF and its verification page as PNG."""
 
 import io
 import subprocess
@@ -16,21 +16,21 @@ _COLOURS = 256
 
 
 def photographs() -> dict[str, bytes]:
-    """A certificate's paper, and its check page on a phone, by file name."""
-    with office() as shown:
+    """Return pictures of a certificate and of its verification page on a phone, by file name."""
+    with office() as sample:
         return {
-            "certificate.png": _first_page(shown.paper),
-            "certificate-check-390.png": _browse(shown.check, *_PHONE),
+            "certificate.png": _first_page(sample.paper),
+            "certificate-check-390.png": _browse(sample.check, *_PHONE),
         }
 
 
 def _first_page(pdf: bytes) -> bytes:
-    """The first page at 110 points an inch."""
+    """Render the first page at 110 dpi."""
     return small_png(pypdfium2.PdfDocument(pdf)[0].render(scale=110 / 72).to_pil())
 
 
 def _browse(url: str, width: int, height: int) -> bytes:
-    """What chromium shows of a page, down to its end. Raises ClickException without chromium."""
+    """Take a full-page screenshot. Raises ClickException without Chromium."""
     browser = find_chromium()
     with tempfile.TemporaryDirectory(prefix="kindhours-") as folder:
         file = Path(folder) / "page.png"
@@ -44,15 +44,15 @@ def _browse(url: str, width: int, height: int) -> bytes:
 
 
 def _without_tail(page: Image.Image) -> Image.Image:
-    """The page without the empty rows below it."""
-    plain = page.convert("RGB")
-    ground = Image.new("RGB", plain.size, plain.getpixel((0, plain.height - 1)))
-    found = ImageChops.difference(plain, ground).getbbox()
-    return plain.crop((0, 0, plain.width, min(plain.height, found[3] + 24 if found else 1)))
+    """Crop the blank space below the page."""
+    rgb = page.convert("RGB")
+    background = Image.new("RGB", rgb.size, rgb.getpixel((0, rgb.height - 1)))
+    bounds = ImageChops.difference(rgb, background).getbbox()
+    return rgb.crop((0, 0, rgb.width, min(rgb.height, bounds[3] + 24 if bounds else 1)))
 
 
 def small_png(image: Image.Image) -> bytes:
-    """Few colours: text on paper needs no more, and the file is a quarter."""
+    """Encode as a palette PNG, which suits text and is a quarter of the size."""
     out = io.BytesIO()
     image.convert("RGB").quantize(_COLOURS).save(out, "PNG", optimize=True)
     return out.getvalue()

@@ -1,6 +1,6 @@
-"""A day after the demo's season: one activity is on now, others are announced, requests wait.
+"""Add a live day after the demo's season: a running activity, upcoming ones and open requests.
 
-The season leaves everything done; pictures and measurements of pages want something going on.
+The season leaves nothing pending, but screenshots and page benchmarks need work in progress.
 """
 
 from collections.abc import Sequence
@@ -31,47 +31,47 @@ _NOW = ("文明劝导：节日市集", "大型活动", "溪南县体育场东门
 
 @dataclass(frozen=True, slots=True)
 class Today:
-    """Who looks at the pages, by role as a token, and what they are about, by name as an id."""
+    """Access tokens by role, and the record IDs used in page paths, by name."""
 
     tokens: dict[str, str]
     ids: dict[str, str]
 
 
 def begin(stage: Stage) -> Today:
-    """Publish, sign up, check in, ask: what makes an ordinary morning."""
+    """Create an ordinary morning's activities, sign-ups, check-ins and correction requests."""
     organiser = stage.organisers[-1]
     _close(stage)
-    crowd = [one for one in stage.actors if one not in stage.organisers]
-    her = max(crowd, key=lambda one: _minutes(stage, one))
-    others = [one for one in crowd if one is not her]
+    crowd = [actor for actor in stage.actors if actor not in stage.organisers]
+    volunteer = max(crowd, key=lambda actor: _minutes(stage, actor))
+    others = [actor for actor in crowd if actor is not volunteer]
     midnight = stage.clock.now().astimezone(stage.first_day.tzinfo)
     midnight = midnight.replace(hour=0, minute=0, second=0, microsecond=0) + timedelta(days=1)
     stage.clock.move_to(midnight + timedelta(hours=8))
     coming = [_announce(stage, organiser, midnight, row) for row in _COMING]
     for number, activity in enumerate(coming):
-        mine = [her] if number in (0, 2) else []
-        _sign_up(stage, activity, [*mine, *others[number : number + 6 + number]])
+        featured = [volunteer] if number in (0, 2) else []
+        _sign_up(stage, activity, [*featured, *others[number : number + 6 + number]])
     now = _begin_now(stage, organiser)
-    rows = _sign_up(stage, now, [her, *others[:_SIGNED]])
+    rows = _sign_up(stage, now, [volunteer, *others[:_SIGNED]])
     stage.clock.move_to(_start(now) - 20 * _MINUTE)
     _call_in(stage, organiser, now, rows[1 : 1 + _HERE])
     _ask(stage, others)
     ids = {"now": now["activity_id"], "shift": now["shifts"][0]["shift_id"]}
     ids |= {"coming": coming[0]["activity_id"], "sign_up": rows[0]["sign_up_id"]}
-    people = {"volunteer": her.token, "organiser": organiser.token}
+    people = {"volunteer": volunteer.token, "organiser": organiser.token}
     return Today(people | {"coordinator": stage.coordinator}, ids)
 
 
 def _close(stage: Stage) -> None:
-    """The season's activities have their files, its long days are decided: nothing is late."""
+    """Close the season's activities and approve its extra hours, so that nothing is overdue."""
     for staged in stage.activities:
         if not staged.cancelled:
             step(stage, staged.activity_id, "close", staged.organiser.token)
     path = "/api/v1/approvals"
     for day in stage.client.get(path, stage.coordinator)["items"]:
         body = {"decision": "approve", "reason": "与排班表一致"}
-        one = f"{path}/{day['volunteer_id']}/{day['date']}"
-        stage.client.must("POST", one, body, token=stage.coordinator, key=one)
+        day_path = f"{path}/{day['volunteer_id']}/{day['date']}"
+        stage.client.must("POST", day_path, body, token=stage.coordinator, key=day_path)
 
 
 def _minutes(stage: Stage, actor: Actor) -> int:
@@ -79,9 +79,9 @@ def _minutes(stage: Stage, actor: Actor) -> int:
 
 
 def _announce(stage: Stage, organiser: Actor, midnight: datetime, row: Sequence[Any]) -> Plain:
-    *what, days, hour, hours = row
+    *details, days, hour, hours = row
     start = midnight + timedelta(days=days, hours=hour)
-    return _publish(stage, organiser, what, start, start + timedelta(hours=hours))
+    return _publish(stage, organiser, details, start, start + timedelta(hours=hours))
 
 
 def _begin_now(stage: Stage, organiser: Actor) -> Plain:
@@ -90,9 +90,9 @@ def _begin_now(stage: Stage, organiser: Actor) -> Plain:
 
 
 def _publish(
-    stage: Stage, organiser: Actor, what: Sequence[str], start: datetime, end: datetime
+    stage: Stage, organiser: Actor, details: Sequence[str], start: datetime, end: datetime
 ) -> Plain:
-    title, kind, address, bring = what
+    title, kind, address, bring = details
     body = {
         "title": title,
         "kind": kind,
@@ -116,12 +116,12 @@ def _publish(
 
 def _sign_up(stage: Stage, activity: Plain, people: Sequence[Actor]) -> list[Plain]:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/sign-ups"
-    return [stage.client.must("POST", path, {}, token=one.token) for one in people]
+    return [stage.client.must("POST", path, {}, token=actor.token) for actor in people]
 
 
 def _call_in(stage: Stage, organiser: Actor, activity: Plain, rows: Sequence[Plain]) -> None:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/roll-call"
-    calls = [{"sign_up_id": one["sign_up_id"], "action": "in"} for one in rows]
+    calls = [{"sign_up_id": row["sign_up_id"], "action": "in"} for row in rows]
     stage.client.must("POST", path, {"rows": calls}, token=organiser.token)
 
 
@@ -130,23 +130,23 @@ def _start(activity: Plain) -> datetime:
 
 
 def _ask(stage: Stage, people: Sequence[Actor]) -> None:
-    """Some say that a line of theirs is too long; nobody has looked at it yet."""
-    asked = 0
+    """Submit a few correction requests and leave them pending."""
+    submitted = 0
     for actor in people:
-        long = [one for one in lines_of(stage, actor) if one["minutes"] > 60][:1]
-        for line in long:
-            left = datetime.fromisoformat(line["check_out_at"]) - 20 * _MINUTE
+        long = [entry for entry in lines_of(stage, actor) if entry["minutes"] > 60][:1]
+        for entry in long:
+            left = datetime.fromisoformat(entry["check_out_at"]) - 20 * _MINUTE
             body = {
-                "journal_id": line["journal_id"],
-                "check_in_at": line["check_in_at"],
+                "journal_id": entry["journal_id"],
+                "check_in_at": entry["check_in_at"],
                 "check_out_at": left.isoformat(),
                 "text": "我提前二十分钟离开了，请更正。",
             }
             stage.client.must("POST", "/api/v1/corrections", body, token=actor.token)
-            asked += 1
-        if asked == _ASKING:
+            submitted += 1
+        if submitted == _ASKING:
             break
-    wait_for(lambda: _waiting(stage) >= asked, "the requests for correction")
+    wait_for(lambda: _waiting(stage) >= submitted, "the requests for correction")
 
 
 def _waiting(stage: Stage) -> int:

@@ -7,19 +7,19 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.handler }} takes no events: too many could not be read."
+          summary: "{{ $labels.handler }} has stopped consuming: too many events were unreadable."
           runbook: docs/operate.md#dead-letters
       - alert: KindhoursBatchHeld
         expr: max by (handler) (kindhours_batch_holds) >= 9
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.handler }} waits: its database refuses what it writes."
+          summary: "{{ $labels.handler }} is blocked: its database is rejecting writes."
       - alert: KindhoursDeadLetters
         expr: sum by (handler) (increase(kindhours_events_settled_total{outcome="poison"}[15m])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.handler }} has put events among the dead letters."
+          summary: "{{ $labels.handler }} has new dead letters."
           runbook: docs/operate.md#dead-letters
       - alert: KindhoursErrors
         expr: >-
@@ -28,11 +28,11 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: More than one request in a hundred fails.
+          summary: More than 1% of requests are failing.
       - alert: KindhoursSlow
         expr: >-
           histogram_quantile(0.95, sum by (le) (rate(kindhours_request_seconds_bucket[5m]))) > 1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: One request in twenty takes longer than a second.
+          summary: The 95th percentile of request latency is above one second.

@@ -24,7 +24,7 @@ def credited(
     """Check that each check-out has one active credit for its latest revision.
 
     Attendances that await the volunteer's identification are exempt. ``acknowledged`` are
-    attendance IDs whose check-out got a 2xx response. ``reversed_ids`` are those a coordinator
+    attendance IDs whose check-out got a 2xx response. ``taken_back`` are those a coordinator
     reversed; if it is empty, any reversal is accepted.
     """
     missing, held = set(acknowledged), waiting(databases)

@@ -1,4 +1,4 @@
-# Before anything serves: users of MongoDB, data, indexes and queues. The others wait for it.
+# Migrates database users, data, indexes and queues. The services wait for it.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate}

@@ -1,3 +1,3 @@
-# What each service consists of; its own kustomization gives it a name and settings.
+# The base for every service; each overlay adds a name and settings.
 resources: [web.yaml, worker.yaml]
 patches: [{path: both.yaml, target: {kind: Deployment}}]
