@@ -1,1 +1,1 @@
-"""The rules of the hour bank. Plain Python, whole minutes, no database."""
+"""Business rules of the hours service: plain Python, whole minutes, no database access."""

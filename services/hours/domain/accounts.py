@@ -1,11 +1,11 @@
-"""Accounts of the service record: what their ids say."""
+"""Parse the ids of accounts in the hours ledger."""
 
 SELDOM = ("back_minutes",)
-"""Numbers that few accounts have."""
+"""Counters that most account documents omit."""
 
 
 def named_by(key: str) -> dict[str, str]:
-    """The fields of an account that its id says."""
+    """Return the organisation and month encoded in an "issued:" account id, otherwise {}."""
     if not key.startswith("issued:"):
         return {}
     organisation_id, _, month = key.removeprefix("issued:").rpartition(":")

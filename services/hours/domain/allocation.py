@@ -1,5 +1,7 @@
-"""What to write when claims come, change or go: the difference between what counts now and what
-stands credited. The order in which claims come cannot change what counts (counting.py).
+"""Compute the ledger postings needed when attendance claims are added, changed or removed.
+
+The postings are the difference between the minutes that count now and those already credited. The
+order in which claims arrive does not affect the result (counting.py).
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -14,69 +16,76 @@ from services.hours.domain.long_days import LongDay, long_days
 from services.hours.domain.rules import DAY
 
 Claims = Mapping[str, Claim]
-"""One person's claims by attendance."""
+"""One volunteer's claims by attendance id."""
 
 REACH = 4 * DAY
-"""A change moves what counts of claims that check in within so many minutes of it, no others. The
-longest way, a day each step: it makes a claim of its session long enough, which takes minutes from
-another, so that the travel of that session goes to a third, which leaves less of its day to a
-fourth."""
+"""A change affects only claims that check in within this many minutes of it. Worst case, one day
+per step: it makes a claim in its session long enough to count, which takes minutes from a second,
+which moves that session's travel time to a third, which leaves less of the daily limit to a fourth.
+"""
 
 
 class Posting(NamedTuple):
-    """One attendance's change: its standing credit is reversed, or a new one written, or both."""
+    """A change to one attendance: a reversal of its active credit, a new credit, or both."""
 
     attendance_id: str
     credited: Claim | None
     counted: Count
-    """What counts now."""
+    """The minutes that count after the change."""
     reversed: Claim | None
     asked: bool
-    """False where only another claim's change moved it."""
+    """False if the posting is only a side effect of a change to another claim."""
 
 
 class Allocation(NamedTuple):
     postings: list[Posting]
     turnouts: dict[Session, int]
-    """Sessions that are held by the person now and were not before (1), or no more (-1)."""
+    """Change in the volunteer's attendance count per session: 1 or -1."""
     long_days: Mapping[date, LongDay] = MappingProxyType({})
 
 
 def allocate(
-    changes: Mapping[str, Claim | None], standing: Claims, days: Days, again: Collection[str] = ()
+    changes: Mapping[str, Claim | None],
+    active_claims: Claims,
+    days: Days,
+    recount_ids: Collection[str] = (),
 ) -> Allocation:
-    """What to write when ``changes`` (None: taken back) come to what is credited now, and the
-    attendances ``again`` are counted again as they are.
+    """Return the postings that apply ``changes`` (None removes a claim) and recount the attendances
+    in ``recount_ids``.
 
-    ``standing`` holds the credited claims of the person within twice REACH of all these: what
-    counts of a claim depends on others within REACH of it.
+    ``active_claims`` must hold the volunteer's credited claims within twice REACH of all of these,
+    because a claim's count depends on the others within REACH of it.
     """
-    if not standing and len(changes) == 1:
+    if not active_claims and len(changes) == 1:
         [new] = changes.values()
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
             return _first(new)
-    after = {key: claim for key, claim in {**standing, **changes}.items() if claim is not None}
+    after = {key: claim for key, claim in {**active_claims, **changes}.items() if claim is not None}
     counts = count_all(after.values(), days)
-    moved = [one for key in changes for one in (standing.get(key), changes[key]) if one]
-    near = [*moved, *(standing[key] for key in again if key in standing)]
+    changed_claims = [
+        claim for key in changes for claim in (active_claims.get(key), changes[key]) if claim
+    ]
+    near = [*changed_claims, *(active_claims[key] for key in recount_ids if key in active_claims)]
     postings = []
-    for key in {**standing, **changes}:
-        old, new = standing.get(key), after.get(key)
+    for key in {**active_claims, **changes}:
+        old, new = active_claims.get(key), after.get(key)
         if key in changes:
             if new or old:
                 postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
         elif new and counts[key] != new.count and _within_reach(new, near):
-            postings.append(Posting(key, new, counts[key], new, key in again))
-    sessions = {one.session for one in moved}
-    held, holds = _held(standing.values()), _held(after.values())
-    turnouts = {one: (one in holds) - (one in held) for one in sessions}
-    turns = {one: turn for one, turn in turnouts.items() if turn}
-    known = [after[key] for key in again if key in after]
-    return Allocation(postings, turns, _long_days(postings, known, after, counts, days))
+            postings.append(Posting(key, new, counts[key], new, key in recount_ids))
+    sessions = {claim.session for claim in changed_claims}
+    sessions_before, sessions_after = _held(active_claims.values()), _held(after.values())
+    turnouts = {
+        session: (session in sessions_after) - (session in sessions_before) for session in sessions
+    }
+    deltas = {session: delta for session, delta in turnouts.items() if delta}
+    recounted = [after[key] for key in recount_ids if key in after]
+    return Allocation(postings, deltas, _long_days(postings, recounted, after, counts, days))
 
 
 def _first(new: Claim) -> Allocation:
-    """The road nearly all take: nothing of this person's is near."""
+    """Allocate a claim with no other claims nearby (the common fast path)."""
     plain = new.terms.plain
     count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
     posting = Posting(new.attendance_id, new, count, None, True)
@@ -85,23 +94,23 @@ def _first(new: Claim) -> Allocation:
 
 def _long_days(
     postings: Iterable[Posting],
-    again: Iterable[Claim],
+    recounted: Iterable[Claim],
     claims: Claims,
     counts: Mapping[str, Count],
     days: Days,
 ) -> dict[date, LongDay]:
-    """The days on which a posting holds something back or lets go of it, or might have."""
-    wanted = {days.day_of(claim) for claim in again if claim.count.held}
-    for one in postings:
-        if one.credited and one.counted.held:
-            wanted.add(days.day_of(one.credited))
-        if one.reversed and one.reversed.count.held:
-            wanted.add(days.day_of(one.reversed))
-    return long_days(wanted, claims.values(), counts, days) if wanted else {}
+    """Return the days on which minutes held over the daily limit may have changed."""
+    affected_days = {days.day_of(claim) for claim in recounted if claim.count.held}
+    for posting in postings:
+        if posting.credited and posting.counted.held:
+            affected_days.add(days.day_of(posting.credited))
+        if posting.reversed and posting.reversed.count.held:
+            affected_days.add(days.day_of(posting.reversed))
+    return long_days(affected_days, claims.values(), counts, days) if affected_days else {}
 
 
-def _within_reach(one: Claim, moved: Iterable[Claim]) -> bool:
-    return any(abs(one.check_in - other.check_in) <= REACH for other in moved)
+def _within_reach(claim: Claim, changed_claims: Iterable[Claim]) -> bool:
+    return any(abs(claim.check_in - other.check_in) <= REACH for other in changed_claims)
 
 
 def _held(claims: Iterable[Claim]) -> set[Session]:

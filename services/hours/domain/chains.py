@@ -1,4 +1,4 @@
-"""What the journals already written say about claims that arrive."""
+"""Compare incoming claims with existing journals to find duplicates, overlaps and corrections."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -10,84 +10,95 @@ from services.hours.domain.days import Days
 from services.hours.domain.journals import entry_of
 
 Known = Iterable[Mapping[str, Any]]
-"""Journals, or what a glance at them shows."""
+"""Journals, or projections of them."""
 
 
-def newer(claims: Sequence[Claim], known: Known) -> list[Claim]:
-    """The claims that ``known`` has not heard of, in this or a later revision.
+def newer(claims: Sequence[Claim], journals: Known) -> list[Claim]:
+    """Return the claims whose revision is newer than any in ``journals``.
 
-    Raises Impossible when an attendance would change hands: a fault in the publisher.
+    Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
     """
-    heard: dict[str, int] = {}
+    revisions: dict[str, int] = {}
     owner: dict[str, str] = {}
-    for one in known:
-        key = one["attendance_id"]
-        heard[key] = max(heard.get(key, -1), one["attendance_revision"])
-        owner[key] = one["volunteer_id"]
-    if not heard:
+    for journal in journals:
+        key = journal["attendance_id"]
+        revisions[key] = max(revisions.get(key, -1), journal["attendance_revision"])
+        owner[key] = journal["volunteer_id"]
+    if not revisions:
         return list(claims)
     for claim in claims:
         if owner.get(claim.attendance_id, claim.volunteer_id) != claim.volunteer_id:
             raise Impossible(f"attendance {claim.attendance_id} is another volunteer's")
-    return [one for one in claims if one.revision > heard.get(one.attendance_id, -1)]
+    return [claim for claim in claims if claim.revision > revisions.get(claim.attendance_id, -1)]
 
 
-def touched(claims: Sequence[Claim], seen: Known, days: Days) -> list[Claim]:
-    """All claims of those of whose claims one shares minutes or a shift with what was ``seen``,
-    corrects it, or makes a day with it that may be over its limit."""
+def touched(claims: Sequence[Claim], journals: Known, days: Days) -> list[Claim]:
+    """Return all claims of each volunteer whose new claims interact with ``journals``.
+
+    A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
+    the daily limit together with it.
+    """
     by_person: defaultdict[str, list[Mapping[str, Any]]] = defaultdict(list)
-    for one in seen:
-        by_person[one["volunteer_id"]].append(one)
+    for journal in journals:
+        by_person[journal["volunteer_id"]].append(journal)
     if not by_person:
         return []
-    hers: defaultdict[str, list[Claim]] = defaultdict(list)
+    claims_by_person: defaultdict[str, list[Claim]] = defaultdict(list)
     for claim in claims:
         if claim.volunteer_id in by_person:
-            hers[claim.volunteer_id].append(claim)
+            claims_by_person[claim.volunteer_id].append(claim)
     return [
         claim
-        for person, mine in hers.items()
-        for claim in mine
-        if _long(mine, by_person[person], days)
-        or any(_touch(one, other) for one in mine for other in by_person[person])
+        for person, own_claims in claims_by_person.items()
+        for claim in own_claims
+        if _long(own_claims, by_person[person], days)
+        or any(_touch(own_claim, other) for own_claim in own_claims for other in by_person[person])
     ]
 
 
-def _touch(claim: Claim, seen: Mapping[str, Any]) -> bool:
-    if claim.attendance_id == seen["attendance_id"] or claim.session.shift_id == seen["shift_id"]:
+def _touch(claim: Claim, journal: Mapping[str, Any]) -> bool:
+    if (
+        claim.attendance_id == journal["attendance_id"]
+        or claim.session.shift_id == journal["shift_id"]
+    ):
         return True
-    mine, its = claim.record["window"], seen["window"]
-    return bool(mine["start"] < its["end"] and its["start"] < mine["end"])
+    claim_window, journal_window = claim.record["window"], journal["window"]
+    return bool(
+        claim_window["start"] < journal_window["end"]
+        and journal_window["start"] < claim_window["end"]
+    )
 
 
-def _long(claims: Sequence[Claim], seen: Known, days: Days) -> bool:
-    """Whether one of the claims may, with what was seen, be over the limit of its day."""
-    # A credit and its reversal show one window; of corrections each may be the one that stands.
-    others = {(one["attendance_id"], *one["window"].values()): one for one in seen}
-    lengths = [_length(one["window"]) for one in others.values()]
+def _long(claims: Sequence[Claim], journals: Known, days: Days) -> bool:
+    """Return whether the claims and journals together may exceed a daily limit."""
+    # A credit and its reversal share a window; any corrected window may be the active one.
+    others = {
+        (journal["attendance_id"], *journal["window"].values()): journal for journal in journals
+    }
+    lengths = [_length(journal["window"]) for journal in others.values()]
     lengths += [claim.end - claim.start for claim in claims]
     if not days.source.may_pass(sum(lengths), len(lengths)):
         return False
-    of_day: defaultdict[date, list[int]] = defaultdict(list)
-    for one in others.values():
-        of_day[days.day_at(one["check_in_at"])].append(_length(one["window"]))
+    lengths_by_day: defaultdict[date, list[int]] = defaultdict(list)
+    for journal in others.values():
+        lengths_by_day[days.day_at(journal["check_in_at"])].append(_length(journal["window"]))
     for claim in claims:
-        of_day[days.day_of(claim)].append(claim.end - claim.start)
+        lengths_by_day[days.day_of(claim)].append(claim.end - claim.start)
     return any(
-        days.source.may_pass(sum(of_day[day]), len(of_day[day]))
+        days.source.may_pass(sum(lengths_by_day[day]), len(lengths_by_day[day]))
         for day in {days.day_of(claim) for claim in claims}
     )
 
 
 def _length(window: Mapping[str, datetime]) -> int:
-    """Minutes."""
+    """Return the window's length in minutes."""
     return int((window["end"] - window["start"]).total_seconds() // 60)
 
 
-def free_places(known: Known) -> dict[str, int]:
-    """The first free place in the chain of each attendance that has journals."""
-    places: dict[str, int] = {}
-    for one in known:
-        key = one["attendance_id"]
-        places[key] = max(places.get(key, 0), entry_of(one) + 1)
-    return places
+def free_places(journals: Known) -> dict[str, int]:
+    """Return the next journal sequence number of each attendance that has journals."""
+    next_entries: dict[str, int] = {}
+    for journal in journals:
+        key = journal["attendance_id"]
+        next_entries[key] = max(next_entries.get(key, 0), entry_of(journal) + 1)
+    return next_entries

@@ -1,4 +1,4 @@
-"""A claim: what one attendance, in its latest revision, asks to have counted."""
+"""Claims: the time that the latest revision of an attendance submits for crediting."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from services.hours.domain.times import (
 )
 
 BACK_ENTRY = "back_entry"
-"""How somebody checked in of whom it was written down afterwards."""
+"""The check-in method of a back-entered attendance."""
 _EARLY = 2 * 60
 _YEARS = range(2000, 2101)
 _FIRST, _LAST = (minute_of(datetime(year, 1, 2, tzinfo=UTC)) for year in (2000, 2100))
@@ -25,49 +25,50 @@ _LONGEST_REASON = 500
 
 
 class Impossible(ValueError):
-    """Raised when no person can have been present like that."""
+    """Raised when attendance data is impossible, such as a check-out before the check-in."""
 
 
 class Count(NamedTuple):
-    """What counts of a claim, and why not all of its window does."""
+    """A claim's credited minutes and the adjustments that led to them."""
 
     minutes: int
     overlap: int = 0
-    """Minutes of the window that count for an earlier claim already."""
+    """Minutes of the window already credited to an earlier claim."""
     short: bool = False
-    """Less than the rules' minimum share of the shift."""
+    """Whether attendance was below the required share of the shift."""
     rest: int = 0
-    """Minutes of break that were cut off."""
+    """Minutes deducted for breaks."""
     travel: int = 0
-    """Minutes added for the way."""
+    """Minutes added for travel."""
     held: int = 0
-    """Minutes over the person's limit of the day, which wait for an approval."""
+    """Minutes over the daily limit, held for approval."""
     limit: int = 0
-    """That limit, where something is held."""
+    """The daily limit, set only when minutes are held."""
 
 
 NOTHING = Count(0)
 
 
 class Session(NamedTuple):
-    """One person's turn-out at one shift: one attendance (人次), however often she went in and out.
+    """A volunteer's attendance (人次) at one shift, regardless of the number of check-ins.
 
-    A long shift is a session each 24 hours, from two hours before its start.
+    A long shift has one session per 24 hours, beginning two hours before its start.
     """
 
     account: str
-    """The account its minutes come from: the organisation's of the month it began in."""
+    """The account debited: the organisation's account for the month the session began in."""
     shift_id: str
     day: int
-    """The minute its 24 hours are counted from: the shift's start, or that of a later day of it."""
+    """The shift's start in minutes since 1970, plus whole days for a multi-day shift."""
 
 
 @dataclass(slots=True)
 class Claim:
-    """``check_in``, ``start`` and ``end`` are minutes since 1970; ``start == end``: nothing in it.
+    """An attendance interval to be credited, with the rules that apply to it.
 
-    ``record`` is what the journals keep of it. Of a claim that is credited, ``entry`` is its
-    credit's place in the attendance's chain of journals and ``count`` what was credited.
+    ``check_in``, ``start`` and ``end`` are minutes since 1970; ``start == end`` is an empty window.
+    ``record`` holds the fields copied into journals. Once credited, ``entry`` is the credit's
+    sequence number in the attendance's journal chain and ``count`` is the amount credited.
     """
 
     attendance_id: str
@@ -79,7 +80,7 @@ class Claim:
     void: bool
     session: Session
     needed: int
-    """Minutes of presence in the session it asks for; 0 where it is long enough by itself."""
+    """Minimum minutes required in the session; 0 if this claim alone is long enough."""
     terms: Terms
     record: dict[str, Any]
     entry: int = -1
@@ -87,10 +88,9 @@ class Claim:
 
 
 def claim_of(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
-    """The claim of an ``attendance_recorded`` under the rules of its organisation on the local day
-    its shift begins; ``zone`` says which day and month that is.
+    """Build the claim for an ``attendance_recorded`` event.
 
-    Raises Impossible.
+    The organisation's rules on the shift's start date in ``zone`` apply. Raises Impossible.
     """
     check_in_at = datetime.fromisoformat(data["check_in_at"])
     check_out_at = datetime.fromisoformat(data["check_out_at"])
@@ -110,7 +110,7 @@ def claim_of(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     needed = rules.needed(begins, ends) if rules.minimum_share and not void else 0
     record = _record(data, times, (start, end))
     record |= {"volume": volume_of(check_in), "day": day}
-    record["rules"] = kept = rules.kept(end - start, needed)
+    record["rules"] = rules_snapshot = rules.kept(end - start, needed)
     return Claim(
         data["attendance_id"],
         data["volunteer_id"],
@@ -120,14 +120,14 @@ def claim_of(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
         end,
         void,
         Session(account, data["shift_id"], day),
-        kept["needed"],
+        rules_snapshot["needed"],
         rules.terms,
         record,
     )
 
 
 def rules_of(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
-    """The rules for an attendance or a journal whose shift ``begins`` at that minute."""
+    """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
     rules = source.rules_for(record["organisation_path"], local(begins, zone)[0])
     return rules.strict() if record["checked_in_by"] == BACK_ENTRY else rules
 
@@ -161,7 +161,7 @@ def _record(
 
 
 def _possible(check_in: int, check_out: int, begins: int, ends: int) -> bool:
-    """A quick look at what is almost always right."""
+    """Check the times cheaply; full validation runs only if this fails."""
     return _FIRST < begins < ends < _LAST and _FIRST < check_in < check_out < check_in + DAY < _LAST
 
 

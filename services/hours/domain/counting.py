@@ -1,8 +1,8 @@
-"""What counts of each of one person's claims.
+"""Calculate the credited minutes of each of a volunteer's claims.
 
-Of claims that share minutes the one with the earlier check-in has them; so no minute counts twice,
-and the outcome is a function of the set of claims alone. A claim too short for its shift claims
-nothing from others. In the same order a day's minutes count until its limit is reached.
+Where claims overlap, the earlier check-in gets the minutes, so no minute counts twice and the
+result depends only on the set of claims. A claim too short for its shift takes nothing from others.
+The daily limit is also applied in check-in order.
 """
 
 from bisect import bisect_left, bisect_right, insort
@@ -14,37 +14,40 @@ from services.hours.domain.days import Days
 
 
 def count_all(claims: Iterable[Claim], days: Days) -> dict[str, Count]:
-    """What counts of each claim, by attendance."""
+    """Return each claim's count by attendance id."""
     ordered = sorted(claims, key=lambda claim: (claim.check_in, claim.attendance_id))
     present = _present(ordered)
     covered: list[tuple[int, int]] = []
     travelled: set[Session] = set()
     used: dict[date, int] = {}
-    found = {}
+    counts = {}
     for claim in ordered:
         if claim.void or claim.end <= claim.start:
-            found[claim.attendance_id] = Count(0, short=_short(claim, present))
+            counts[claim.attendance_id] = Count(0, short=_short(claim, present))
         elif _short(claim, present):
-            found[claim.attendance_id] = Count(0, short=True)
+            counts[claim.attendance_id] = Count(0, short=True)
         else:
             overlap = _cover(covered, claim.start, claim.end)
             count = count_one(claim, overlap, travelled=claim.session in travelled)
             if count.travel:
                 travelled.add(claim.session)
-            found[claim.attendance_id] = _within_the_day(claim, count, used, days)
-    return found
+            counts[claim.attendance_id] = _within_the_day(claim, count, used, days)
+    return counts
 
 
 def count_one(claim: Claim, overlap: int, *, travelled: bool) -> Count:
-    """What counts of a claim of which ``overlap`` minutes count for another already, whatever else
-    its day has; ``travelled``: the way to this shift has counted."""
+    """Count one claim, ignoring the daily limit.
+
+    ``overlap`` is the minutes already credited to other claims; ``travelled`` is whether travel
+    time for this shift has already been added.
+    """
     minutes, rest = claim.terms.minutes_of(claim.end - claim.start - overlap)
     travel = claim.terms.travel if minutes and not travelled else 0
     return Count(minutes + travel, overlap, False, rest, travel)
 
 
 def _within_the_day(claim: Claim, count: Count, used: dict[date, int], days: Days) -> Count:
-    """The count with what is over the limit of its day held back."""
+    """Return the count with any minutes over the daily limit held for approval."""
     day = days.day_of(claim)
     limit = days.limit_of(claim, day)
     before = used.get(day, 0)
@@ -56,11 +59,13 @@ def _within_the_day(claim: Claim, count: Count, used: dict[date, int], days: Day
 
 
 def _present(claims: Sequence[Claim]) -> dict[Session, int]:
-    """Minutes of presence by session."""
-    found: dict[Session, int] = {}
+    """Return the minutes attended per session."""
+    minutes_by_session: dict[Session, int] = {}
     for claim in claims:
-        found[claim.session] = found.get(claim.session, 0) + claim.end - claim.start
-    return found
+        minutes_by_session[claim.session] = (
+            minutes_by_session.get(claim.session, 0) + claim.end - claim.start
+        )
+    return minutes_by_session
 
 
 def _short(claim: Claim, present: dict[Session, int]) -> bool:
@@ -68,13 +73,13 @@ def _short(claim: Claim, present: dict[Session, int]) -> bool:
 
 
 def _cover(covered: list[tuple[int, int]], start: int, end: int) -> int:
-    """Add a window to disjoint sorted ``covered``; returns the minutes that were in it already."""
+    """Merge a window into the sorted, disjoint ``covered``; return the overlap in minutes."""
     first = bisect_left(covered, start, key=lambda part: part[1])
     last = bisect_right(covered, end, key=lambda part: part[0])
-    touched = covered[first:last]
-    overlap = sum(max(0, min(end, stop) - max(start, begin)) for begin, stop in touched)
-    if touched:
-        start, end = min(start, touched[0][0]), max(end, touched[-1][1])
+    overlapping = covered[first:last]
+    overlap = sum(max(0, min(end, stop) - max(start, begin)) for begin, stop in overlapping)
+    if overlapping:
+        start, end = min(start, overlapping[0][0]), max(end, overlapping[-1][1])
     del covered[first:last]
     insort(covered, (start, end))
     return overlap

@@ -1,7 +1,7 @@
-"""How much of a person's day counts by itself: the daily limits and what was approved.
+"""A volunteer's daily limits on credited minutes, including approved increases.
 
-A day is the local day of the check-in. Of all she did on it, whoever she did it for, what comes
-later waits once the limit of its organisation is reached.
+A claim belongs to the local date of its check-in. Service for all organisations counts towards the
+day's total; minutes beyond the limit of the claim's own organisation are held for approval.
 """
 
 from collections.abc import Mapping
@@ -15,12 +15,12 @@ from services.hours.domain.times import local, minute_of
 
 @dataclass(frozen=True, slots=True)
 class Days:
-    """The limits of one person's days, from the rules in force and what was approved."""
+    """One volunteer's daily limits, from the rules in force and any approvals."""
 
     source: Source
     zone: tzinfo
     approved: Mapping[date, int] = field(default_factory=dict)
-    """Minutes up to which somebody let a day count."""
+    """Approved total minutes by date."""
 
     def day_of(self, claim: Claim) -> date:
         return local(claim.check_in, self.zone)[0]
@@ -29,10 +29,10 @@ class Days:
         return local(minute_of(check_in_at), self.zone)[0]
 
     def rules_of(self, claim: Claim) -> Rules:
-        """The rules of its organisation on the local day its shift began."""
+        """Return the rules of the claim's organisation on the local date its shift began."""
         begins = local(minute_of(claim.record["shift_start"]), self.zone)[0]
         return self.source.rules_for(claim.record["organisation_path"], begins)
 
     def limit_of(self, claim: Claim, day: date) -> int:
-        """Minutes of ``day`` up to which this claim counts."""
+        """Return the limit in minutes that applies to this claim on ``day``."""
         return max(self.rules_of(claim).day_limit, self.approved.get(day, 0))

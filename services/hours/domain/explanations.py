@@ -1,7 +1,7 @@
-"""Why so many minutes count, in words a volunteer understands.
+"""Explain to a volunteer how the minutes of a credit or reversal were calculated.
 
-09:02–11:47 of the shift 09:00–11:30, 148 minutes count
-09:00–11:30 的班次，09:02 签到、11:47 签退，计 148 分钟
+Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited
+09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟
 """
 
 from collections.abc import Mapping
@@ -13,50 +13,50 @@ from services.hours.domain.times import local, minute_of
 
 LANGUAGES = ("zh", "en")
 Shown = tuple[date, str]
-_MUCH_LONGER = 30  # minutes; who leaves a little later knows why they do not count
+_MUCH_LONGER = 30  # minutes; a slightly late check-out needs no explanation
 _NOTES = {
-    "void": {"zh": "此考勤已作废：{reason}", "en": "this attendance was taken back: {reason}"},
-    "outside": {"zh": "在场时间不在班次内", "en": "it lies outside the shift"},
+    "void": {"zh": "此考勤已作废：{reason}", "en": "this attendance was voided: {reason}"},
+    "outside": {"zh": "在场时间不在场次时间内", "en": "the attendance was outside the shift"},
     "from": {"zh": "自 {start} 起计", "en": "counted from {start}"},
     "until": {"zh": "计至 {end}", "en": "counted until {end}"},
     "longer": {
-        "zh": "班次结束后的 {after} 分钟不计，只计班次内的时间",
-        "en": "the {after} minutes after its end do not: only the shift counts",
+        "zh": "场次结束后的 {after} 分钟不计，只计场次内的时间",
+        "en": "the {after} minutes after the shift ended do not count",
     },
     "overlap": {
         "zh": "另有 {overlap} 分钟已计入较早签到的服务",
-        "en": "{overlap} more {counts} for a service that began earlier",
+        "en": "{overlap} more {counts} towards an earlier check-in",
     },
     "short": {
         "zh": "在场不足所要求的 {needed} 分钟，不计时",
-        "en": "present for less than the {asked} asked for",
+        "en": "attended for less than the required {asked}",
     },
-    "rest": {"zh": "扣除休息 {rest} 分钟", "en": "without {resting} of break"},
-    "step": {"zh": "按 {step} 分钟向下取整", "en": "cut down to a multiple of {step} minutes"},
+    "rest": {"zh": "扣除休息 {rest} 分钟", "en": "{resting} deducted for breaks"},
+    "step": {"zh": "按 {step} 分钟向下取整", "en": "rounded down to a multiple of {step} minutes"},
     "nearest": {
         "zh": "按 {step} 分钟就近取整",
         "en": "rounded to the nearest multiple of {step} minutes",
     },
-    "travel": {"zh": "含路途 {travel} 分钟", "en": "with {travelling} for the way"},
+    "travel": {"zh": "含路途 {travel} 分钟", "en": "includes {travelling} of travel time"},
     "held": {
         "zh": "另有 {held} 分钟超出每日 {limit} 分钟的上限，经上级组织批准后计入",
         "en": "{held} more {are} over the limit of {limiting} a day and will count once approved",
     },
     "forgotten": {
         "zh": "未签退，由系统代为签退",
-        "en": "the check-out was forgotten and set by the system",
+        "en": "no check-out was recorded, so it was set automatically",
     },
     "moved": {
-        "zh": "未签退，由系统按签到时的班次结束时间代为签退",
-        "en": "the check-out was forgotten and set to the shift end as of check-in",
+        "zh": "未签退，由系统按签到时的场次结束时间代为签退",
+        "en": "no check-out was recorded, so it was set to the shift's end time as of check-in",
     },
     "ended": {
         "zh": "服务提前结束，由系统代为签退：{reason}",
-        "en": "it ended before its time, and the system checked out: {reason}",
+        "en": "the shift ended early and check-out was automatic: {reason}",
     },
     "back": {
         "zh": "由 {filed} 补录，{approved} 批准",
-        "en": "entered afterwards by {filed}, approved by {approved}",
+        "en": "back-entered by {filed}, approved by {approved}",
     },
     "corrected": {"zh": "更正原因：{reason}", "en": "corrected: {reason}"},
 }
@@ -67,42 +67,42 @@ _DAYS = {
 
 
 class Told(NamedTuple):
-    """What an explanation says, before it is put into words; ``clocks`` show day and time."""
+    """The language-independent parts of an explanation."""
 
     journal: Mapping[str, Any]
     minutes: int
     today: date
     clocks: tuple[Shown, Shown, Shown, Shown, Shown, Shown]
-    """Check-in, check-out, start and end of the shift, start and end of what counts."""
+    """Check-in, check-out, shift start and end, and start and end of the credited window."""
     notes: list[str]
 
 
 def explain(journal: Mapping[str, Any], zone: tzinfo, language: str) -> str:
-    """Why a credit is what it is, or what a reversal took back; clock times of ``zone``."""
+    """Explain a credit or reversal in one language, with times in ``zone``."""
     if journal["kind"] == "reversal":
         minutes, reason = -minutes_of(journal), journal["reason"]
         if language == "zh":
-            return f"撤销 {minutes} 分钟：{reason}"
-        return f"{_minutes(minutes)} taken back: {reason}"
+            return f"冲销 {minutes} 分钟：{reason}"
+        return f"{_minutes(minutes)} reversed: {reason}"
     return _say(_look(journal, zone), language)
 
 
 def explain_in_all(journal: Mapping[str, Any], zone: tzinfo) -> dict[str, str]:
-    """The explanation of a credit, or of a reversal, by language."""
+    """Return the explanation of a credit or reversal in each language."""
     if journal["kind"] == "reversal":
         return {language: explain(journal, zone, language) for language in LANGUAGES}
-    told = _look(journal, zone)
-    return {language: _say(told, language) for language in LANGUAGES}
+    parts = _look(journal, zone)
+    return {language: _say(parts, language) for language in LANGUAGES}
 
 
 def _look(credit: Mapping[str, Any], zone: tzinfo) -> Told:
     window = credit["window"]
     start, end = minute_of(window["start"]), minute_of(window["end"])
-    came, left = minute_of(credit["check_in_at"]), minute_of(credit["check_out_at"])
+    check_in, check_out = minute_of(credit["check_in_at"]), minute_of(credit["check_out_at"])
     ends = minute_of(credit["shift_end"])
     clocks = (
-        local(came, zone),
-        local(left, zone),
+        local(check_in, zone),
+        local(check_out, zone),
         local(minute_of(credit["shift_start"]), zone),
         local(ends, zone),
         local(start, zone),
@@ -111,23 +111,23 @@ def _look(credit: Mapping[str, Any], zone: tzinfo) -> Told:
     minutes = minutes_of(credit)
     notes = _notes(credit, minutes, end - start)
     if start < end and not credit["void"]:
-        notes = ["longer"] * (end == ends <= left - _MUCH_LONGER) + notes
-        notes = ["from"] * (start > came) + ["until"] * (end not in (left, ends)) + notes
+        notes = ["longer"] * (end == ends <= check_out - _MUCH_LONGER) + notes
+        notes = ["from"] * (start > check_in) + ["until"] * (end not in (check_out, ends)) + notes
     return Told(credit, minutes, clocks[0][0], clocks, notes)
 
 
-def _say(told: Told, language: str) -> str:
-    came, left, starts, ends, first, last = _clocks(told, language)
+def _say(parts: Told, language: str) -> str:
+    check_in, check_out, starts, ends, first, last = _clocks(parts, language)
     if language == "zh":
-        back = "evidence" in told.journal
-        times = f"补录 {came}–{left}" if back else f"{came} 签到、{left} 签退"
-        said = f"{starts}–{ends} 的班次，{times}，计 {told.minutes} 分钟"
+        back = "evidence" in parts.journal
+        times = f"补录 {check_in}–{check_out}" if back else f"{check_in} 签到、{check_out} 签退"
+        sentence = f"{starts}–{ends} 的场次，{times}，计 {parts.minutes} 分钟"
     else:
-        counts = f"{_minutes(told.minutes)} {_count(told.minutes)}"
-        said = f"{came}–{left} of the shift {starts}–{ends}, {counts}"
-    if not told.notes:
-        return said
-    journal = told.journal
+        counts = f"{_minutes(parts.minutes)} credited"
+        sentence = f"Attended {check_in}–{check_out} (shift {starts}–{ends}), {counts}"
+    if not parts.notes:
+        return sentence
+    journal = parts.journal
     facts = {"start": first, "end": last, "overlap": journal["overlap"], **journal["rules"]}
     facts |= {"reason": journal["reason"] or "—", "counts": _count(journal["overlap"])}
     facts["after"] = minute_of(journal["check_out_at"]) - minute_of(journal["shift_end"])
@@ -139,41 +139,41 @@ def _say(told: Told, language: str) -> str:
         facts |= {"filed": evidence["filed_number"], "approved": evidence["approved_number"]}
     facts["limiting"] = _minutes(facts["limit"])
     facts["are"] = "is" if facts["held"] == 1 else "are"
-    notes = (_NOTES[note][language].format_map(facts) for note in told.notes)
-    return ("；" if language == "zh" else "; ").join([said, *notes])
+    notes = (_NOTES[note][language].format_map(facts) for note in parts.notes)
+    return ("；" if language == "zh" else "; ").join([sentence, *notes])
 
 
-def _clocks(told: Told, language: str) -> list[str]:
-    """The clock times, each with its day where that is not the day of the check-in."""
+def _clocks(parts: Told, language: str) -> list[str]:
+    """Format the times, adding the day where it differs from the day of check-in."""
     days = _DAYS[language]
     return [
-        clock if day == told.today else days.get((day - told.today).days, f"{day:%m-%d} ") + clock
-        for day, clock in told.clocks
+        clock if day == parts.today else days.get((day - parts.today).days, f"{day:%m-%d} ") + clock
+        for day, clock in parts.clocks
     ]
 
 
 def _notes(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
-    """Which notes the plain sentence needs; most need none. ``inside``: minutes in the shift."""
+    """Return the keys of the notes to append. ``inside`` is the minutes within the shift."""
     if credit["void"]:
         return ["void"]
-    found = [] if inside else ["outside"]
+    notes = [] if inside else ["outside"]
     if credit["overlap"]:
-        found.append("overlap")
+        notes.append("overlap")
     if credit["short"]:
-        found.append("short")
+        notes.append("short")
     else:
-        found += _roundings(credit, minutes, inside)
+        notes += _roundings(credit, minutes, inside)
     ended = credit["checked_out_by"] == "system" and credit["reason"] and not _corrected(credit)
     if ended:
-        found.append("ended")
+        notes.append("ended")
     elif credit["checked_out_by"] == "system":
         early = credit["check_out_at"] < credit["shift_end"]
-        found.append("moved" if early else "forgotten")
+        notes.append("moved" if early else "forgotten")
     if "evidence" in credit:
-        found.append("back")
+        notes.append("back")
     if credit["reason"] and not ended:
-        found.append("corrected")
-    return found
+        notes.append("corrected")
+    return notes
 
 
 def _corrected(credit: Mapping[str, Any]) -> bool:
@@ -181,12 +181,12 @@ def _corrected(credit: Mapping[str, Any]) -> bool:
 
 
 def _roundings(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
-    """What made other minutes of those that lie in the shift."""
+    """Return the note keys for breaks, rounding, travel time and held minutes."""
     rest, travel, held = (credit.get(name, 0) for name in ("rest", "travel", "held"))
-    found = ["rest"] if rest else []
+    notes = ["rest"] if rest else []
     if minutes + held - travel != inside - credit["overlap"] - rest:
-        found.append("nearest" if credit["rules"].get("nearest") else "step")
-    return found + ["travel"] * bool(travel) + ["held"] * bool(held)
+        notes.append("nearest" if credit["rules"].get("nearest") else "step")
+    return notes + ["travel"] * bool(travel) + ["held"] * bool(held)
 
 
 def _minutes(number: int) -> str:

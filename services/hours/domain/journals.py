@@ -1,7 +1,7 @@
-"""Journals: double entry, written once and never changed.
+"""Build the immutable double-entry journals of the hours ledger.
 
-The journals of one attendance are a chain, numbered from 0 in their ids: credit, reversal, credit…
-At most the last of them is a credit that stands, so one attendance can never count twice.
+An attendance's journals form a chain, numbered from 0 in their ids: credit, reversal, credit… Only
+the last can be an active (unreversed) credit, so an attendance never counts twice.
 """
 
 from collections.abc import Iterable, Mapping
@@ -24,12 +24,12 @@ _SELDOM = ("rest", "travel", "held", "limit")
 
 
 def journal_id(attendance_id: str, entry: int) -> str:
-    """Sorts by attendance and then by place in its chain."""
+    """Return an id that sorts by attendance and then by sequence number."""
     return f"{attendance_id}-{entry:03d}"
 
 
 def entry_of(journal: Mapping[str, Any]) -> int:
-    """The place of a journal in its attendance's chain."""
+    """Return the journal's sequence number in its attendance's chain."""
     return int(journal["_id"].rpartition("-")[2])
 
 
@@ -38,14 +38,14 @@ def volunteer_account(volunteer_id: str) -> str:
 
 
 def minutes_of(journal: Mapping[str, Any]) -> int:
-    """What the journal adds to the volunteer's hours; negative for a reversal."""
+    """Return the minutes added to the volunteer's hours; negative for a reversal."""
     return int(journal["lines"][0]["minutes"])
 
 
 def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
-    """The journal that moves a claim's minutes from its organisation to its volunteer.
+    """Build the journal that moves a claim's minutes from the organisation to the volunteer.
 
-    A claim of which nothing counts has one too: it says why.
+    A claim worth zero minutes also gets a journal, which records why.
     """
     journal = {
         "_id": journal_id(claim.attendance_id, entry),
@@ -60,7 +60,7 @@ def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
 
 
 def reversal(claim: Claim, reason: str, at: datetime) -> Journal:
-    """The journal that takes a standing credit back: its lines negated, with the reason."""
+    """Build the journal that reverses an active credit."""
     return {
         "_id": journal_id(claim.attendance_id, claim.entry + 1),
         "kind": "reversal",
@@ -75,41 +75,43 @@ def reversal(claim: Claim, reason: str, at: datetime) -> Journal:
     }
 
 
-def journals_of(posting: Posting, free: int, reason: str, at: datetime) -> list[Journal]:
-    """The one or two journals of a posting, the reversal first.
+def journals_of(posting: Posting, next_entry: int, reason: str, at: datetime) -> list[Journal]:
+    """Return the one or two journals of a posting, the reversal first.
 
-    ``free`` is the first free place in the attendance's chain, ``reason`` why a standing credit
-    does not stay.
+    ``next_entry`` is the next sequence number in the attendance's chain; ``reason`` is recorded on
+    the reversal.
     """
-    written = []
+    journals = []
     if posting.reversed:
-        written.append(reversal(posting.reversed, reason, at))
-        free = posting.reversed.entry + 2
+        journals.append(reversal(posting.reversed, reason, at))
+        next_entry = posting.reversed.entry + 2
     if posting.credited:
-        written.append(credit(posting.credited, posting.counted, free, at))
-    return written
+        journals.append(credit(posting.credited, posting.counted, next_entry, at))
+    return journals
 
 
 def reason_of(posting: Posting) -> str:
-    """Why a posting takes a standing credit back, where no person said so."""
+    """Return the default reason for a posting's reversal."""
     if not posting.asked or posting.credited is None:
         return SHARED
     return posting.credited.record["reason"] or MENDED
 
 
 def standing(journals: Iterable[Journal]) -> list[Claim]:
-    """The claims whose credits stand among ``journals``, which hold each credit's reversal too."""
-    found = list(journals)
-    reversed_ids = {one["reverses"] for one in found if one["kind"] == "reversal"}
+    """Return the claims of the unreversed credits. ``journals`` must include their reversals."""
+    all_journals = list(journals)
+    reversed_ids = {
+        journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
+    }
     return [
-        claim_from(one)
-        for one in found
-        if one["kind"] == "credit" and one["_id"] not in reversed_ids
+        claim_from(journal)
+        for journal in all_journals
+        if journal["kind"] == "credit" and journal["_id"] not in reversed_ids
     ]
 
 
 def claim_from(journal: Mapping[str, Any]) -> Claim:
-    """The claim a credit was written for, under the rules of then."""
+    """Rebuild a credit's claim, with the rules that applied when it was posted."""
     source = journal["lines"][1]["account"]
     window = journal["window"]
     return Claim(
@@ -135,7 +137,7 @@ def claim_from(journal: Mapping[str, Any]) -> Claim:
 
 
 def _seldom(count: Count) -> dict[str, int]:
-    """What few journals keep of a count."""
+    """Return the count's optional fields that are not zero."""
     return {name: value for name in _SELDOM if (value := getattr(count, name))}
 
 

@@ -1,4 +1,4 @@
-"""Days of which more was served than counts by itself: what waits, and for whom."""
+"""Summarise days over a volunteer's daily limit ("long days") and the approval they need."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -12,58 +12,60 @@ _TOLD = ("attendance_id", "activity_title", "organisation_id", "organisation_pat
 
 
 class LongDay(NamedTuple):
-    """All claims of a person's day, with what counts of each."""
+    """All of a volunteer's claims on one day, each with its count."""
 
     claims: tuple[tuple[Claim, Count], ...]
 
     @property
     def minutes(self) -> int:
-        """What counts."""
+        """Return the credited minutes."""
         return sum(count.minutes for _, count in self.claims)
 
     @property
     def held(self) -> int:
-        """What waits."""
+        """Return the minutes held for approval."""
         return sum(count.held for _, count in self.claims)
 
 
 def long_days(
-    wanted: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: Days
+    dates: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: Days
 ) -> dict[date, LongDay]:
-    """These days, with the claims that lie on each."""
-    found: dict[date, list[tuple[Claim, Count]]] = {day: [] for day in wanted}
+    """Group the non-void claims by the given dates."""
+    claims_by_day: dict[date, list[tuple[Claim, Count]]] = {day: [] for day in dates}
     for claim in claims:
-        if (day := days.day_of(claim)) in found and not claim.void:
-            found[day].append((claim, counts[claim.attendance_id]))
-    return {day: LongDay(tuple(its)) for day, its in sorted(found.items())}
+        if (day := days.day_of(claim)) in claims_by_day and not claim.void:
+            claims_by_day[day].append((claim, counts[claim.attendance_id]))
+    return {day: LongDay(tuple(day_claims)) for day, day_claims in sorted(claims_by_day.items())}
 
 
-def note_of(volunteer_id: str, day: date, its: LongDay, days: Days) -> dict[str, Any]:
-    """What an approver is shown of a day, and what it needs next (store/rules/approvals.py)."""
+def note_of(volunteer_id: str, day: date, long_day: LongDay, days: Days) -> dict[str, Any]:
+    """Build the day's approval document: a summary and the next approval stage required."""
     needs = [
         need_of(
             claim.record["organisation_path"], count.limit, days.rules_of(claim).day_limit_parent
         )
-        for claim, count in its.claims
+        for claim, count in long_day.claims
         if count.held
     ]
     need = need_of_all(needs) if needs else None
-    recorders = {who for claim, _ in its.claims for who in _recorders(claim)} - {None}
+    recorders = {staff_id for claim, _ in long_day.claims for staff_id in _recorders(claim)} - {
+        None
+    }
     return {
         "volunteer_id": volunteer_id,
         "date": day.isoformat(),
-        "minutes": its.minutes,
-        "held": its.held,
+        "minutes": long_day.minutes,
+        "held": long_day.held,
         "stage": need and need.stage,
         "ceiling": need and need.ceiling,
         "path": need and need.path,
-        "claims": [_shown(claim, count) for claim, count in its.claims],
+        "claims": [_shown(claim, count) for claim, count in long_day.claims],
         "recorded_by": sorted(recorders),
     }
 
 
 def _recorders(claim: Claim) -> list[str | None]:
-    """Whoever had a hand in the attendance's being written down."""
+    """Return the ids of the staff who recorded or approved the attendance."""
     return [claim.record["recorded_by"], claim.record.get("evidence", {}).get("approved_by")]
 
 

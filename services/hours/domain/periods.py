@@ -1,4 +1,4 @@
-"""Periods of whole months, as reports ask for them."""
+"""Reporting periods of whole months."""
 
 from dataclasses import dataclass
 
@@ -9,13 +9,13 @@ LONGEST_MONTHS = 120
 
 @dataclass(frozen=True, slots=True)
 class Period:
-    """From one month to another, both within: "2026-01" to "2026-06"."""
+    """An inclusive range of months: "2026-01" to "2026-06"."""
 
     first: str
     last: str
 
     def __post_init__(self) -> None:
-        """Raises PeriodInvalid when it ends before it begins or takes more than ten years."""
+        """Raise PeriodInvalid if the range is reversed or longer than ten years."""
         if not 0 <= _number(self.last) - _number(self.first) < LONGEST_MONTHS:
             raise PeriodInvalid(field="to", months=LONGEST_MONTHS)
 

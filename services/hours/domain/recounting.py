@@ -1,4 +1,4 @@
-"""Credits that stand, counted again under other rules."""
+"""Recalculate the claims of active credits under changed rules."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -12,14 +12,14 @@ from services.hours.domain.times import instant_of, local, minute_of
 
 
 class Scope(NamedTuple):
-    """The shifts of an organisation and all below it that begin on local days, both within."""
+    """The shifts of an organisation and its descendants in an inclusive range of local dates."""
 
     organisation_id: str
     first: date
     last: date
 
     def holds(self, claim: Claim, zone: tzinfo) -> bool:
-        """Whether a change of rules within this scope could change what counts of a claim."""
+        """Return whether the claim's shift is in this scope."""
         record = claim.record
         if self.organisation_id not in record["organisation_path"].split("/"):
             return False
@@ -27,31 +27,30 @@ class Scope(NamedTuple):
 
 
 class Again(NamedTuple):
-    """What to allocate anew: claims that are others now, and those whose surroundings changed."""
+    """The claims that changed (``changes``) and the attendances to recount (``again``)."""
 
     changes: Mapping[str, Claim | None]
     again: frozenset[str]
     complete: bool
-    """False where more of them were left for later."""
+    """False if more claims remain for a later batch."""
 
 
-def again_under(source: Source, hers: Claims, scope: Scope, zone: tzinfo, most: int) -> Again:
-    """What the rules of ``source`` may change of somebody's claims, but no more than ``most``, the
-    earliest first."""
-    inside = [one for one in hers.values() if scope.holds(one, zone)]
+def again_under(source: Source, claims: Claims, scope: Scope, zone: tzinfo, limit: int) -> Again:
+    """Plan the recount of one volunteer's claims, earliest first, up to ``limit`` changes."""
+    inside = [claim for claim in claims.values() if scope.holds(claim, zone)]
     inside.sort(key=lambda claim: (claim.check_in, claim.attendance_id))
     changes: dict[str, Claim | None] = {}
-    for place, claim in enumerate(inside):
+    for index, claim in enumerate(inside):
         new = claim_again(claim, source, zone)
         if _differs(claim, new):
-            if len(changes) == most:
-                return Again(changes, _keys(inside[:place]), complete=False)
+            if len(changes) == limit:
+                return Again(changes, _keys(inside[:index]), complete=False)
             changes[claim.attendance_id] = new
     return Again(changes, _keys(inside), complete=True)
 
 
 def claim_again(claim: Claim, source: Source, zone: tzinfo) -> Claim:
-    """The claim of a credit that stands as it would be under the rules of ``source``."""
+    """Rebuild an active credit's claim under the rules of ``source``."""
     record = claim.record
     begins, ends = minute_of(record["shift_start"]), minute_of(record["shift_end"])
     rules = rules_of(record, begins, source, zone)
@@ -60,25 +59,24 @@ def claim_again(claim: Claim, source: Source, zone: tzinfo) -> Claim:
     if claim.void:
         end = start
     needed = rules.needed(begins, ends) if rules.minimum_share and not claim.void else 0
-    kept = rules.kept(end - start, needed)
+    rules_snapshot = rules.kept(end - start, needed)
     window = {"start": instant_of(start), "end": instant_of(end)}
     return replace(
         claim,
         start=start,
         end=end,
-        needed=kept["needed"],
+        needed=rules_snapshot["needed"],
         terms=rules.terms,
-        record={**record, "window": window, "rules": kept},
+        record={**record, "window": window, "rules": rules_snapshot},
         entry=-1,
         count=NOTHING,
     )
 
 
 def _differs(old: Claim, new: Claim) -> bool:
-    """Whether anything but the name of the rules is another: then the claim claims something
-    else, be it that the same counts of it."""
-    then, now = ({**one.record["rules"], "version": ""} for one in (old, new))
-    return (old.start, old.end) != (new.start, new.end) or then != now
+    """Return whether the window or rules differ, ignoring the rules' version label."""
+    old_rules, new_rules = ({**claim.record["rules"], "version": ""} for claim in (old, new))
+    return (old.start, old.end) != (new.start, new.end) or old_rules != new_rules
 
 
 def _keys(claims: list[Claim]) -> frozenset[str]:

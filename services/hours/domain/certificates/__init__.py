@@ -1,6 +1,6 @@
-"""Certificates of service: what they say, for whom, and until when that holds.
+"""Rules for certificates of volunteer service: content, numbering, signing and validity.
 
-Order 67 of the Ministry of Civil Affairs, articles 5, 7 and 14 to 17; 民发〔2015〕149号: who
-records it certifies it, with number, issuer, the persons responsible and handling, contact and
-date. Free of charge.
+Under Ministry of Civil Affairs order 67 (articles 5, 7 and 14 to 17) and 民发〔2015〕149号, the
+organisation that recorded the service certifies it free of charge, stating the number, issuer,
+responsible person, handler, contact and date.
 """

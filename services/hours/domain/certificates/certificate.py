@@ -1,18 +1,18 @@
-"""One certificate as it is kept: the facts its holder chose to print, fixed when it was made.
+"""The certificate document: a snapshot of the service that its holder chose to include.
 
-_id            its number
-code           opens its check page; on paper and in the QR code only
-command        what made it, so that a repeated command meets it
-volunteer_id   the holder; issuer_id: the organisation that certifies
-language       "zh" | "en"; from, to, issued_on: local days, "2026-11-21"; at: the instant
-person         {name, sex, number}; sex None: not to be shown. No identity number is ever here
-issuer         {name, responsible, handler, contact} as they were then
-services       lines (domain/certificates/services.py)
-minutes        their sum; back_minutes: that of those entered afterwards
-left_out       how many services were not certified: somebody objected, and it is not yet decided
-attendances    what it rests on
-text, key_id   signed text (domain/certificates/text.py) and the key that signed it
-superseded_at  when one of its credits was reversed; None while it stands
+_id            certificate number
+code           verification code; appears only on paper and in the QR code
+command        id of the issuing command, for idempotent retries
+volunteer_id   the holder; issuer_id: the certifying organisation
+language       "zh" | "en"; from, to, issued_on: local dates, "2026-11-21"; at: time of issue
+person         {name, sex, number}; sex is None if hidden. Never holds an ID number
+issuer         {name, responsible, handler, contact} at the time of issue
+services       service lines (domain/certificates/services.py)
+minutes        their total; back_minutes: the back-entered part
+left_out       number of services omitted because of a pending objection
+attendances    ids of the certified attendances
+text, key_id   the signed text and the id of its signing key
+superseded_at  when one of its credits was reversed, or None
 revoked        None, or {at, by, reason}
 """
 
@@ -26,7 +26,7 @@ Certificate = dict[str, Any]
 
 
 class CertificateRequest(NamedTuple):
-    """What a volunteer asks to have certified; ``activity_ids`` None: all of the period."""
+    """A volunteer's request for a certificate; ``activity_ids`` None means all activities."""
 
     first: date
     last: date
@@ -37,7 +37,7 @@ class CertificateRequest(NamedTuple):
 
 
 class Issuer(NamedTuple):
-    """Who certifies (民发〔2015〕149号): the unit, and the persons and contact it has named."""
+    """The certifying organisation with its signatories and contact (民发〔2015〕149号)."""
 
     organisation_id: str
     name: str
@@ -47,7 +47,7 @@ class Issuer(NamedTuple):
 
 
 def draft(
-    wanted: CertificateRequest,
+    request: CertificateRequest,
     person: Mapping[str, Any],
     issuer: Issuer,
     lines: Sequence[Line],
@@ -56,18 +56,18 @@ def draft(
     issued_on: date,
     at: datetime,
 ) -> Certificate:
-    """All of a certificate but its number, code, command and signature."""
+    """Build a certificate without its number, code, command id and signature."""
     return {
         "volunteer_id": person["_id"],
         "issuer_id": issuer.organisation_id,
-        "language": wanted.language,
-        "from": wanted.first.isoformat(),
-        "to": wanted.last.isoformat(),
+        "language": request.language,
+        "from": request.first.isoformat(),
+        "to": request.last.isoformat(),
         "issued_on": issued_on.isoformat(),
         "at": at,
         "person": {
             "name": person["name"],
-            "sex": person.get("sex") if wanted.show_sex else None,
+            "sex": person.get("sex") if request.show_sex else None,
             "number": person["number"],
         },
         "issuer": {
@@ -87,18 +87,21 @@ def draft(
 
 
 def journals_under(certificate: Mapping[str, Any]) -> list[str]:
-    """The ids of the credits a certificate rests on."""
+    """Return the ids of the credits that a certificate is based on."""
     return [key for line in certificate["services"] for key in line["journals"]]
 
 
 def reversals_of(journals: Sequence[str]) -> list[str]:
-    """The ids the reversals of these credits have, once there are any: the next of each chain."""
+    """Return the ids that reversals of these credits would have: the next in each chain."""
     split = (key.rpartition("-") for key in journals)
     return [f"{attendance}-{int(entry) + 1:03d}" for attendance, _, entry in split]
 
 
 def state_of(certificate: Mapping[str, Any], reversed_at: datetime | None) -> str:
-    """One of stands, superseded, revoked; ``reversed_at``: when a credit under it was reversed."""
+    """Return "stands" (valid), "superseded" or "revoked".
+
+    ``reversed_at`` is when one of the certified credits was reversed, if any was.
+    """
     if certificate["revoked"]:
         return "revoked"
     return "superseded" if reversed_at or certificate["superseded_at"] else "stands"

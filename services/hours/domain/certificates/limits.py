@@ -1,4 +1,4 @@
-"""How often certificates may be made, drawn and looked up."""
+"""Rate limits for issuing, downloading and verifying certificates."""
 
 from typing import NamedTuple
 
@@ -7,7 +7,7 @@ from shared.refusal import TooMany
 
 
 class Limit(NamedTuple):
-    """At most so many in a window of so many seconds; ``wrong`` is what a wrong guess counts."""
+    """A maximum number of attempts per time window; ``wrong`` is the cost of a wrong guess."""
 
     name: str
     most: int
@@ -16,6 +16,6 @@ class Limit(NamedTuple):
     wrong: int = 1
 
 
-# An office looks up a pile of papers from one address; who guesses codes gets twenty tries.
+# An office verifies many certificates from one IP address; guessing codes gets twenty tries.
 CHECKS = Limit("check", 400, 600, TooManyChecks, wrong=20)
 MADE = Limit("make", 60, 600, TooManyCertificates)

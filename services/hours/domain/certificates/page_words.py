@@ -1,4 +1,4 @@
-"""What the check page says around a certificate's facts."""
+"""Chinese and English labels for the certificate verification page."""
 
 PAGE_WORDS: dict[str, dict[str, str]] = {
     "zh": {
@@ -11,7 +11,7 @@ PAGE_WORDS: dict[str, dict[str, str]] = {
         "revoked": "已撤销",
         "revoked_more": "出具单位已于 {since} 撤销这份证明。",
         "unknown": "查无此证明",
-        "unknown_more": "编号或查验码不对，或者这份证明是伪造的。请核对纸上的编号和查验码。",
+        "unknown_more": "编号或查验码有误，或该证明系伪造。请核对证明上的编号和查验码。",
         "ask": "输入编号和查验码",
         "number": "证明编号",
         "code_label": "查验码",
@@ -28,44 +28,46 @@ PAGE_WORDS: dict[str, dict[str, str]] = {
         "back_entries": "事后补录",
         "services": "服务明细",
         "back_entry": "补录",
-        "only": "本页只显示证明是否有效及持有人印出的内容。",
+        "only": "本页仅显示证明是否有效及证明上载明的内容。",
     },
     "en": {
-        "page": "Check a certificate of volunteer service",
+        "page": "Verify a certificate of volunteer service",
         "other_language": "中文",
         "stands": "Valid",
         "stands_more": (
-            "This certificate was issued by the unit below and the records under it are unchanged. "
-            "Please compare it with the paper in your hand."
+            "This certificate was issued by the organisation below and its records have "
+            "not changed. Compare these details with the printed certificate."
         ),
         "superseded": "No longer valid",
         "superseded_more": (
-            "Records under this certificate were corrected after it was made ({since}). "
-            "Its holder can make a new one."
+            "The records behind this certificate were corrected after it was issued "
+            "({since}). The holder can create a new certificate."
         ),
         "revoked": "Revoked",
-        "revoked_more": "The unit that issued this certificate took it back on {since}.",
-        "unknown": "No such certificate",
+        "revoked_more": "The issuing organisation revoked this certificate on {since}.",
+        "unknown": "Certificate not found",
         "unknown_more": (
-            "The number or the code is wrong, or the paper is forged. "
-            "Please compare both with what is printed."
+            "The number or code is incorrect, or the certificate is not genuine. Check "
+            "both against the printed certificate."
         ),
         "ask": "Enter number and code",
         "number": "Certificate number",
-        "code_label": "Code",
-        "check": "Check",
-        "too_many": "Too many checks",
+        "code_label": "Verification code",
+        "check": "Verify",
+        "too_many": "Too many attempts",
         "too_many_more": "Please try again in {seconds} seconds.",
         "name": "Name",
-        "sex": "Sex",
+        "sex": "Gender",
         "volunteer_number": "Volunteer number",
         "period": "Period",
         "to": "to",
-        "total": "Service time in all",
+        "total": "Total hours volunteered",
         "checked_in": "Recorded by check-in",
-        "back_entries": "Entered afterwards",
-        "services": "Services",
-        "back_entry": "entered afterwards",
-        "only": "This page shows only whether a certificate is valid, and what its holder printed.",
+        "back_entries": "Back-entries",
+        "services": "Service details",
+        "back_entry": "back-entry",
+        "only": (
+            "This page shows only whether a certificate is valid and the details printed on it."
+        ),
     },
 }

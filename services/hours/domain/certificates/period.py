@@ -1,4 +1,4 @@
-"""The days a certificate speaks of."""
+"""The date range that a certificate covers."""
 
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
@@ -12,26 +12,26 @@ _SLACK = timedelta(days=2)
 
 @dataclass(frozen=True, slots=True)
 class Days:
-    """From one local day to another, both within."""
+    """An inclusive range of local dates."""
 
     first: date
     last: date
 
     def must_be_certifiable(self, today: date) -> None:
-        """Raises CertificatePeriodInvalid: nothing can be certified before it was done."""
+        """Raise CertificatePeriodInvalid if the range is reversed, too long or in the future."""
         longest = _years_before(self.last, LONGEST_YEARS)
         if not longest < self.first <= self.last <= today:
             raise CertificatePeriodInvalid(field="to", years=LONGEST_YEARS)
 
     def around(self, zone: tzinfo) -> tuple[datetime, datetime]:
-        """Instants between which every check-in of these days lies, in UTC."""
+        """Return UTC bounds, with a margin, that contain every check-in of these dates."""
         begin = datetime.combine(max(self.first, _FIRST), time(), zone) - _SLACK
         end = datetime.combine(max(self.last, _FIRST), time(), zone) + _SLACK
         return begin.astimezone(UTC), end.astimezone(UTC)
 
 
 def _years_before(day: date, years: int) -> date:
-    """The same day so many years ago; 29 February becomes 28."""
+    """Return the same date ``years`` earlier; 29 February becomes 28 if necessary."""
     if day.year <= years:
         return date.min
     try:

@@ -1,18 +1,17 @@
-"""The services a certificate lists: what stands of a person's journals, a line a turn-out.
+"""Build a certificate's service lines from a volunteer's active credits, one per shift attended.
 
-A line, as certificates keep it:
+A stored line:
 
-    journals     ids of the credits it rests on, at most one an attendance
-    turnout      names the person's turn-out at the shift: what was checked in and what was entered
-                 afterwards of it are two lines
-    date         "2026-05-03", the local day it belongs to: that of the shift
-    spans        [[start, end], …] instants between which minutes count
-    title, role  the activity and what she did there (order 67, article 7: name and content)
-    place, in_charge     address, name of the person in charge; None where nobody told us
-    organisation_id, unit   who organised and recorded it, and its name
-    minutes      what counts; 0 where she came and nothing does
-    back_entry   whether it was entered afterwards, with proof, instead of by check-in
-    in_notice    whether it was still in public notice then: it stands, and may be objected to
+    journals     ids of its credits, at most one per attendance
+    turnout      key of the shift and day; checked-in and back-entered time are separate lines
+    date         local date of the shift, "2026-05-03"
+    spans        [[start, end], …] the credited time intervals
+    title, role  the activity and the volunteer's role (order 67, article 7: name and content)
+    place, in_charge     address and name of the person in charge; None if unknown
+    organisation_id, unit   id and name of the organisation that recorded it
+    minutes      credited minutes; 0 if the volunteer attended but no time counted
+    back_entry   whether it was back-entered with proof instead of recorded by check-in
+    in_notice    whether it was still on public notice, and open to objection, when certified
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -28,7 +27,7 @@ BACK_ENTRY = "back_entry"
 
 
 class Place(NamedTuple):
-    """What an activity's own record adds to its journals."""
+    """The activity details that journals do not store."""
 
     address: str | None
     in_charge: str | None
@@ -38,21 +37,23 @@ NOWHERE = Place(None, None)
 
 
 def standing_credits(journals: Iterable[Journal], days: Days, zone: tzinfo) -> list[Journal]:
-    """The credits of these days that were not reversed: she was there."""
-    found = list(journals)
-    reversed_ids = {one["reverses"] for one in found if one["kind"] == "reversal"}
+    """Return the credits in the date range that are neither reversed nor void."""
+    all_journals = list(journals)
+    reversed_ids = {
+        journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
+    }
     return [
-        one
-        for one in found
-        if one["kind"] == "credit"
-        and one["_id"] not in reversed_ids
-        and not one["void"]
-        and days.first <= _day(one, zone) <= days.last
+        journal
+        for journal in all_journals
+        if journal["kind"] == "credit"
+        and journal["_id"] not in reversed_ids
+        and not journal["void"]
+        and days.first <= _day(journal, zone) <= days.last
     ]
 
 
 def times_served(lines: Sequence[Line]) -> int:
-    """How many attendances (人次) these lines are about, as her account counts them."""
+    """Count the attendances (人次) in these lines, as the volunteer's account does."""
     return len({line.get("turnout", place) for place, line in enumerate(lines)})
 
 
@@ -62,25 +63,25 @@ def lines_of(
     units: Mapping[str, str],
     zone: tzinfo,
 ) -> list[Line]:
-    """A line for each turn-out, in the order of time; several in/out pairs of it are one.
+    """Return one line per shift attended, in time order, merging repeated check-ins.
 
-    ``places`` by activity, ``units`` are the names of organisations by id.
+    ``places`` is keyed by activity id; ``units`` maps organisation ids to names.
     """
     lines: dict[tuple[Any, ...], Line] = {}
-    for one in sorted(credits_, key=_when):
-        back = one["checked_in_by"] == BACK_ENTRY
-        line = lines.get(key := (one["shift_id"], one["day"], back))
+    for journal in sorted(credits_, key=_when):
+        is_back_entry = journal["checked_in_by"] == BACK_ENTRY
+        line = lines.get(key := (journal["shift_id"], journal["day"], is_back_entry))
         if line is None:
-            line = lines[key] = _line(one, back, places, units, zone)
-        line["journals"].append(one["_id"])
-        line["spans"].append([one["window"]["start"], one["window"]["end"]])
-        line["minutes"] += minutes_of(one)
+            line = lines[key] = _line(journal, is_back_entry, places, units, zone)
+        line["journals"].append(journal["_id"])
+        line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
+        line["minutes"] += minutes_of(journal)
     return list(lines.values())
 
 
 def _line(
     credit: Journal,
-    back: bool,
+    is_back_entry: bool,
     places: Mapping[str, Place],
     units: Mapping[str, str],
     zone: tzinfo,
@@ -98,7 +99,7 @@ def _line(
         "organisation_id": credit["organisation_id"],
         "unit": units.get(credit["organisation_id"], ""),
         "minutes": 0,
-        "back_entry": back,
+        "back_entry": is_back_entry,
         "in_notice": False,
     }
 

@@ -1,13 +1,13 @@
-"""The text a certificate carries in its second QR code, to be checked without any network.
+"""Build and parse the signed text in a certificate's second QR code, for offline verification.
 
-People read it in a scanner; its last line says which key signed it, and the signature:
+The text is human-readable. Its last line holds the key id and the signature:
 
     志愿服务记录证明
     编号：20261121-7K3M9Q2XAB
     …
-    Ed25519 3f2a9c0d1e4b5a67 <86 signs>
+    Ed25519 3f2a9c0d1e4b5a67 <86 characters>
 
-What is signed is everything before the signature, byte by byte.
+The signature covers every byte before it.
 """
 
 import base64
@@ -43,7 +43,7 @@ _ROWS = {
 
 
 class Signed(NamedTuple):
-    """A text taken apart."""
+    """The parts of a signed text."""
 
     message: bytes
     key_id: str
@@ -51,48 +51,48 @@ class Signed(NamedTuple):
 
 
 class NotSigned(ValueError):
-    """Raised when a text is none of a certificate, or not whole any more."""
+    """Raised when a text is not a complete signed certificate text."""
 
 
 def unsigned(certificate: Mapping[str, Any], key_id: str) -> str:
-    """What is to be signed: the certificate in eight lines, and the beginning of the last."""
-    back = certificate["back_minutes"]
-    facts = {
+    """Return the text to sign: eight lines of content and the prefix of the signature line."""
+    back_minutes = certificate["back_minutes"]
+    values = {
         **{key: certificate[key] for key in ("_id", "from", "to", "issued_on", "minutes")},
         "name": _on_one_line(certificate["person"]["name"]),
         "number": certificate["person"]["number"],
         "services": times_served(certificate["services"]),
-        "checked_in": certificate["minutes"] - back,
-        "back": back,
+        "checked_in": certificate["minutes"] - back_minutes,
+        "back": back_minutes,
         "issuer": _on_one_line(certificate["issuer"]["name"]),
     }
     language = certificate["language"]
-    rows = [_FIRST[language], *(row.format_map(facts) for row in _ROWS[language])]
+    rows = [_FIRST[language], *(row.format_map(values) for row in _ROWS[language])]
     return "\n".join([*rows, f"Ed25519 {key_id} "])
 
 
 def encode(signature: bytes) -> str:
-    """A signature as letters: base64 for addresses, without filling."""
+    """Encode a signature as URL-safe base64 without padding."""
     return base64.urlsafe_b64encode(signature).decode().rstrip("=")
 
 
-def decode(letters: str) -> bytes:
-    """The signature again. Raises NotSigned for letters that ``encode`` would not write."""
+def decode(encoded: str) -> bytes:
+    """Decode a signature. Raises NotSigned unless the encoding is canonical."""
     try:
-        found = base64.urlsafe_b64decode(letters + "=" * (-len(letters) % 4))
+        signature = base64.urlsafe_b64decode(encoded + "=" * (-len(encoded) % 4))
     except (ValueError, binascii.Error):
         raise NotSigned("the signature cannot be read") from None
-    if encode(found) != letters:
+    if encode(signature) != encoded:
         raise NotSigned("the signature cannot be read")
-    return found
+    return signature
 
 
 def read(text: str) -> Signed:
-    """The parts of a signed text. Raises NotSigned."""
-    found = _SIGNED.fullmatch(text)
-    if found is None:
-        raise NotSigned("this is no text of a certificate, or it is not whole")
-    return Signed(found[1].encode(), found[2], decode(found[3]))
+    """Split a signed text into message, key id and signature. Raises NotSigned."""
+    match = _SIGNED.fullmatch(text)
+    if match is None:
+        raise NotSigned("this is not a certificate text, or it is incomplete")
+    return Signed(match[1].encode(), match[2], decode(match[3]))
 
 
 def _on_one_line(text: str) -> str:

@@ -1,4 +1,4 @@
-"""Lengths, days and clock times as a certificate writes them, in its language."""
+"""Format durations, dates and times in a certificate's language."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, tzinfo
@@ -14,7 +14,7 @@ _SEXES = {"female": {"zh": "女", "en": "female"}, "male": {"zh": "男", "en": "
 
 
 def length(minutes: int, language: str) -> str:
-    """Whole minutes as hours and minutes: 2 小时 28 分钟, 2 h 28 min. No rounding anywhere."""
+    """Format minutes without rounding: 2 小时 28 分钟, 2 h 28 min."""
     hours, rest = divmod(minutes, 60)
     units = (" 小时", " 分钟") if language == "zh" else (" h", " min")
     parts = [f"{n}{unit}" for n, unit in zip((hours, rest), units, strict=True) if n]
@@ -22,26 +22,30 @@ def length(minutes: int, language: str) -> str:
 
 
 def day(iso: str, language: str) -> str:
-    """ "2026-05-03" as 2026年5月3日 or 3 May 2026."""
-    found = date.fromisoformat(iso)
+    """Format "2026-05-03" as 2026年5月3日 or 3 May 2026."""
+    parsed = date.fromisoformat(iso)
     if language == "zh":
-        return f"{found.year}年{found.month}月{found.day}日"
-    return f"{found.day} {_MONTHS[found.month - 1]} {found.year}"
+        return f"{parsed.year}年{parsed.month}月{parsed.day}日"
+    return f"{parsed.day} {_MONTHS[parsed.month - 1]} {parsed.year}"
 
 
 def clock_times(spans: Iterable[Sequence[datetime]], zone: tzinfo, language: str) -> list[str]:
-    """Each as 09:02–11:30; an end on a later day says so."""
+    """Format each interval as 09:02–11:30, marking an end on the next day."""
     return [_span(start, end, zone, language) for start, end in spans]
 
 
 def sex(value: str | None, language: str) -> str | None:
-    """The sex in words; None where it is not known or not to be shown."""
+    """Return the gender label, or None if it is unknown or hidden."""
     return _SEXES[value][language] if value in _SEXES else None
 
 
 def _span(start: datetime, end: datetime, zone: tzinfo, language: str) -> str:
-    first, came = local(minute_of(start), zone)
-    last, left = local(minute_of(end), zone)
+    first, start_time = local(minute_of(start), zone)
+    last, end_time = local(minute_of(end), zone)
     if last == first:
-        return f"{came}–{left}"
-    return f"{came}–次日{left}" if language == "zh" else f"{came}–{left} (next day)"
+        return f"{start_time}–{end_time}"
+    return (
+        f"{start_time}–次日{end_time}"
+        if language == "zh"
+        else f"{start_time}–{end_time} (next day)"
+    )

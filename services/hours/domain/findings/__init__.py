@@ -1,1 +1,1 @@
-"""What looks like cheating: pure functions over credited presences. Nothing here punishes."""
+"""Anomaly detectors: pure functions that flag suspicious credits ("findings") for review."""

@@ -1,4 +1,4 @@
-"""All detectors, over the credits of the last weeks."""
+"""Run all anomaly detectors over recent credits."""
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import tzinfo
@@ -23,7 +23,10 @@ def suspicions(
     attended: Collection[str] = (),
     objected: Collection[str] = (),
 ) -> Iterator[Suspicion]:
-    """What is worth a look; ``attended`` and ``objected`` as in nobody_came."""
+    """Yield the anomalies from every detector.
+
+    ``attended`` and ``objected`` are the ids of activities with a check-in and with an objection.
+    """
     yield from many_back_entries(lines, limits, zone)
     yield from nobody_came(lines, limits, attended=attended, objected=objected)
     yield from at_night(lines, limits, zone)

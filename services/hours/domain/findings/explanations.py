@@ -1,4 +1,4 @@
-"""What each kind of finding means, in Chinese and English, with its figures."""
+"""Chinese and English descriptions of each kind of anomaly."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,8 +7,8 @@ _TEXTS = {
     "many_back_entries": (
         "{day}，同一人补录了{people}人的时长，共{minutes}分钟。请核对证明材料。",
         (
-            "On {day} one person entered hours of {people} people afterwards, {minutes} minutes. "
-            "Please check the proofs."
+            "On {day} one person back-entered {minutes} minutes for {people} people. "
+            "Check the evidence."
         ),
     ),
     "nobody_came": (
@@ -17,8 +17,8 @@ _TEXTS = {
             "请核实活动是否举行。"
         ),
         (
-            "At “{title}” nobody checked in; all {minutes} minutes of {people} people were entered "
-            "afterwards, and nobody objects. Please find out whether it took place."
+            "Nobody checked in at “{title}”. All {minutes} minutes for {people} people "
+            "were back-entered, with no objections. Check that the activity took place."
         ),
     ),
     "at_night": (
@@ -27,8 +27,8 @@ _TEXTS = {
             "请核实时间是否属实。"
         ),
         (
-            "At “{title}” {people} people served {minutes} minutes in the night, {from}:00 to "
-            "{until}:00. Please find out whether the times are right."
+            "“{title}” has {minutes} minutes recorded at night, between {from}:00 and "
+            "{until}:00 (volunteers: {people}). Check that the times are correct."
         ),
     ),
     "friends": (
@@ -37,30 +37,31 @@ _TEXTS = {
             "请核实这些人是否到场。"
         ),
         (
-            "In {days} days {share} % of the minutes that one person recorded ({minutes}) went to "
-            "{people} people. Please find out whether they were there."
+            "In the last {days} days, {share}% of the time one organiser recorded "
+            "({minutes} minutes) went to the same volunteers ({people} in total). Check "
+            "that they attended."
         ),
     ),
     "shared_device": (
         "{day}，同一部手机为{people}人签到。请核实他们是否到场。",
-        "On {day} one phone checked in {people} people. Please find out whether they were there.",
+        "On {day} one phone checked in {people} people. Check that they attended.",
     ),
     "too_far_apart": (
         "两次服务的地点相距{metres}米，中间只隔{between}分钟，不可能都到场。",
-        "Two services {metres} m apart, with {between} minutes between them: nobody is at both.",
+        "Two activities were {metres} m and only {between} min apart: too far to attend both.",
     ),
     "outside_place": (
         "活动“{title}”有{times}次定位签到在活动范围之外，最远{metres}米。",
         (
-            "At “{title}” {times} check-ins by location came from outside its circle, the farthest "
-            "from {metres} m."
+            "“{title}” had {times} location check-ins from outside the check-in area, "
+            "up to {metres} m away."
         ),
     ),
     "often_outside": (
         "同一人有{times}次定位签到在活动范围之外，最远{metres}米。",
         (
-            "One person checked in by location {times} times from outside the circle, the farthest "
-            "from {metres} m."
+            "One volunteer checked in by location {times} times from outside the "
+            "check-in area, up to {metres} m away."
         ),
     ),
 }
@@ -68,6 +69,6 @@ KINDS = tuple(_TEXTS)
 
 
 def explained(kind: str, facts: Mapping[str, Any]) -> dict[str, str]:
-    """{zh, en}. Nobody is accused: the figures, and what to look at."""
+    """Return {zh, en}: the figures and what to check, worded without accusation."""
     zh, en = _TEXTS[kind]
     return {"zh": zh.format_map(facts), "en": en.format_map(facts)}

@@ -1,4 +1,4 @@
-"""One organiser's friends: the same few persons get most of the hours she records."""
+"""Detect favouritism: a few volunteers receive most of the hours that one organiser records."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -9,22 +9,24 @@ from services.hours.domain.findings.suspicion import Suspicion, suspicion
 
 
 def friends(lines: Iterable[Line], limits: Limits) -> Iterator[Suspicion]:
-    """Among the hours that one person recorded, by roll call or afterwards, a few have most, and
-    each of these few has many. Whoever checks in by herself is nobody's friend here."""
-    for recorder, these in grouped(lines, lambda line: line.recorded_by).items():
+    """Flag organisers whose recorded hours go mostly, and in large amounts, to a few volunteers.
+
+    Only roll calls and back-entries are considered, not self check-ins.
+    """
+    for recorder, group in grouped(lines, lambda line: line.recorded_by).items():
         minutes: Counter[str] = Counter()
-        for line in these:
+        for line in group:
             minutes[line.volunteer_id] += line.minutes
-        few = dict(minutes.most_common(limits.friends))
-        total, theirs = minutes.total(), sum(few.values())
-        if total <= 0 or min(few.values()) < limits.friends_minutes:
+        top_recipients = dict(minutes.most_common(limits.friends))
+        total, top_minutes = minutes.total(), sum(top_recipients.values())
+        if total <= 0 or min(top_recipients.values()) < limits.friends_minutes:
             continue
-        if theirs * 100 >= total * limits.friends_share:
+        if top_minutes * 100 >= total * limits.friends_share:
             facts = {
-                "people": len(few),
-                "minutes": theirs,
-                "share": theirs * 100 // total,
+                "people": len(top_recipients),
+                "minutes": top_minutes,
+                "share": top_minutes * 100 // total,
                 "days": limits.days,
             }
-            hers = [line for line in these if line.volunteer_id in few]
-            yield suspicion("friends", (recorder,), hers, **facts)
+            evidence = [line for line in group if line.volunteer_id in top_recipients]
+            yield suspicion("friends", (recorder,), evidence, **facts)

@@ -1,38 +1,38 @@
-"""From when on something is worth a look. The defaults leave an honest season in peace."""
+"""Thresholds for the anomaly detectors. The defaults do not flag normal activity."""
 
 from dataclasses import dataclass, fields
 
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """What an office may set by ``HOURS_FINDINGS``, as in {"back_entries": 40}."""
+    """Detector thresholds, configurable with ``HOURS_FINDINGS``, e.g. {"back_entries": 40}."""
 
     days: int = 35
-    """How far back the detectors look."""
+    """Days of history to scan."""
     back_entries: int = 20
-    """People whose hours one person entered afterwards on one day."""
+    """Volunteers back-entered by one person on one day."""
     device_people: int = 4
     """People who checked in with one device on one day: families and neighbours share phones."""
     apart_metres: int = 5_000
-    """Places nearer to each other than this are not compared."""
+    """Locations closer together than this are not compared."""
     apart_speed: int = 120
-    """Kilometres an hour in a straight line that nobody keeps up between two places."""
+    """Maximum plausible straight-line speed between two locations, in km/h."""
     outside_times: int = 5
-    """Check-ins of an activity, or of a person, whose phone said it was outside the circle."""
+    """Check-ins from outside the check-in radius, per activity or per volunteer."""
     unattended_people: int = 3
     """People credited by back-entries alone at an activity where nobody checked in."""
     night_from: int = 23
-    """The local hour the night begins at …"""
+    """The local hour at which night begins."""
     night_until: int = 5
-    """… and the one it ends at."""
+    """The local hour at which night ends."""
     night_minutes: int = 60
     """Minutes of presence within one night."""
     friends: int = 3
-    """The few who are looked at as one organiser's friends."""
+    """Number of an organiser's top recipients examined for favouritism."""
     friends_share: int = 60
-    """Per cent of the minutes an organiser recorded that go to these few."""
+    """Percentage of the organiser's recorded minutes that go to the top recipients."""
     friends_minutes: int = 1_200
-    """Minutes that each of these few has from that organiser, at least."""
+    """Minimum minutes that each top recipient received from the organiser."""
 
 
 _HIGHEST = {"days": 366, "friends_share": 100, "night_from": 23, "night_until": 23}
@@ -40,7 +40,7 @@ _FROM_NOUGHT = ("night_from", "night_until")
 
 
 def sensible(name: str, value: object) -> bool:
-    """Whether ``name`` is a limit and may have this value."""
-    known = {one.name for one in fields(Limits)}
+    """Return whether ``name`` is a threshold and ``value`` is within its range."""
+    known = {field.name for field in fields(Limits)}
     low, high = int(name not in _FROM_NOUGHT), _HIGHEST.get(name, 1_000_000)
     return name in known and type(value) is int and low <= value <= high

@@ -1,4 +1,4 @@
-"""A credited presence, as the detectors look at it."""
+"""The credited attendance rows that anomaly detectors read, and helpers to group them."""
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
@@ -11,8 +11,7 @@ Key = TypeVar("Key", bound=Hashable)
 
 
 class Place(NamedTuple):
-    """Where an activity takes place: degrees (WGS 84), and the radius in metres within which a
-    phone is there, where the activity names one."""
+    """An activity's location in degrees (WGS 84), with its check-in radius in metres, if set."""
 
     latitude: float
     longitude: float
@@ -20,7 +19,7 @@ class Place(NamedTuple):
 
 
 class Line(NamedTuple):
-    """One credit that stands. ``minutes``: what it counts; ``way``: how she was checked in."""
+    """An active credit. ``minutes`` is the credited time; ``way`` is the check-in method."""
 
     journal_id: str
     volunteer_id: str
@@ -37,9 +36,9 @@ class Line(NamedTuple):
     at: datetime
     """When it was credited."""
     device: str | None = None
-    """A keyed hash of the phone's mark, where the phone sent one."""
+    """A keyed hash of the device id, if the phone sent one."""
     distance: int | None = None
-    """Metres between the phone and the activity's place, where she checked in by location."""
+    """Metres from the phone to the activity's location, for check-ins by location."""
     place: Place | None = None
 
     @property
@@ -48,21 +47,21 @@ class Line(NamedTuple):
 
     @property
     def recorders(self) -> tuple[str, ...]:
-        """Who wrote or approved it, where she did not check in by herself."""
-        return tuple(who for who in (self.recorded_by, self.approved_by) if who)
+        """Return the ids of the staff who recorded or approved the attendance."""
+        return tuple(staff_id for staff_id in (self.recorded_by, self.approved_by) if staff_id)
 
 
 def grouped(lines: Iterable[Line], key: Callable[[Line], Key | None]) -> dict[Key, list[Line]]:
-    """Lines by ``key``; those without one are left out."""
-    found: defaultdict[Key, list[Line]] = defaultdict(list)
+    """Group lines by ``key``, skipping those whose key is None."""
+    groups: defaultdict[Key, list[Line]] = defaultdict(list)
     for line in lines:
-        if (one := key(line)) is not None:
-            found[one].append(line)
-    return dict(found)
+        if (group_key := key(line)) is not None:
+            groups[group_key].append(line)
+    return dict(groups)
 
 
 def people_of(lines: Iterable[Line]) -> list[str]:
-    """Whose minutes they are, each once, in a steady order."""
+    """Return the distinct volunteer ids, sorted."""
     return sorted({line.volunteer_id for line in lines})
 
 
@@ -71,13 +70,17 @@ def local_day(moment: datetime, zone: tzinfo) -> date:
 
 
 def common_path(lines: Iterable[Line]) -> str:
-    """The smallest organisation that all of them belong to: "/" where there is none."""
+    """Return the path of the lowest organisation that contains all lines, or "/"."""
     return commonpath([line.organisation_path for line in lines]).rstrip("/") + "/"
 
 
 def trace_of(data: Mapping[str, Any]) -> dict[str, Any] | None:
-    """What an ``attendance_recorded`` tells of the phone, to be kept for a while."""
-    told = {name: data[name] for name in ("device", "distance") if name in data}
-    if not told:
+    """Extract the device and distance from an ``attendance_recorded`` event, if present."""
+    device_fields = {name: data[name] for name in ("device", "distance") if name in data}
+    if not device_fields:
         return None
-    return {"_id": data["attendance_id"], "at": datetime.fromisoformat(data["check_in_at"]), **told}
+    return {
+        "_id": data["attendance_id"],
+        "at": datetime.fromisoformat(data["check_in_at"]),
+        **device_fields,
+    }

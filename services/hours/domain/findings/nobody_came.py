@@ -1,4 +1,4 @@
-"""Activities where nobody came and nobody objects: hours invented from beginning to end."""
+"""Detect activities that may be fabricated: only back-entries, no check-ins and no objections."""
 
 from collections.abc import Collection, Iterable, Iterator
 
@@ -14,19 +14,19 @@ def nobody_came(
     attended: Collection[str],
     objected: Collection[str],
 ) -> Iterator[Suspicion]:
-    """All hours of an activity were entered afterwards.
+    """Flag activities whose hours were all back-entered.
 
-    ``attended``: activities at which somebody was checked in, then and there. ``objected``: those
-    somebody objects to already.
+    Skips the activities in ``attended`` (had an on-site check-in) and ``objected`` (already have an
+    objection).
     """
-    entered = (line for line in lines if line.way == BACK_ENTRY)
-    for activity_id, these in grouped(entered, lambda line: line.activity_id).items():
+    back_entries = (line for line in lines if line.way == BACK_ENTRY)
+    for activity_id, group in grouped(back_entries, lambda line: line.activity_id).items():
         if activity_id in attended or activity_id in objected:
             continue
-        if (many := len(people_of(these))) >= limits.unattended_people:
+        if (people_count := len(people_of(group))) >= limits.unattended_people:
             facts = {
-                "title": these[0].activity_title,
-                "people": many,
-                "minutes": sum(line.minutes for line in these),
+                "title": group[0].activity_title,
+                "people": people_count,
+                "minutes": sum(line.minutes for line in group),
             }
-            yield suspicion("nobody_came", (activity_id,), these, **facts)
+            yield suspicion("nobody_came", (activity_id,), group, **facts)

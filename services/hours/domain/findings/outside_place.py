@@ -1,4 +1,4 @@
-"""Attendance outside the activity's place: phones that were let in for being vague only."""
+"""Detect repeated check-ins from outside an activity's check-in radius."""
 
 from collections.abc import Iterable, Iterator
 
@@ -8,16 +8,18 @@ from services.hours.domain.findings.suspicion import Suspicion, suspicion
 
 
 def outside_place(lines: Iterable[Line], limits: Limits) -> Iterator[Suspicion]:
-    """Check-ins by location whose phone said it was outside the circle, and was believed because
-    it knew its place badly: many at one activity, or of one person."""
+    """Flag activities and volunteers with many check-ins from outside the radius.
+
+    Such check-ins are accepted only because the phone reported low location accuracy.
+    """
     outside = [line for line in lines if _outside(line)]
-    for activity_id, these in grouped(outside, lambda line: line.activity_id).items():
-        if len(these) >= limits.outside_times:
-            facts = {**_facts(these), "title": these[0].activity_title}
-            yield suspicion("outside_place", ("activity", activity_id), these, **facts)
-    for volunteer_id, these in grouped(outside, lambda line: line.volunteer_id).items():
-        if len(these) >= limits.outside_times:
-            yield suspicion("often_outside", ("person", volunteer_id), these, **_facts(these))
+    for activity_id, group in grouped(outside, lambda line: line.activity_id).items():
+        if len(group) >= limits.outside_times:
+            facts = {**_facts(group), "title": group[0].activity_title}
+            yield suspicion("outside_place", ("activity", activity_id), group, **facts)
+    for volunteer_id, group in grouped(outside, lambda line: line.volunteer_id).items():
+        if len(group) >= limits.outside_times:
+            yield suspicion("often_outside", ("person", volunteer_id), group, **_facts(group))
 
 
 def _outside(line: Line) -> bool:

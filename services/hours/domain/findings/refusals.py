@@ -1,4 +1,4 @@
-"""What the findings say no to, and why."""
+"""Domain errors for reviewing anomalies (findings)."""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
@@ -6,26 +6,26 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 class NoSuchFinding(NotFound):
     """Raised when there is no finding of that id."""
 
-    zh = "没有这条核查线索。"
-    en = "There is no such finding."
+    zh = "未找到该异常线索。"
+    en = "Anomaly not found."
 
 
 class FindingSettled(Conflict):
-    """Raised when somebody has dismissed it, or frozen wallets because of it."""
+    """Raised when the finding has already been dismissed or has led to frozen wallets."""
 
-    zh = "这条核查线索已有处理结果。"
-    en = "This finding was settled already."
+    zh = "该异常线索已有处理结果。"
+    en = "This anomaly has already been resolved."
 
 
 class ConcernedHerself(Forbidden):
-    """Raised when somebody would settle a finding about herself or what she recorded."""
+    """Raised when the caller reviews a finding about their own hours or hours they recorded."""
 
-    zh = "这条核查线索与您有关，请由另一位管理人员处理。"
-    en = "This finding is about you or what you recorded. Please let another person settle it."
+    zh = "该异常线索与您有关，请由另一位管理员处理。"
+    en = "This anomaly involves you or hours you recorded. Ask another coordinator to review it."
 
 
 class NotInFinding(Invalid):
-    """Raised when a wallet should be frozen of somebody the finding does not name."""
+    """Raised when freezing the wallet of a volunteer whom the finding does not name."""
 
-    zh = "这条核查线索不涉及此人。"
-    en = "This finding does not name that person."
+    zh = "该异常线索不涉及此人。"
+    en = "This anomaly does not involve that person."

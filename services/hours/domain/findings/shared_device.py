@@ -1,4 +1,4 @@
-"""The same device for many people: somebody scans for those who are not there."""
+"""Detect one device checking in many volunteers, possibly for people who are absent."""
 
 from collections.abc import Iterable, Iterator
 from datetime import tzinfo
@@ -9,11 +9,11 @@ from services.hours.domain.findings.suspicion import Suspicion, suspicion
 
 
 def shared_device(lines: Iterable[Line], limits: Limits, zone: tzinfo) -> Iterator[Suspicion]:
-    """One device checked in many people on one local day."""
+    """Flag devices that checked in many volunteers on one local day."""
 
     def key(line: Line) -> tuple[str, str] | None:
         return (line.device, local_day(line.came, zone).isoformat()) if line.device else None
 
-    for (device, day), these in grouped(lines, key).items():
-        if (many := len(people_of(these))) >= limits.device_people:
-            yield suspicion("shared_device", (device, day), these, day=day, people=many)
+    for (device, day), group in grouped(lines, key).items():
+        if (people_count := len(people_of(group))) >= limits.device_people:
+            yield suspicion("shared_device", (device, day), group, day=day, people=people_count)

@@ -1,4 +1,4 @@
-"""What a detector says: something that a coordinator should look at, with its evidence."""
+"""The result of an anomaly detector, with evidence for a coordinator to review."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -11,10 +11,11 @@ MOST_PEOPLE = 200
 
 
 class Suspicion(NamedTuple):
-    """``about``: what it is about, in words that stay the same however often it is seen.
+    """A detected anomaly.
 
-    ``people``: whose hours; ``recorders``: who wrote or approved them; ``evidence``: ids of
-    journals, the first MOST_EVIDENCE of ``size``; ``facts``: figures for the explanation.
+    ``about`` is a key that is stable across scans. ``people`` are the credited volunteers and
+    ``recorders`` the staff who recorded or approved the hours. ``evidence`` holds the first journal
+    ids out of ``size``. ``facts`` are the figures for the description.
     """
 
     kind: str
@@ -29,14 +30,14 @@ class Suspicion(NamedTuple):
 
 
 def suspicion(kind: str, about: Iterable[str], lines: Sequence[Line], **facts: Any) -> Suspicion:
-    """Of these lines; it belongs to the smallest organisation that has them all."""
+    """Build an anomaly from the lines, owned by the lowest organisation that contains them all."""
     ordered = sorted(lines, key=lambda line: (line.came, line.journal_id))
     return Suspicion(
         kind,
         tuple(about),
         common_path(ordered),
         people_of(ordered)[:MOST_PEOPLE],
-        sorted({who for line in ordered for who in line.recorders})[:MOST_PEOPLE],
+        sorted({staff_id for line in ordered for staff_id in line.recorders})[:MOST_PEOPLE],
         [line.journal_id for line in ordered[:MOST_EVIDENCE]],
         len(ordered),
         max(line.came for line in ordered),

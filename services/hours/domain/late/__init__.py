@@ -1,1 +1,1 @@
-"""Hours that come late: entered afterwards with proof, or corrected because somebody asked."""
+"""Rules for back-entries (hours recorded after the event, with proof) and correction requests."""

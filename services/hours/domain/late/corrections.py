@@ -1,7 +1,7 @@
-"""Requests for correction: what they are about, and what the others are told of them.
+"""Correction requests: their input, validation and event payload.
 
-A volunteer may ask for it, the recording organisation checks it (order 67, articles 12 and 13), and
-another person decides.
+A volunteer submits a request, the recording organisation checks it (order 67, articles 12 and 13),
+and a second person decides.
 """
 
 from collections.abc import Mapping
@@ -18,8 +18,7 @@ _TOLD = ("activity_id", "activity_title", "shift_id")
 
 
 class Asked(NamedTuple):
-    """A line that is wrong (``journal_id``) or a shift at which nothing stands, and the times that
-    are right."""
+    """The correct times for a wrong entry (``journal_id``) or a missing one (``shift_id``)."""
 
     journal_id: str | None
     shift_id: str | None
@@ -29,7 +28,7 @@ class Asked(NamedTuple):
 
 
 class Verdict(NamedTuple):
-    """``check_in_at`` and ``check_out_at``: other times than were asked for; None: those."""
+    """A decision on a request. The times, if set, override the requested ones."""
 
     accepted: bool
     reason: str
@@ -40,23 +39,23 @@ class Verdict(NamedTuple):
 def about_line(
     journal: Mapping[str, Any], check_in_at: datetime, check_out_at: datetime
 ) -> dict[str, Any]:
-    """What a record of this presence says of itself, with other times."""
+    """Return the journal's attendance fields with new check-in and check-out times."""
     times = {"check_in_at": check_in_at, "check_out_at": check_out_at}
     return {name: journal[name] for name in _OF_THE_LINE} | times
 
 
 def must_differ(record: Mapping[str, Any], last: Mapping[str, Any]) -> None:
-    """``last``: the last journal of the attendance. Raises NothingToCorrect."""
+    """Raise NothingToCorrect if the attendance's ``last`` journal already credits these times."""
     same = all(record[name] == last[name] for name in ("check_in_at", "check_out_at"))
     if same and last["kind"] == "credit" and not last["void"]:
         raise NothingToCorrect
 
 
-def told(request: Mapping[str, Any], whom: str) -> dict[str, Any]:
-    """What every event about a request says."""
+def told(request: Mapping[str, Any], volunteer_id: str) -> dict[str, Any]:
+    """Return the fields common to all correction events."""
     return {
         "correction_id": request["_id"],
-        "volunteer_id": whom,
+        "volunteer_id": volunteer_id,
         **{name: request[name] for name in _TOLD},
         "check_in_at": request["check_in_at"].isoformat(),
         "check_out_at": request["check_out_at"].isoformat(),

@@ -1,7 +1,7 @@
-"""The claim of an approved back-entry, with the evidence its journals bear.
+"""Build the claim for an approved back-entry, including its evidence.
 
-Two persons and a proof stand in each journal: whoever reads it needs nothing else. They are named
-by number, since a journal is for ever and a name is not.
+Each journal records the submitter, the approver and the proof's hash, so it can be audited on its
+own. People are identified by number, because journals are permanent and names are not.
 """
 
 from collections.abc import Mapping
@@ -20,7 +20,7 @@ _TIMES = ("shift_start", "shift_end", "check_in_at", "check_out_at")
 
 
 def claim_of_back_entry(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
-    """What an approved back-entry asks to have counted, as an attendance of its own id.
+    """Build the claim for an approved back-entry, using its id as the attendance id.
 
     Raises Impossible.
     """
@@ -48,5 +48,5 @@ def claim_of_back_entry(entry: Mapping[str, Any], source: Source, zone: tzinfo) 
 
 
 def back_minutes_of(journal: Mapping[str, Any], minutes: int) -> int:
-    """How many of the minutes of one of its lines were entered afterwards: all or none."""
+    """Return ``minutes`` if the journal is for a back-entry, otherwise 0."""
     return minutes if journal["checked_in_by"] == BACK_ENTRY else 0

@@ -1,7 +1,7 @@
-"""A presence that nobody checked in: what it is about, and whether it can be entered afterwards.
+"""Validate an attendance that is recorded after the event instead of by check-in.
 
-Never longer than the activity, only when that is over, within the shift and its grace: so offices
-handle it.
+Following office practice, the activity must have ended, and the interval must fall within the shift
+and its grace periods and be no longer than the shift.
 """
 
 from collections.abc import Collection, Mapping
@@ -16,7 +16,7 @@ _TOOK_PLACE = ("published", "ended", "closed")
 
 
 class Presence(NamedTuple):
-    """Who was where from when until when."""
+    """A volunteer's attendance interval at a shift."""
 
     shift_id: str
     volunteer_id: str
@@ -26,14 +26,16 @@ class Presence(NamedTuple):
 
     @property
     def key(self) -> str:
-        """The same for the same presence."""
+        """Return a key for detecting duplicates."""
         times = (self.check_in_at.isoformat(), self.check_out_at.isoformat())
         return ":".join((self.volunteer_id, self.shift_id, *times))
 
 
 def about(activity: Mapping[str, Any], presence: Presence) -> dict[str, Any]:
-    """What a record of this presence says of itself, in the words of the journals."""
-    shift = next(one for one in activity["shifts"] if one["shift_id"] == presence.shift_id)
+    """Return the attendance's fields, named as in journals."""
+    shift = next(
+        candidate for candidate in activity["shifts"] if candidate["shift_id"] == presence.shift_id
+    )
     return {
         "volunteer_id": presence.volunteer_id,
         "activity_id": activity["_id"],
@@ -44,16 +46,19 @@ def about(activity: Mapping[str, Any], presence: Presence) -> dict[str, Any]:
         "shift_id": presence.shift_id,
         "shift_start": shift["start"],
         "shift_end": shift["end"],
-        "role": presence.role or activity["title"],  # what a certificate names as her service
+        "role": presence.role or activity["title"],  # printed on certificates as the service
         "check_in_at": presence.check_in_at,
         "check_out_at": presence.check_out_at,
     }
 
 
 def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: datetime) -> None:
-    """Who helps in a lesson serves. Raises LearningEarnsNone, NotTakenPlace, NotEndedYet,
-    TooLongAgo."""
-    shift = next(one for one in activity["shifts"] if one["shift_id"] == shift_id)
+    """Check that the shift earns hours and its activity took place recently.
+
+    Helping in a lesson earns hours. Raises LearningEarnsNone, NotTakenPlace, NotEndedYet,
+    TooLongAgo.
+    """
+    shift = next(candidate for candidate in activity["shifts"] if candidate["shift_id"] == shift_id)
     if "service" not in shift.get("gives", () if activity.get("course") else ("service",)):
         raise refusals.LearningEarnsNone
     if activity["status"] not in _TOOK_PLACE:
@@ -64,7 +69,7 @@ def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: dateti
 
 
 def must_be_recent(record: Mapping[str, Any], now: datetime) -> None:
-    """Raises TooLongAgo."""
+    """Raise TooLongAgo if the shift is too old for a back-entry or correction."""
     if record["shift_end"] < now - timedelta(days=DAYS_BACK):
         raise refusals.TooLongAgo(days=DAYS_BACK)
 
@@ -77,14 +82,14 @@ def must_lie_within(
     zone: tzinfo,
     stood: Collection[datetime] = (),
 ) -> None:
-    """Hold the times of a record against its shift; one that ``stood`` there before may stay.
+    """Check the record's times against its shift. Existing times in ``stood`` may lie outside it.
 
     Raises IntervalBackwards, IntervalAhead, IntervalOutside.
     """
-    came, left = record["check_in_at"], record["check_out_at"]
-    if left <= came:
+    check_in, check_out = record["check_in_at"], record["check_out_at"]
+    if check_out <= check_in:
         raise refusals.IntervalBackwards(field="check_out_at")
-    if left > now:
+    if check_out > now:
         raise refusals.IntervalAhead(field="check_out_at")
     opens = record["shift_start"] - timedelta(minutes=rules.grace_before)
     closes = record["shift_end"] + timedelta(minutes=rules.grace_after)
@@ -95,7 +100,7 @@ def must_lie_within(
 
 
 def must_not_be_longer(record: Mapping[str, Any]) -> None:
-    """Raises IntervalTooLong."""
+    """Raise IntervalTooLong if the interval is longer than the shift."""
     shift = record["shift_end"] - record["shift_start"]
     if record["check_out_at"] - record["check_in_at"] > shift:
         minutes = int(shift.total_seconds() // 60)

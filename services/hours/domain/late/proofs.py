@@ -1,4 +1,4 @@
-"""Proofs: files that show that somebody was there, judged by what they hold."""
+"""Validate the size and type of files uploaded as proof of attendance."""
 
 from typing import NamedTuple
 
@@ -7,7 +7,7 @@ from services.hours.domain.late.refusals import ProofKindWrong, ProofTooLarge
 MEGABYTES = 10
 LARGEST = MEGABYTES * 1024 * 1024
 STATEMENT = "text/plain"
-"""What a person found and wrote down stands as proof where there is no file."""
+"""The media type of a written statement, which serves as proof when there is no file."""
 _BEGINNINGS = {
     b"%PDF-": "application/pdf",
     b"\xff\xd8\xff": "image/jpeg",
@@ -25,7 +25,7 @@ _SAYS_NOTHING = ("", "application/octet-stream")
 
 
 class Upload(NamedTuple):
-    """A file as it came, with what it says it is: its name and media type."""
+    """An uploaded file with its declared name and media type."""
 
     data: bytes
     name: str
@@ -33,25 +33,28 @@ class Upload(NamedTuple):
 
 
 def kind_of(upload: Upload) -> str:
-    """Its media type, by its first bytes.
+    """Detect the media type from the file's first bytes.
 
-    Raises ProofTooLarge, and ProofKindWrong also when name or type say otherwise.
+    Raises ProofTooLarge, or ProofKindWrong if the type is unsupported or differs from the declared
+    name or type.
     """
     if len(upload.data) > LARGEST:
         raise ProofTooLarge(field="file", megabytes=MEGABYTES)
-    found = next((kind for mark, kind in _BEGINNINGS.items() if upload.data.startswith(mark)), None)
-    ending = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
-    said = _ALIASES.get(upload.said, upload.said)
+    detected = next(
+        (kind for magic, kind in _BEGINNINGS.items() if upload.data.startswith(magic)), None
+    )
+    extension = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
+    declared = _ALIASES.get(upload.said, upload.said)
     if (
-        found is None
-        or (said not in _SAYS_NOTHING and said != found)
-        or (ending and ending not in _NAMES[found])
+        detected is None
+        or (declared not in _SAYS_NOTHING and declared != detected)
+        or (extension and extension not in _NAMES[detected])
     ):
-        says = ", ".join(one[:60] for one in (upload.name, upload.said) if one)
-        raise ProofKindWrong(field="file", found=found or "?", said=says or "?")
-    return found
+        description = ", ".join(part[:60] for part in (upload.name, upload.said) if part)
+        raise ProofKindWrong(field="file", found=detected or "?", said=description or "?")
+    return detected
 
 
 def ending_of(kind: str) -> str:
-    """How the name of such a file ends."""
+    """Return the file extension for a media type."""
     return _NAMES[kind][0]

@@ -1,4 +1,4 @@
-"""Who may take which step: persons count, not their roles."""
+"""Separation-of-duties and status checks for back-entries and correction requests."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,24 +9,24 @@ from services.hours.domain.refusals import OwnHours
 Filed = Mapping[str, Any]
 
 
-def must_be_another(who: str, record: Filed, *before: str | None) -> None:
-    """Nobody decides about herself, and nobody takes two steps; ``before``: who took the others.
+def must_be_another(caller_id: str, record: Filed, *earlier_actor_ids: str | None) -> None:
+    """Check that the caller is not the volunteer and took no earlier step, in any role.
 
     Raises OwnHours, NeedsSecondPerson.
     """
-    if who == record["volunteer_id"]:
+    if caller_id == record["volunteer_id"]:
         raise OwnHours
-    if who in before:
+    if caller_id in earlier_actor_ids:
         raise NeedsSecondPerson
 
 
-def must_be_the_filer(who: str, record: Filed) -> None:
-    """Raises NotHersToWithdraw."""
-    if who != record["filed_by"]:
+def must_be_the_filer(caller_id: str, record: Filed) -> None:
+    """Raise NotHersToWithdraw unless the caller submitted the record."""
+    if caller_id != record["filed_by"]:
         raise NotHersToWithdraw
 
 
 def must_be_open(record: Filed, *states: str) -> None:
-    """Raises Settled."""
+    """Raise Settled unless the record's status is one of ``states``."""
     if record["status"] not in states:
         raise Settled(status=record["status"])

@@ -1,1 +1,1 @@
-"""The two books: what a service record says, and the time currency it earns."""
+"""Rules for the two ledgers: service hours, and the time credits (currency) they earn."""

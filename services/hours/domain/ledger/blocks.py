@@ -1,7 +1,7 @@
-"""Blocks: what is written at once stands on a block, and each block seals the one before.
+"""Hash-chained blocks that make the ledger tamper-evident.
 
-A block names its journals, their sums and the block before it. So whoever changes, removes or adds
-a journal breaks its block, and whoever changes a block breaks all that follow.
+Each block covers the journals written together and includes the previous block's digest. Changing,
+removing or adding a journal invalidates its block; changing a block invalidates all later ones.
 
     digest = sha256(previous, "<chain>:<number>:<milliseconds>:<count>", the ids, the journals'
              sha256 in that order)
@@ -20,29 +20,29 @@ _LARGEST = 2**24
 
 
 class Head(NamedTuple):
-    """The last block of a chain: its number and digest; before the first one 0 and nothing."""
+    """The number and digest of a chain's last block; zeros for an empty chain."""
 
     number: int = 0
     digest: bytes = bytes(32)
 
 
 def block_id(chain: str, number: int) -> str:
-    """The blocks of a chain sort by their numbers."""
+    """Return an id that sorts by block number within the chain."""
     return f"page:{chain}:{number:012d}"
 
 
 def digest_of(journal: bytes) -> bytes:
-    """The sum of a journal, given as it is stored: BSON."""
+    """Return the SHA-256 of a journal's stored BSON."""
     return hashlib.sha256(journal).digest()
 
 
 def block_after(
     head: Head, chain: str, ids: Sequence[str], digests: Sequence[bytes], at: datetime
 ) -> Block:
-    """The block that follows ``head`` and holds these journals.
+    """Build the block that follows ``head`` and covers these journals.
 
-    ``names`` are their ids, packed, and ``marks`` the first bytes of their sums: they say which
-    journal it is that does not fit.
+    ``names`` holds their ids, compressed. ``marks`` holds the first bytes of each digest, to
+    identify which journal was altered.
     """
     names = "\n".join(ids)
     block = {
@@ -54,21 +54,21 @@ def block_after(
         "count": len(ids),
         "at": at.replace(microsecond=at.microsecond // 1000 * 1000),
         "names": zlib.compress(names.encode(), 1),
-        "marks": b"".join(one[:MARK_BYTES] for one in digests),
+        "marks": b"".join(digest[:MARK_BYTES] for digest in digests),
     }
     return block | {"digest": block_digest(block, names, digests)}
 
 
 def block_digest(block: Mapping[str, Any], names: str, digests: Sequence[bytes]) -> bytes:
-    """What the digest of a block with such journals must be; ``names`` unpacked."""
+    """Compute a block's digest; ``names`` is the uncompressed list of ids."""
     milliseconds = round(block["at"].timestamp() * 1000)
-    facts = f"{block['chain']}:{block['number']}:{milliseconds}:{block['count']}\n{names}\n"
-    return hashlib.sha256(b"".join((block["previous"], facts.encode(), *digests))).digest()
+    header = f"{block['chain']}:{block['number']}:{milliseconds}:{block['count']}\n{names}\n"
+    return hashlib.sha256(b"".join((block["previous"], header.encode(), *digests))).digest()
 
 
 def names_of(block: Mapping[str, Any]) -> list[str]:
-    """The ids of the journals on a block, in their order. Raises ValueError when they are none."""
+    """Return the block's journal ids in order. Raises ValueError if they are corrupt."""
     try:
         return zlib.decompressobj().decompress(block["names"], _LARGEST).decode().split("\n")
-    except zlib.error as fault:
-        raise ValueError(str(fault)) from None
+    except zlib.error as error:
+        raise ValueError(str(error)) from None

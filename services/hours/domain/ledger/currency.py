@@ -1,7 +1,7 @@
-"""The time currency: journals between wallets. Whole minutes; a journal sums to zero.
+"""Time-credit journals and wallet ids. Amounts are whole minutes and each journal sums to zero.
 
-A journal's id says what it is about, "earn:<journal>" or "redeem:<reservation>", so that whatever
-is repeated meets what stands there already.
+A journal's id derives from its cause, "earn:<journal>" or "redeem:<reservation>", which makes
+posting idempotent.
 """
 
 from collections.abc import Mapping
@@ -18,7 +18,7 @@ KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, GIVE_BACK, CAP, EXPIRE)
 
 
 class Unbalanced(ValueError):
-    """Raised when a journal moves nothing, parts of minutes, or more out than in: our own fault."""
+    """Raised on a programming error: a journal is empty, fractional or does not sum to zero."""
 
 
 def volunteer_wallet(volunteer_id: str) -> str:
@@ -26,28 +26,30 @@ def volunteer_wallet(volunteer_id: str) -> str:
 
 
 def team_wallet(team_id: str) -> str:
-    """A team's minutes can only be donated."""
+    """Return the id of a team's wallet, whose minutes can be spent only on donations."""
     return f"team:{team_id}"
 
 
 def minted_wallet(organisation_id: str, month: str) -> str:
-    """Where earned minutes come from: the one kind of wallet that is below zero. ``month``:
-    "2026-05"."""
+    """Return the id of the wallet that issues earned minutes in ``month`` ("2026-05").
+
+    Its balance is negative by design.
+    """
     return f"minted:{organisation_id}:{month}"
 
 
 def pool_wallet(organisation_id: str) -> str:
-    """What was donated to an organisation."""
+    """Return the id of the wallet that holds donations to an organisation."""
     return f"pool:{organisation_id}"
 
 
 def shop_wallet(organisation_id: str) -> str:
-    """What was paid in an organisation's shop."""
+    """Return the id of the wallet that holds payments for an organisation's rewards."""
     return f"shop:{organisation_id}"
 
 
 def expired_wallet(organisation_id: str) -> str:
-    """What nobody used in time."""
+    """Return the id of the wallet that holds an organisation's expired minutes."""
     return f"expired:{organisation_id}"
 
 
@@ -61,19 +63,18 @@ def entry(
     reason: str | None = None,
     refers: str | None = None,
 ) -> CurrencyJournal:
-    """A journal ready for ``post_currency``; ``lines``: minutes by wallet, those of 0 left out.
+    """Build a journal for ``post_currency`` from ``lines`` (minutes by wallet), omitting zeros.
 
-    ``refers``: the id of what it is about, a journal of the record or a reservation. Raises
-    Unbalanced.
+    ``refers`` is the id of the related hours journal or reservation. Raises Unbalanced.
     """
-    moved = {wallet: minutes for wallet, minutes in lines.items() if minutes}
-    whole = {type(minutes) for minutes in moved.values()} == {int}
-    if kind not in KINDS or not whole or sum(moved.values()) != 0:
+    amounts = {wallet: minutes for wallet, minutes in lines.items() if minutes}
+    all_integers = {type(minutes) for minutes in amounts.values()} == {int}
+    if kind not in KINDS or not all_integers or sum(amounts.values()) != 0:
         raise Unbalanced(f"{kind} {key} moves {dict(lines)}")
     return {
         "_id": key,
         "kind": kind,
-        "lines": [{"purse": wallet, "minutes": minutes} for wallet, minutes in moved.items()],
+        "lines": [{"purse": wallet, "minutes": minutes} for wallet, minutes in amounts.items()],
         "at": at,
         "by": by,
         "reason": reason,

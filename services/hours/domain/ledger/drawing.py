@@ -1,4 +1,4 @@
-"""What journals do to wallets, and when a wallet says no."""
+"""Compute the effect of journals on wallet balances, and validate debits."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -23,16 +23,16 @@ _OF_A_TEAM = {DONATE, EXPIRE}
 
 @dataclass(slots=True)
 class Moved:
-    """What journals add to one wallet: minutes = earned + received - spent."""
+    """The change to one wallet: minutes = earned + received - spent."""
 
     minutes: int = 0
     journals: int = 0
     earned: int = 0
-    """By service, less what was taken back; below zero where minutes are minted."""
+    """Earned by service, less reversals; negative for minting wallets."""
     received: int = 0
-    """From other wallets."""
+    """Received from other wallets."""
     spent: int = 0
-    """To other wallets, less what was given back."""
+    """Paid to other wallets, less refunds."""
 
     def add(self, kind: str, minutes: int) -> None:
         """Add one line of a journal of this kind."""
@@ -47,24 +47,23 @@ class Moved:
 
 
 def sums(journals: Iterable[Mapping[str, Any]]) -> dict[str, Moved]:
-    """What these journals come to, by wallet."""
-    found: defaultdict[str, Moved] = defaultdict(Moved)
+    """Sum the journals by wallet."""
+    deltas: defaultdict[str, Moved] = defaultdict(Moved)
     for journal in journals:
         for line in journal["lines"]:
-            found[line["purse"]].add(journal["kind"], line["minutes"])
-    return dict(found)
+            deltas[line["purse"]].add(journal["kind"], line["minutes"])
+    return dict(deltas)
 
 
 def draw(
     journals: Iterable[CurrencyJournal], wallets: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Moved]:
-    """What the journals, in this order, do to the wallets as they are now.
+    """Validate the journals in order against the current wallets and return the changes.
 
-    Only where minutes are minted, and where earned ones are taken back, may a wallet go below
-    zero; then nothing can be drawn until it is covered. Raises WalletTooLow, WalletFrozen,
-    TeamMayOnlyDonate.
+    Only minting and the reversal of earnings may take a wallet below zero; nothing can be spent
+    until the deficit is covered. Raises PurseTooLow, PurseFrozen, TeamMayOnlyDonate.
     """
-    found: defaultdict[str, Moved] = defaultdict(Moved)
+    deltas: defaultdict[str, Moved] = defaultdict(Moved)
     for journal in journals:
         kind = journal["kind"]
         for line in journal["lines"]:
@@ -72,11 +71,11 @@ def draw(
             if minutes < 0:
                 wallet = wallets.get(name, {})
                 _must_allow(kind, name, wallet)
-                left = wallet.get("minutes", 0) + found[name].minutes
-                if kind != EARN_REVERSAL and not name.startswith("minted:") and left < -minutes:
-                    raise PurseTooLow(minutes=left, asked=-minutes)
-            found[name].add(kind, minutes)
-    return dict(found)
+                balance = wallet.get("minutes", 0) + deltas[name].minutes
+                if kind != EARN_REVERSAL and not name.startswith("minted:") and balance < -minutes:
+                    raise PurseTooLow(minutes=balance, asked=-minutes)
+            deltas[name].add(kind, minutes)
+    return dict(deltas)
 
 
 def _must_allow(kind: str, name: str, wallet: Mapping[str, Any]) -> None:

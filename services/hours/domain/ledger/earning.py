@@ -1,4 +1,4 @@
-"""How service becomes time currency, and how that ends: earned, taken back, capped, expired."""
+"""Build the journals that earn, reverse, cap and expire time credits."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -19,9 +19,10 @@ from services.hours.domain.ledger.currency import (
 
 
 def earned(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJournal:
-    """What a credit of the record earns, minted by the organisation and month it drew on.
+    """Build the journal that mints time credits for an hours credit, from its organisation and
+    month.
 
-    ``minutes``: weighted, above 0. A credit earns once, whenever it is asked.
+    ``minutes`` is weighted and positive. The id is deterministic, so a credit earns only once.
     """
     _, organisation_id, month = credit["lines"][1]["account"].split(":")
     lines = {
@@ -34,9 +35,10 @@ def earned(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJou
 def unearned(
     earn: CurrencyJournal, reason: str | None, at: datetime, cap: CurrencyJournal | None = None
 ) -> CurrencyJournal:
-    """Takes back what a credit earned, when the credit was reversed; once, whenever it is asked.
+    """Build the journal that reverses an earning after its hours credit was reversed.
 
-    ``cap``: what of it was donated because of the cap comes from the pool, not from its owner.
+    The id is deterministic. Minutes donated by the ``cap`` journal are recovered from the pool, not
+    from the volunteer.
     """
     lines = {line["purse"]: -line["minutes"] for line in earn["lines"]}
     for line in cap["lines"] if cap else ():
@@ -48,7 +50,7 @@ def unearned(
 def capped(
     earn: CurrencyJournal, minutes: int, organisation_id: str, at: datetime
 ) -> CurrencyJournal:
-    """Donates what passes the cap, ``minutes`` as ``excess`` says, to an organisation's pool."""
+    """Build the journal that donates ``minutes`` over the wallet cap to an organisation's pool."""
     lines = {earn["lines"][0]["purse"]: -minutes, pool_wallet(organisation_id): minutes}
     return entry(f"cap:{earn['refers']}", CAP, lines, at=at, refers=earn["refers"])
 
@@ -56,21 +58,19 @@ def capped(
 def expired(
     volunteer_id: str, minutes: int, organisation_id: str, month: str, at: datetime
 ) -> CurrencyJournal:
-    """What nobody used in time, ``minutes`` as ``overdue`` says; once a person and ``month``."""
+    """Build the journal that expires unused minutes, at most one per volunteer and ``month``."""
     lines = {volunteer_wallet(volunteer_id): -minutes, expired_wallet(organisation_id): minutes}
     return entry(f"expire:{volunteer_id}:{month}", EXPIRE, lines, at=at, refers=month)
 
 
 def excess(wallet_minutes: int, minutes: int, cap: int) -> int:
-    """How many of the ``minutes`` earned now go to the pool: what passes ``cap`` (practice:
-    1,500 h).
+    """Return how many newly earned ``minutes`` exceed ``cap`` (typically 1,500 h; 0 means no cap).
 
-    Never more than is earned, so that a lower cap takes nothing from anybody; 0: no cap.
+    The result never exceeds ``minutes``, so lowering the cap does not reduce existing balances.
     """
     return min(minutes, max(0, wallet_minutes + minutes - cap)) if cap else 0
 
 
-def overdue(came_in_before: int, went_out: int) -> int:
-    """Minutes that expire: what came in before the cutoff and has not gone out since, the oldest
-    first. ``went_out``: all that ever did."""
-    return max(0, came_in_before - went_out)
+def overdue(received_before_cutoff: int, total_spent: int) -> int:
+    """Return the minutes received before the cutoff and still unspent, spending oldest first."""
+    return max(0, received_before_cutoff - total_spent)

@@ -1,64 +1,71 @@
-"""What a journal of the currency did to a wallet, in words its owner understands."""
+"""Describe a time-credit journal for the wallet's owner."""
 
 from collections.abc import Mapping
 from typing import Any
 
 _TEXTS = {
     ("earn", True): {
-        "zh": "{day} “{title}”公示期满，得 {minutes}",
-        "en": "{minutes} earned on {day} by “{title}”: its public notice is over",
+        "zh": "{day} “{title}”公示期满，获得 {minutes}",
+        "en": "{minutes} earned for “{title}” on {day}, after public notice",
     },
     ("earn_reversal", False): {
-        "zh": "{day} “{title}”的计时被撤销，扣回 {minutes}",
-        "en": "{minutes} taken back: “{title}” on {day} counts no more",
+        "zh": "{day} “{title}”的时长已冲销，扣回 {minutes}",
+        "en": "{minutes} deducted: the hours for “{title}” on {day} were reversed",
     },
     ("cap", False): {
         "zh": "{day} “{title}”所得超过上限，{minutes}捐入“{other}”公益池",
-        "en": "over the cap: {minutes} of “{title}” on {day}, given to the pool of {other}",
+        "en": (
+            "{minutes} from “{title}” on {day} exceeded the wallet limit and went to the "
+            "donation pool of {other}"
+        ),
     },
     ("donate", False): {"zh": "捐赠 {minutes}给“{other}”", "en": "{minutes} donated to {other}"},
-    ("donate", True): {"zh": "“{other}”捐来 {minutes}", "en": "{minutes} donated by {other}"},
+    ("donate", True): {"zh": "“{other}”捐赠 {minutes}", "en": "{minutes} donated by {other}"},
     ("transfer", False): {"zh": "转给“{other}”{minutes}", "en": "{minutes} transferred to {other}"},
-    ("transfer", True): {"zh": "“{other}”转来 {minutes}", "en": "{minutes} transferred by {other}"},
-    ("redeem", False): {"zh": "兑换用去 {minutes}", "en": "{minutes} spent in the shop"},
+    ("transfer", True): {"zh": "“{other}”转入 {minutes}", "en": "{minutes} transferred by {other}"},
+    ("redeem", False): {"zh": "兑换支出 {minutes}", "en": "{minutes} spent on a reward"},
     ("give_back", True): {
         "zh": "兑换取消，退回 {minutes}",
-        "en": "{minutes} given back by the shop",
+        "en": "{minutes} refunded for a cancelled reservation",
     },
     ("expire", False): {
         "zh": "{month} 以前所得的 {minutes}已过期",
-        "en": "expired: {minutes} that came in before {month}",
+        "en": "{minutes} received before {month} expired",
     },
 }
 _OTHERWISE = {
-    True: {"zh": "收入 {minutes}", "en": "{minutes} came in"},
-    False: {"zh": "支出 {minutes}", "en": "{minutes} went out"},
+    True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
+    False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
 }
 
 
 def minutes_in(journal: Mapping[str, Any], wallet: str) -> int:
-    """What a journal adds to a wallet; negative where it draws from it."""
+    """Return the minutes a journal adds to a wallet; negative for a debit."""
     return sum(line["minutes"] for line in journal["lines"] if line["purse"] == wallet)
 
 
 def others_in(journal: Mapping[str, Any], wallet: str) -> list[str]:
-    """The wallets on the other side."""
+    """Return the ids of the journal's other wallets."""
     return [line["purse"] for line in journal["lines"] if line["purse"] != wallet]
 
 
 def explain(
-    journal: Mapping[str, Any], wallet: str, facts: Mapping[str, str], language: str
+    journal: Mapping[str, Any], wallet: str, details: Mapping[str, str], language: str
 ) -> str:
-    """``facts``: ``title`` and ``day`` of the service, ``other``: who is on the other side."""
+    """Describe the journal's effect on ``wallet``.
+
+    ``details`` may hold the service's ``title`` and ``day``, and the counterparty's name as
+    ``other``.
+    """
     minutes = minutes_in(journal, wallet)
     texts = _TEXTS.get((journal["kind"], minutes > 0)) or _OTHERWISE[minutes > 0]
-    said = texts[language].format_map(
-        {"title": "—", "day": "—", "other": "—", "month": journal["refers"], **facts}
+    sentence = texts[language].format_map(
+        {"title": "—", "day": "—", "other": "—", "month": journal["refers"], **details}
         | {"minutes": _minutes(abs(minutes), language)}
     )
     if journal["reason"]:
-        said += ("：" if language == "zh" else ": ") + journal["reason"]
-    return said
+        sentence += ("：" if language == "zh" else ": ") + journal["reason"]
+    return sentence
 
 
 def _minutes(number: int, language: str) -> str:

@@ -1,7 +1,7 @@
-"""How often somebody may ask who a volunteer's number belongs to."""
+"""The rate limit for looking up a transfer recipient by volunteer number."""
 
 from services.hours.domain.certificates.limits import Limit
 from services.hours.domain.ledger.refusals import TooManyReceivers
 
-# Enough for a generous afternoon, too few to go through all numbers.
+# Enough for normal use, too low to enumerate volunteer numbers.
 RECEIVERS = Limit("receiver", 30, 600, TooManyReceivers)

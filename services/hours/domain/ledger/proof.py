@@ -1,7 +1,7 @@
-"""Whether the blocks of a book prove its journals: each one found names what does not fit.
+"""Verify a ledger's journals against its hash chains and report each mismatch.
 
-Journals and blocks are fed as they come, best in the order they were written: then a journal waits
-in memory for its block only. Any other order gives the same findings and needs more memory.
+Feed journals and blocks in the order they were written, so that a journal stays in memory only
+until its block arrives. Any other order gives the same result but uses more memory.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,14 +21,17 @@ from services.hours.domain.ledger.blocks import (
 
 @dataclass(slots=True)
 class _Chain:
-    """``head``: the last block of the unbroken part; ``further``: blocks that wait for theirs."""
+    """A chain's last linked block (``head``) and blocks awaiting a predecessor (``further``)."""
 
     head: Head = field(default_factory=Head)
     further: dict[int, tuple[bytes, Head]] = field(default_factory=dict)
 
 
 class Proof:
-    """One book's. ``expected``: digests of blocks by (chain, number), as seals and heads say."""
+    """A streaming verifier for one ledger.
+
+    ``expected`` maps (chain, number) to the block digests recorded in seals and chain heads.
+    """
 
     def __init__(self, expected: Mapping[tuple[str, int], Sequence[tuple[str, bytes]]]) -> None:
         self._expected = expected
@@ -40,24 +43,24 @@ class Proof:
         self.blocks = 0
 
     def journal(self, key: str, digest: bytes) -> None:
-        """A journal as it stands; ``digest``: its SHA-256."""
+        """Record a stored journal's SHA-256."""
         self.journals += 1
         self._loose[key] = digest
 
     def block(self, block: Block) -> Iterator[str]:
-        """A block; what it says of itself and of the journals on it."""
+        """Check a block and its journals, yielding any problems."""
         self.blocks += 1
         if not _readable(block):
             yield f"block {block['_id']} was changed: it cannot be read"
             return
         chain, number = block["chain"], block["number"]
         if block["_id"] != block_id(chain, number):
-            yield f"block {block['_id']} calls itself number {number} of {chain}"
+            yield f"block {block['_id']} claims to be number {number} of {chain}"
         self._link(chain, number, block["previous"], block["digest"])
-        for who, digest in self._expected.get((chain, number), ()):
+        for source, digest in self._expected.get((chain, number), ()):
             self._seen.add((chain, number))
             if digest != block["digest"]:
-                yield f"block {block['_id']} is not the one that {who} names"
+                yield f"block {block['_id']} is not the one that {source} names"
         names = names_of(block)
         if all(name in self._loose for name in names):
             yield from self._settle(block, names)
@@ -65,42 +68,42 @@ class Proof:
             self._waiting.append(block)
 
     def end(self) -> Iterator[str]:
-        """All is fed: what is missing, and what is too much."""
+        """Yield the remaining problems, such as missing or extra items, once all input is read."""
         for block in self._waiting:
             yield from self._settle(block, names_of(block))
         for name, chain in sorted(self._chains.items()):
             yield from _gaps(name, chain)
-        for (name, number), says in sorted(self._expected.items()):
+        for (name, number), references in sorted(self._expected.items()):
             if (name, number) not in self._seen:
-                who = " and ".join(one for one, _ in says)
-                yield f"block {block_id(name, number)} is missing: {who} names it"
+                sources = " and ".join(source for source, _ in references)
+                yield f"block {block_id(name, number)} is missing: {sources} names it"
         for key in self._loose:
-            yield f"journal {key} stands in no block"
+            yield f"journal {key} is not in any block"
 
     def ends(self) -> dict[str, int]:
-        """The number of the last block of each chain."""
+        """Return the number of each chain's last block."""
         return {
             name: max(chain.head.number, *chain.further, 0) for name, chain in self._chains.items()
         }
 
     def _settle(self, block: Block, names: Sequence[str]) -> Iterator[str]:
-        found = [self._loose.pop(name, None) for name in names]
-        digests = [one for one in found if one is not None]
+        loaded = [self._loose.pop(name, None) for name in names]
+        digests = [digest for digest in loaded if digest is not None]
         fits = block_digest(block, "\n".join(names), digests) == block["digest"]
-        marks = [one and one[:MARK_BYTES] for one in found]
-        if fits and b"".join(one or b"" for one in marks) == block["marks"]:
+        marks = [digest and digest[:MARK_BYTES] for digest in loaded]
+        if fits and b"".join(digest or b"" for digest in marks) == block["marks"]:
             return
-        told = False
-        for place, (name, mark) in enumerate(zip(names, marks, strict=True)):
-            kept = block["marks"][place * MARK_BYTES : (place + 1) * MARK_BYTES]
+        reported = False
+        for index, (name, mark) in enumerate(zip(names, marks, strict=True)):
+            stored_mark = block["marks"][index * MARK_BYTES : (index + 1) * MARK_BYTES]
             if mark is None:
                 yield f"journal {name} is missing from block {block['_id']}"
-            elif mark != kept and not fits:
-                yield f"journal {name} is not as it was when block {block['_id']} was written"
+            elif mark != stored_mark and not fits:
+                yield f"journal {name} was changed after block {block['_id']} was written"
             else:
                 continue
-            told = True
-        if fits or not told:
+            reported = True
+        if fits or not reported:
             yield f"block {block['_id']} was changed"
 
     def _link(self, name: str, number: int, previous: bytes, digest: bytes) -> None:
@@ -122,7 +125,7 @@ def _readable(block: Block) -> bool:
 
 
 def _gaps(name: str, chain: _Chain) -> Iterator[str]:
-    """Where a chain is torn: its blocks from there on follow nothing that is there."""
+    """Yield a problem for each missing block or broken link in the chain."""
     before = chain.head
     for number, (previous, head) in sorted(chain.further.items()):
         if number > before.number + 1:
@@ -138,10 +141,10 @@ def _gaps(name: str, chain: _Chain) -> Iterator[str]:
 
 
 def expectations(
-    *said: tuple[str, str, int, bytes],
+    *references: tuple[str, str, int, bytes],
 ) -> dict[tuple[str, int], Any]:
-    """(who, chain, block, digest) as ``Proof`` takes it."""
-    found: dict[tuple[str, int], list[tuple[str, bytes]]] = {}
-    for who, chain, number, digest in said:
-        found.setdefault((chain, number), []).append((who, digest))
-    return found
+    """Group (source, chain, block number, digest) tuples by chain and block number."""
+    expected: dict[tuple[str, int], list[tuple[str, bytes]]] = {}
+    for source, chain, number, digest in references:
+        expected.setdefault((chain, number), []).append((source, digest))
+    return expected

@@ -1,80 +1,80 @@
-"""What the time currency says no to."""
+"""Domain errors for time credits and wallets."""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooMany
 
 
 class PurseTooLow(Conflict):
-    """Raised when more would be drawn from a wallet than is in it. ``minutes``: what is in it."""
+    """Raised when a debit exceeds the wallet's balance, given in ``minutes``."""
 
     zh = "时间币不足：现有 {minutes} 分钟，需要 {asked} 分钟。"
-    en = "There is not enough time currency: {minutes} minutes, and {asked} are asked for."
+    en = "Not enough time credits: {minutes} min available, {asked} min needed."
 
 
 class PurseFrozen(Conflict):
-    """Raised when a frozen wallet is drawn from. ``reason``: why it was frozen."""
+    """Raised when spending from a frozen wallet."""
 
     zh = "时间币账户已冻结：{reason}"
     en = "This wallet is frozen: {reason}"
 
 
 class TeamMayOnlyDonate(Conflict):
-    """Raised when a team's wallet would be drawn for anything but a donation."""
+    """Raised when a team's wallet is debited for anything but a donation."""
 
-    zh = "团队的时间币只能捐赠。"
-    en = "A team's time currency can only be donated."
+    zh = "服务队的时间币只能捐赠。"
+    en = "A team's time credits can only be donated."
 
 
 class RebuildRuns(Conflict):
-    """Raised when balances are being rebuilt already."""
+    """Raised when a balance rebuild is already running."""
 
     zh = "余额正在重建，请稍后再试。"
-    en = "The balances are being rebuilt already. Please try again in a moment."
+    en = "Balances are already being rebuilt. Try again in a moment."
 
 
 class ToOneself(Invalid):
-    """Raised when somebody would transfer minutes to herself."""
+    """Raised when the sender of a transfer is also its recipient."""
 
     zh = "不能转给自己。"
-    en = "You cannot transfer time to yourself."
+    en = "You cannot transfer time credits to yourself."
 
 
 class NoSuchReceiver(NotFound):
     """Raised when no active volunteer has that number."""
 
     zh = "没有这个编号的在册志愿者。"
-    en = "There is no active volunteer of that number."
+    en = "No active volunteer has that number."
 
 
 class TooManyReceivers(TooMany):
-    """Raised when somebody asks for very many receivers, as if going through the numbers."""
+    """Raised when recipient look-ups exceed the rate limit that prevents enumeration."""
 
     zh = "查询次数过多，请在{seconds}秒后再试。"
-    en = "Too many receivers at once. Please wait {seconds} seconds."
+    en = "Too many searches. Please wait {seconds} seconds."
 
 
 class PurseFull(Conflict):
-    """Raised when the receiver's wallet would pass its cap. ``minutes``: what it still takes."""
+    """Raised when the recipient's wallet would exceed its cap; ``minutes`` is the room left."""
 
     zh = "对方的时间币将超过上限，最多还能接收 {minutes} 分钟。"
-    en = "The receiver's wallet would pass its cap: it takes {minutes} more minutes at most."
+    en = "This would exceed the recipient's wallet limit. They can receive up to {minutes} min."
 
 
 class NoSuchTeam(NotFound):
-    """Raised when there is no team of that id that still stands."""
+    """Raised when there is no active team with that id."""
 
-    zh = "没有这个团队，或团队已解散。"
-    en = "There is no such team, or it has ended."
+    zh = "该服务队不存在或已解散。"
+    en = "This team does not exist or has been disbanded."
 
 
 class NotAMember(Forbidden):
-    """Raised when somebody who does not belong to a team deals with its wallet."""
+    """Raised when a non-member accesses a team's wallet."""
 
-    zh = "您不是该团队的成员。"
+    zh = "您不是该服务队的成员。"
     en = "You are not a member of this team."
 
 
 class NotTheLeader(Forbidden):
-    """Raised when a member who does not lead a team would donate what it was given."""
+    """Raised when anyone but a team leader donates the team's time credits."""
 
-    zh = "只有队长可以捐赠团队的时间币。"
-    en = "Only a leader of the team may donate its time currency."
+    zh = "只有队长可以捐赠服务队的时间币。"
+    en = "Only a team leader can donate the team's time credits."

@@ -1,7 +1,7 @@
-"""Seals: once a day a chain of blocks is sealed as far as it goes, and signed.
+"""Seals: signed daily checkpoints of each hash chain in the ledger.
 
-Whoever could rewrite a whole chain would have to forge its seals as well. Each seal holds the one
-before, so that none can be left out in the middle.
+Rewriting a chain would also require forging its seals. Each seal includes the previous seal's
+digest, so none can be removed from the middle.
 """
 
 import hashlib
@@ -28,8 +28,10 @@ def seal_of(
     journals: int,
     at: datetime,
 ) -> Seal:
-    """The seal of a chain's last block; ``before``: the one before it, ``journals``: how many stand
-    on the blocks since. Not signed yet."""
+    """Build the unsigned seal for a chain's last block.
+
+    ``before`` is the previous seal; ``journals`` is the number of journals added since.
+    """
     seal = {
         "_id": seal_id(chain, day),
         "chain": chain,
@@ -44,7 +46,7 @@ def seal_of(
 
 
 def seal_digest(seal: Mapping[str, Any]) -> bytes:
-    """What is signed: SHA-256 over the lines of a seal."""
+    """Return the SHA-256 of the seal's fields, which is the value that gets signed."""
     lines = (
         "kindhours ledger seal 1",
         seal["chain"],

@@ -1,1 +1,1 @@
-"""What needs people and time: working days, the public notice, what is due by law."""
+"""Rules for public notice, statutory deadlines, working days and the custody of records."""

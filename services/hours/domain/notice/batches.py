@@ -1,8 +1,7 @@
-"""Public notice: credits of one block and organisation stand in it together, as a batch.
+"""Group credits into public notice batches, one per ledger block and organisation.
 
-Practice: credited hours are shown to the members for some working days before they become final,
-and whoever knows better objects (at least 3 working days). Only what is final earns
-time currency; the service record has it at once.
+Credited hours are open to members' objections for some working days (usually at least 3) before
+they become final. They appear in the service record at once, but earn time credits only when final.
 """
 
 from collections import defaultdict
@@ -14,8 +13,9 @@ from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.domain.rules import Source
 
 Batch = dict[str, Any]
-"""{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and
-the fields of ``Deadline``; ``held``: how many open objections hold the line."""
+"""{_id, organisation_id, organisation_path, at, lines: [{journal_id, volunteer_id, held}]} and the
+fields of ``Deadline``; ``held`` is the number of open objections to the line.
+"""
 
 
 class Deadline(TypedDict):
@@ -33,13 +33,18 @@ def batches_of(
     days: WorkingDays,
     zone: tzinfo,
 ) -> list[Batch]:
-    """The batches of the credits on a block, one for each organisation; there is nothing to
-    say of a credit of nothing."""
-    found: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
-    for one in journals:
-        if one["kind"] == "credit" and one["lines"][0]["minutes"] > 0:
-            line = {"journal_id": one["_id"], "volunteer_id": one["volunteer_id"], "held": 0}
-            found[one["organisation_id"], one["organisation_path"]].append(line)
+    """Return one batch per organisation for a block's credits, skipping zero-minute credits."""
+    lines_by_organisation: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
+    for journal in journals:
+        if journal["kind"] == "credit" and journal["lines"][0]["minutes"] > 0:
+            line = {
+                "journal_id": journal["_id"],
+                "volunteer_id": journal["volunteer_id"],
+                "held": 0,
+            }
+            lines_by_organisation[journal["organisation_id"], journal["organisation_path"]].append(
+                line
+            )
     batches = [
         {
             "_id": f"{block['_id']}:{organisation_id}",
@@ -48,7 +53,7 @@ def batches_of(
             "at": block["at"],
             "lines": lines,
         }
-        for (organisation_id, path), lines in found.items()
+        for (organisation_id, path), lines in lines_by_organisation.items()
     ]
     return [{**batch, **deadline_of(batch, rules, days, zone)} for batch in batches]
 
@@ -67,8 +72,10 @@ def deadline_of(batch: Batch, rules: Source, days: WorkingDays, zone: tzinfo) ->
 
 
 def earns(credit: Mapping[str, Any], rules: Source, zone: tzinfo) -> int:
-    """Minutes of time currency that a final credit is worth, by the weight of its kind of
-    activity on the day of the shift; parts of a minute are cut off."""
+    """Return the time credits earned by a final credit, rounded down to whole minutes.
+
+    The weight of the activity kind on the date of the shift applies.
+    """
     day = credit["shift_start"].astimezone(zone).date()
     weights = rules.rules_for(credit["organisation_path"], day).weights
     minutes: int = credit["lines"][0]["minutes"]

@@ -1,4 +1,4 @@
-"""Work out which organisation keeps a record after transfers and mergers."""
+"""Determine which organisation has custody of a service record after transfers and mergers."""
 
 from collections.abc import Iterable, Mapping
 
@@ -17,11 +17,11 @@ def keeper_of(
 
     A transfer moves what its source recorded, and whatever the source keeps at that time.
     """
-    keeper = recorder
+    custodian = recorder
     for source, receiver in transfers:
-        if source in (recorder, keeper) or source in _heirs(keeper, successors):
-            keeper = receiver
-    return last_of(keeper, successors)
+        if source in (recorder, custodian) or source in _heirs(custodian, successors):
+            custodian = receiver
+    return last_of(custodian, successors)
 
 
 def _heirs(organisation_id: str, successors: Mapping[str, str]) -> Iterable[str]:

@@ -1,59 +1,59 @@
-"""What a transfer or a succession of records says no to, and why."""
+"""Domain errors for record transfers and organisation mergers."""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class ToItself(Invalid):
-    """Raised when records would go where they are."""
+    """Raised when the source and the receiving organisation are the same."""
 
     zh = "记录已在该组织，请选择另一个组织。"
-    en = "The records are there already. Please choose another organisation."
+    en = "That organisation already holds these records. Choose another organisation."
 
 
 class ReceiverClosed(Conflict):
-    """Raised when the receiving organisation has ended."""
+    """Raised when the receiving organisation has closed."""
 
     zh = "接收的组织已注销。"
-    en = "The receiving organisation has ended."
+    en = "The receiving organisation has closed."
 
 
 class TransferAsked(Conflict):
-    """Raised when a transfer of the same record waits already."""
+    """Raised when a transfer of the same record is already pending."""
 
     zh = "这个组织的记录已有一个转移申请在处理中。"
-    en = "A transfer of this organisation's record is waiting already."
+    en = "A transfer of this organisation's records is already pending."
 
 
 class NoSuchTransfer(NotFound):
     """Raised when there is no transfer of that id."""
 
-    zh = "没有这个转移申请。"
-    en = "There is no such transfer."
+    zh = "未找到该转移申请。"
+    en = "Transfer not found."
 
 
 class TransferDecided(Conflict):
-    """Raised when the transfer was decided or withdrawn before."""
+    """Raised when the transfer has already been decided or withdrawn."""
 
     zh = "这个转移申请已有结果。"
-    en = "This transfer was decided already."
+    en = "This transfer has already been decided."
 
 
 class OwnTransfer(Forbidden):
-    """Raised when somebody would decide about her own transfer."""
+    """Raised when the caller decides their own transfer."""
 
-    zh = "不能处理自己的转移申请，请由另一位管理人员处理。"
-    en = "You cannot decide about your own transfer. Please let another person do it."
+    zh = "不能处理自己的转移申请，请由另一位管理员处理。"
+    en = "You cannot review your own transfer. Ask another coordinator."
 
 
 class HasSuccessor(Conflict):
-    """Raised when an organisation's records were taken over before."""
+    """Raised when the organisation already has a successor."""
 
     zh = "该组织的记录已由其他组织承接。"
-    en = "Another organisation has taken over these records already."
+    en = "Another organisation has already taken over these records."
 
 
 class InACircle(Invalid):
-    """Raised when organisations would take over from each other in a circle."""
+    """Raised when a merger would create a cycle of successors."""
 
-    zh = "承接关系不能成环。"
-    en = "Organisations cannot take over from each other in a circle."
+    zh = "组织之间不能循环承接。"
+    en = "Organisations cannot take over each other's records."

@@ -1,8 +1,8 @@
-"""What is due by law: whose turn it is, until when, and who is late.
+"""Statutory deadlines for pending tasks: who is responsible, when each is due and if it is late.
 
-Order 67: service is recorded within 10 working days after the activity ends (article 11), and what
-a volunteer reports is checked and corrected (articles 12 and 13). Minutes credit themselves; what
-can be late is what waits for a person.
+Under order 67, service is recorded within 10 working days after the activity ends (article 11), and
+errors that volunteers report are checked and corrected (articles 12 and 13). Crediting is
+automatic, so only manual steps can be late.
 """
 
 from collections.abc import Mapping
@@ -23,14 +23,17 @@ CLOSE, APPROVE, CHECK, DECIDE, LONG_DAY, OBJECTION = (
 )
 _TURN = {CLOSE: "organiser", CHECK: "organiser"}
 REMINDED_BEFORE = 3
-"""Working days before the last day."""
+"""Working days before the deadline at which a reminder is sent."""
 
 
 @dataclass(frozen=True, slots=True)
 class Duty:
-    """``about``: the id of what waits; ``since``: when its time began to run; ``turn``: the role;
-    ``person_id``: who is named, where somebody is; ``left``: working days, below 0 when over;
-    ``late``: the last day has passed."""
+    """A pending task with its deadline.
+
+    ``about`` is the id of the pending record, ``since`` the start of the period, ``turn`` the
+    responsible role, ``person_id`` the person in charge if any, and ``left`` the working days
+    remaining (negative when overdue).
+    """
 
     kind: str
     about: str
@@ -46,7 +49,7 @@ class Duty:
 
     @property
     def stage(self) -> str | None:
-        """What its person is reminded of by now: "late", "soon" or nothing yet."""
+        """Return the reminder stage: "late", "soon" or None."""
         if self.late:
             return "late"
         return "soon" if self.left <= REMINDED_BEFORE else None
@@ -54,7 +57,7 @@ class Duty:
 
 @dataclass(frozen=True, slots=True)
 class Count:
-    """By what working days are counted."""
+    """The rules, calendar and current date needed to compute deadlines."""
 
     rules: Source
     days: WorkingDays
@@ -66,12 +69,15 @@ class Count:
         return cls(rules, days, zone, now.astimezone(zone).date())
 
 
-def duty(kind: str, row: Mapping[str, Any], since: datetime, count: Count) -> Duty:
-    """What waits about ``row`` since then. ``row``: {_id, title or activity_title,
-    organisation_id, organisation_path, person_in_charge_id where there is one}."""
-    began = since.astimezone(count.zone).date()
+def duty(kind: str, row: Mapping[str, Any], since: datetime, calendar: Count) -> Duty:
+    """Build the duty for a record that has been pending from ``since``.
+
+    ``row`` has _id, title or activity_title, organisation_id, organisation_path and optionally
+    person_in_charge_id.
+    """
+    began = since.astimezone(calendar.zone).date()
     path = row["organisation_path"]
-    due = count.days.after(began, count.rules.rules_for(path, began).recording_days)
+    due = calendar.days.after(began, calendar.rules.rules_for(path, began).recording_days)
     return Duty(
         kind,
         row["_id"],
@@ -82,6 +88,6 @@ def duty(kind: str, row: Mapping[str, Any], since: datetime, count: Count) -> Du
         row.get("person_in_charge_id"),
         since,
         due,
-        count.days.between(count.today, due),
-        count.today > due,
+        calendar.days.between(calendar.today, due),
+        calendar.today > due,
     )

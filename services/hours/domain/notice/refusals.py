@@ -1,62 +1,65 @@
-"""What public notice says no to, and why."""
+"""Domain errors for public notice objections and wallet freezes."""
 
 from shared.refusal import Conflict, Forbidden, NotFound
 
 
 class NotInNotice(Conflict):
-    """Raised when the line is not, or no longer, in public notice."""
+    """Raised when the entry is not currently on public notice."""
 
     zh = "这条时长不在公示期内，不能提出异议；如有疑问，请向组织反映。"
-    en = "This line is not in public notice. Please turn to the organisation instead."
+    en = "This entry is not on public notice. Contact the organisation if you have a concern."
 
 
 class NotOfTheOrganisation(Forbidden):
-    """Raised when somebody from elsewhere objects."""
+    """Raised when the objector belongs to an unrelated organisation."""
 
     zh = "只有该组织及其上级、下级组织的成员可以提出异议。"
-    en = "Only members of this organisation, of those above and of those below may object."
+    en = "Only members of this organisation or its parent and sub-organisations can object."
 
 
 class OwnLine(Forbidden):
-    """Raised when somebody objects to her own line: for that there are corrections."""
+    """Raised when volunteers object to their own entry instead of requesting a correction."""
 
     zh = "对自己的时长请使用“申请更正”。"
-    en = "To have your own hours corrected, please file a request for correction."
+    en = "To change your own hours, request a correction."
 
 
 class NoSuchObjection(NotFound):
     """Raised when there is no objection of that id."""
 
-    zh = "没有这条异议。"
-    en = "There is no such objection."
+    zh = "未找到该异议。"
+    en = "Objection not found."
 
 
 class ObjectionDecided(Conflict):
-    """Raised when the objection was decided before."""
+    """Raised when the objection has already been decided."""
 
     zh = "这条异议已有处理结果。"
-    en = "This objection was decided already."
+    en = "This objection has already been decided."
 
 
 class NeedsAnotherPerson(Forbidden):
-    """Raised when the one who decides objected, recorded the hours or has them."""
+    """Raised when the reviewer raised the objection, or recorded or received the hours."""
 
-    zh = "提出异议、登记或获得该时长的人不能处理这条异议，请由另一位管理人员处理。"
-    en = "Whoever objected, recorded these hours or has them cannot decide. Please let another do."
+    zh = "提出异议、登记或获得该时长的人不能处理这条异议，请由另一位管理员处理。"
+    en = (
+        "You cannot review an objection if you raised it, or recorded or received the "
+        "hours. Ask another coordinator."
+    )
 
 
 class OwnPurse(Forbidden):
-    """Raised when somebody would freeze or free her own wallet."""
+    """Raised when the caller freezes or unfreezes their own wallet."""
 
     zh = "不能冻结或解冻自己的时间币账户。"
-    en = "You cannot freeze or free your own wallet."
+    en = "You cannot freeze or unfreeze your own wallet."
 
 
 class AlreadyFrozen(Conflict):
-    """Raised when the wallet is frozen. ``reason``: why."""
+    """Raised when the wallet is already frozen."""
 
     zh = "该时间币账户已冻结：{reason}"
-    en = "This wallet is frozen already: {reason}"
+    en = "This wallet is already frozen: {reason}"
 
 
 class NotFrozen(Conflict):
@@ -67,7 +70,7 @@ class NotFrozen(Conflict):
 
 
 class FrozeItHerself(Forbidden):
-    """Raised when the one who froze a wallet would free it."""
+    """Raised when the coordinator who froze a wallet tries to unfreeze it."""
 
-    zh = "解冻须由冻结人以外的另一位管理人员操作。"
-    en = "Whoever froze a wallet cannot free it. Please let another person do it."
+    zh = "解冻须由冻结人以外的另一位管理员操作。"
+    en = "You froze this wallet, so another coordinator must unfreeze it."

@@ -1,1 +1,1 @@
-"""What is offered for time currency, honours, trainings, evaluations and stars asked for."""
+"""Rules for rewards, honours, training records, evaluations and the record export."""

@@ -1,7 +1,7 @@
-"""The five kinds of record that order 67, article 4, names, as tables for the national system.
+"""Table layouts for exporting the five record types of order 67, article 4.
 
-No identity number is among them: the national system asks the person for it. Hours entered
-afterwards stand in a column of their own.
+ID numbers are omitted, because the national system collects them from the volunteer. Back-entered
+minutes have their own column.
 """
 
 from collections.abc import Mapping
@@ -60,16 +60,16 @@ LONGEST_DAYS, MOST_ROWS = 366, 200_000
 
 class ExportPeriodInvalid(Invalid):
     zh = "导出期间无效：结束日期不能早于开始日期，最长 {days} 天。"
-    en = "This period is not valid: it must not end before it begins, nor pass {days} days."
+    en = "The period cannot end before it starts or be longer than {days} days."
 
 
 class TooManyRows(Invalid):
     zh = "超过 {most} 条服务记录，请缩短期间或选择下级组织。"
-    en = "More than {most} services: please ask for fewer days, or for an organisation below."
+    en = "There are more than {most} entries. Choose a shorter period or a sub-organisation."
 
 
 def must_be_a_year_at_most(first: date, last: date) -> None:
-    """Raises ExportPeriodInvalid."""
+    """Raise ExportPeriodInvalid if the period is reversed or longer than a year."""
     if not timedelta() <= last - first < timedelta(days=LONGEST_DAYS):
         raise ExportPeriodInvalid(field="to", days=LONGEST_DAYS)
 
@@ -83,5 +83,5 @@ def columns_of(kind: str, language: str) -> list[str]:
 
 
 def word(value: Any, language: str) -> Any:
-    """A coded value as people read it."""
+    """Return the display label of an enum or boolean value."""
     return _WORDS[value][language != "zh"] if value in _WORDS else value

@@ -1,4 +1,4 @@
-"""The shop: what is on offer, who may have it, and until when it waits for her."""
+"""Rules and errors for redeeming rewards (offers): availability, collection deadline and code."""
 
 import secrets
 from collections.abc import Mapping
@@ -8,112 +8,112 @@ from typing import Any
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 RESERVED, HANDED_OVER, GIVEN_BACK = "reserved", "handed_over", "given_back"
-_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # none that looks like another
+_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no look-alike characters
 
 
 class NoSuchOffer(NotFound):
     """Raised when there is no offer of that id."""
 
-    zh = "没有这件兑换物品。"
-    en = "There is no such offer."
+    zh = "未找到该兑换物品。"
+    en = "Reward not found."
 
 
 class NoSuchReservation(NotFound):
     """Raised when there is no reservation of that id."""
 
-    zh = "没有这条兑换记录。"
-    en = "There is no such reservation."
+    zh = "未找到该兑换记录。"
+    en = "Reservation not found."
 
 
 class ClosesBeforeItOpens(Invalid):
     zh = "结束时间须晚于开始时间。"
-    en = "An offer closes after it opens."
+    en = "The end time must be after the start time."
 
 
 class NotOnOffer(Conflict):
-    """Raised when the offer is not open yet, or no more."""
+    """Raised when the offer has not opened yet or has closed."""
 
     zh = "现在不能兑换：不在开放时间内。"
-    en = "This is not on offer at this time."
+    en = "This reward is not available at the moment."
 
 
 class SoldOut(Conflict):
-    """Raised when no piece is left, or fewer than should be taken away."""
+    """Raised when a reservation or adjustment would take the stock below zero."""
 
     zh = "库存不足。"
-    en = "There is none left."
+    en = "There is not enough stock."
 
 
 class NotForHer(Forbidden):
-    """Raised when somebody reserves what an organisation offers that is neither hers nor above."""
+    """Raised when the offer is not from the volunteer's organisation or one of its ancestors."""
 
     zh = "只有该组织及其下级组织的志愿者可以兑换。"
-    en = "Only volunteers of this organisation and of those below it may have this."
+    en = "Only volunteers of this organisation and its sub-organisations can redeem this reward."
 
 
 class NotEnoughService(Conflict):
-    """Raised when somebody has not served as long as redeeming asks for; both in minutes."""
+    """Raised when the volunteer has fewer minutes of service than redeeming requires."""
 
     zh = "服务满 {asked} 分钟后才能兑换，您现有 {minutes} 分钟。"
-    en = "Redeeming asks for {asked} minutes of service; you have {minutes}."
+    en = "You need {asked} minutes of volunteering to redeem rewards. You have {minutes}."
 
 
 class PriceChanged(Conflict):
-    """Raised when an offer costs something else than the volunteer was shown."""
+    """Raised when the price differs from the one the volunteer saw."""
 
     zh = "价格已变为 {minutes} 分钟，请确认后重试。"
-    en = "The price is {minutes} minutes now. Please look again."
+    en = "The price has changed to {minutes} minutes. Check it and try again."
 
 
 class WrongCode(Conflict):
-    """Raised when the code is not that of the reservation."""
+    """Raised when the collection code does not match the reservation."""
 
     zh = "兑换码不正确。"
-    en = "This is not the code of this reservation."
+    en = "The collection code is incorrect."
 
 
 class OwnReservation(Forbidden):
-    """Raised when somebody hands goods over to herself, or takes them back from herself."""
+    """Raised when staff process the collection or return of their own reward."""
 
-    zh = "不能处理自己的兑换，请由另一位管理人员操作。"
-    en = "You cannot do this for yourself. Please let somebody else do it."
+    zh = "不能处理自己的兑换，请由另一位管理员操作。"
+    en = "You cannot process your own reservation. Ask another coordinator."
 
 
 class NotReserved(Conflict):
-    """Raised when the goods were handed over or given back before."""
+    """Raised when the reservation has already been collected or refunded."""
 
     zh = "该兑换已领取或已退回。"
-    en = "These goods were handed over or given back already."
+    en = "This reservation has already been collected or refunded."
 
 
 class ReasonMissing(Invalid):
-    """Raised when somebody takes another's goods back without a reason."""
+    """Raised when staff refund a volunteer's reservation without a reason."""
 
     zh = "请填写退回的原因。"
-    en = "Please say why."
+    en = "Enter a reason for the refund."
 
 
 def must_open_first(opens: datetime, closes: datetime | None) -> None:
-    """Raises ClosesBeforeItOpens."""
+    """Raise ClosesBeforeItOpens unless the closing time is unset or after the opening time."""
     if closes is not None and closes <= opens:
         raise ClosesBeforeItOpens(field="closes_at")
 
 
 def must_be_open(offer: Mapping[str, Any], now: datetime) -> None:
-    """Raises NotOnOffer."""
+    """Raise NotOnOffer outside the offer's availability period."""
     closes = offer["closes_at"]
     if now < offer["opens_at"] or (closes is not None and now >= closes):
         raise NotOnOffer
 
 
 def waits_until(now: datetime, days: int, zone: tzinfo) -> datetime:
-    """The local midnight after so many days."""
+    """Return the local midnight that ends the last of ``days`` days after today."""
     day = now.astimezone(zone).date() + timedelta(days=days + 1)
     return datetime.combine(day, time(), zone)
 
 
 def new_code() -> str:
-    """Six signs, a billion possibilities, for the volunteer to show."""
+    """Generate a six-character collection code (about a billion possibilities)."""
     return "".join(secrets.choice(_LETTERS) for _ in range(6))
 
 

@@ -1,5 +1,4 @@
-"""A person's credits put together to attendances (人次), as her account counts them: one a shift
-and day, however often she went in and out."""
+"""Merge credits into attendances (人次): one per volunteer, shift and day, as accounts do."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -16,35 +15,35 @@ _SAME = (
 
 
 class Turnouts:
-    """Takes the ledger month by month. What may go on in the next month waits for it."""
+    """A month-by-month merger that buffers attendances which may continue into the next month."""
 
     def __init__(self) -> None:
         self._waiting: dict[Key, list[Journal]] = {}
 
-    def of(self, volume: int, standing: Iterable[Journal]) -> Iterator[dict[str, Any]]:
-        """The attendances that end with these credits of a month."""
-        found: dict[Key, list[Journal]] = {}
-        for one in standing:
-            key = (one["volunteer_id"], one["shift_id"], one["day"])
-            found.setdefault(key, self._waiting.pop(key, [])).append(one)
-        for key, credits_ in found.items():
+    def of(self, volume: int, month_credits: Iterable[Journal]) -> Iterator[dict[str, Any]]:
+        """Yield the attendances completed by one month's active credits."""
+        groups: dict[Key, list[Journal]] = {}
+        for credit in month_credits:
+            key = (credit["volunteer_id"], credit["shift_id"], credit["day"])
+            groups.setdefault(key, self._waiting.pop(key, [])).append(credit)
+        for key, credits_ in groups.items():
             if volume_of(key[2] + DAY) > volume:
                 self._waiting[key] = credits_
             else:
                 yield _one(credits_)
 
     def rest(self) -> Iterator[dict[str, Any]]:
-        """Those that did not go on."""
+        """Yield the attendances still buffered."""
         yield from map(_one, self._waiting.values())
         self._waiting.clear()
 
 
 def _one(credits_: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """``minutes``: all that count; ``back_minutes``: of these entered afterwards."""
+    """Merge credits into one attendance; ``back_minutes`` is the back-entered part."""
     return {
         **{name: credits_[0][name] for name in _SAME},
-        "check_in_at": min(one["check_in_at"] for one in credits_),
-        "check_out_at": max(one["check_out_at"] for one in credits_),
+        "check_in_at": min(credit["check_in_at"] for credit in credits_),
+        "check_out_at": max(credit["check_out_at"] for credit in credits_),
         "minutes": sum(map(minutes_of, credits_)),
-        "back_minutes": sum(back_minutes_of(one, minutes_of(one)) for one in credits_),
+        "back_minutes": sum(back_minutes_of(credit, minutes_of(credit)) for credit in credits_),
     }

@@ -1,8 +1,6 @@
-"""What the law leaves open: values an organisation sets, inherited down its tree, with a date.
+"""Hour rules: dated settings that an organisation defines and its descendants inherit.
 
-values.py   what can be set, its defaults, and what follows from it for one attendance
-keys.py     which values make sense, and what is said about those that don't
-book.py     which values hold for an organisation on a day
+``Rules`` holds one set of values; ``RuleBook`` resolves them for an organisation and date.
 """
 
 from services.hours.domain.rules.book import Row, RuleBook, Source

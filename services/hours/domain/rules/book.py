@@ -1,7 +1,7 @@
-"""Which values hold for an organisation on a day.
+"""Resolve the hour rules that apply to an organisation on a date.
 
-A value holds from the day its row names. Of an organisation's own rows the latest decides; where
-it has set nothing, its parent's hold, and so on upwards; at the end the office's defaults.
+A value applies from its row's start date, and the organisation's latest row wins. Unset values are
+inherited from the nearest ancestor that sets them, and finally from the deployment's defaults.
 """
 
 from collections import defaultdict
@@ -12,33 +12,36 @@ from typing import Any, NamedTuple, Protocol
 
 from services.hours.domain.rules.values import Rules
 
-NAMES = tuple(one.name for one in fields(Rules) if one.init)
+NAMES = tuple(rule_field.name for rule_field in fields(Rules) if rule_field.init)
 FOR_EVER = "9999-12-31"
 _MOST_KNOWN = 50_000
 
 
 class Source(Protocol):
-    """Whoever can say which rules hold: a rule book, or one set of rules."""
+    """A provider of rules: a rule book, or a single set of rules."""
 
     def rules_for(self, path: str, day: date) -> Rules: ...
 
     def may_pass(self, present: int, claims: int) -> bool:
-        """Whether so many minutes of presence, in so many claims, can be over a day's limit of
-        anybody; a quick look, which may err on the side of yes."""
+        """Return whether ``present`` minutes in ``claims`` claims could exceed any daily limit.
+
+        This is a fast check that may give false positives.
+        """
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """What one organisation set with one decision. Days are local, "2026-05-04"."""
+    """One rule change by one organisation. Dates are local, "2026-05-04"."""
 
     row_id: str
     organisation_id: str
     first: str
     values: Mapping[str, Any]
-    """Only what was set. None: what is above holds again; in a row that ends, what held before."""
+    """Only the changed values. None restores inheritance or, in a bounded row, the earlier value.
+    """
     at: datetime
     last: str = FOR_EVER
-    """A row for a past period ends; it goes before rows that do not, the newest first."""
+    """The end date of a retroactive row. Bounded rows override open-ended ones, newest first."""
 
     @property
     def bounded(self) -> bool:
@@ -50,14 +53,14 @@ class Row:
 
 
 class Origin(NamedTuple):
-    """Where a value comes from; ``row`` None: it is a default."""
+    """A value and the row that set it; ``row`` is None for a default."""
 
     value: Any
     row: Row | None
 
 
 class RuleBook:
-    """All rows, asked in memory: thousands of attendances a second ask it."""
+    """An in-memory index of all rule rows, queried for thousands of attendances a second."""
 
     def __init__(self, rows: Iterable[Row], defaults: Rules) -> None:
         self.defaults = defaults
@@ -70,19 +73,19 @@ class RuleBook:
         self._known: dict[tuple[str, date], Rules] = {}
 
     def rules_for(self, path: str, day: date) -> Rules:
-        """All values for the organisation at ``path`` on the local ``day``."""
+        """Return the rules for the organisation at ``path`` on the local ``day``."""
         if not self._own:
             return self.defaults
-        found = self._known.get((path, day))
-        if found is None:
-            found = self._find(path, day)
+        rules = self._known.get((path, day))
+        if rules is None:
+            rules = self._find(path, day)
             if len(self._known) >= _MOST_KNOWN:
                 self._known.clear()
-            self._known[path, day] = found
-        return found
+            self._known[path, day] = rules
+        return rules
 
     def value(self, key: str, path: str, day: date) -> Any:
-        """One value; ``key`` names a field of Rules."""
+        """Return one value; ``key`` names a field of Rules."""
         return getattr(self.rules_for(path, day), key)
 
     def may_pass(self, present: int, claims: int) -> bool:
@@ -90,7 +93,7 @@ class RuleBook:
         return present + claims * self._most_added > self._lowest
 
     def origin(self, key: str, path: str, day: date) -> Origin:
-        """One value and the row that set it."""
+        """Return one value and the row that set it."""
         for organisation_id in reversed(path.strip("/").split("/")):
             row = self._decides(organisation_id, key, day.isoformat())
             if row is not None:
@@ -98,16 +101,16 @@ class RuleBook:
         return Origin(getattr(self.defaults, key), None)
 
     def with_row(self, row: Row) -> "RuleBook":
-        """This book as it would be with one row more."""
+        """Return a copy of this book with ``row`` added."""
         return RuleBook((*self.rows, row), self.defaults)
 
     def _all(self, key: str) -> list[int]:
-        """The values of a rule that hold anywhere at any time."""
-        usual: int = getattr(self.defaults, key)
-        return [usual, *(row.values.get(key) or usual for row in self.rows)]
+        """Return every value that the rule has in any organisation at any time."""
+        default: int = getattr(self.defaults, key)
+        return [default, *(row.values.get(key) or default for row in self.rows)]
 
     def _decides(self, organisation_id: str, key: str, day: str) -> Row | None:
-        """The organisation's own row that says what ``key`` is; None where what is above holds."""
+        """Return the organisation's own row that sets ``key``, or None if it is inherited."""
         lifted = False
         for row in self._own.get(organisation_id, ()):
             if key not in row.values or not row.first <= day <= row.last:

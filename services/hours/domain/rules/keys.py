@@ -1,4 +1,4 @@
-"""Which values of a rule make sense, and what is said about those that don't."""
+"""Validate the values of hour rules."""
 
 from collections.abc import Mapping
 from itertools import pairwise
@@ -24,7 +24,7 @@ WHOLE: Mapping[str, tuple[int, int]] = {
     "expire_months": (0, 240),
     "recording_days": (1, 365),
 }
-"""Whole numbers, from and to, both within; minutes unless the name says otherwise."""
+"""Inclusive ranges of the integer rules, in minutes unless the name says otherwise."""
 CHOICES: Mapping[str, tuple[object, ...]] = {
     "rounding": (DOWN, NEAREST),
     "stars_on_application": (False, True),
@@ -34,21 +34,21 @@ _MOST_STARS, _MOST_WEIGHTS, _LONGEST_KIND, _LARGEST_WEIGHT = 20, 100, 50, 1_000
 
 
 def checked(values: Mapping[str, Any]) -> dict[str, Any]:
-    """What is set, ready to be kept; None takes an own value off.
+    """Return the values validated for storage; None clears an organisation's own value.
 
     Raises RulesEmpty, RuleUnknown, RuleInvalid; ``field`` is "values.<key>".
     """
     if not values:
         raise RulesEmpty(field="values")
-    found = {key: _checked(key, value) for key, value in values.items()}
-    low, high = found.get("day_limit"), found.get("day_limit_parent")
+    validated = {key: _checked(key, value) for key, value in values.items()}
+    low, high = validated.get("day_limit"), validated.get("day_limit_parent")
     if low and high and low > high:
         raise RuleInvalid(
             field="values.day_limit_parent",
             wanted_zh="不小于 day_limit",
             wanted="day_limit or more",
         )
-    return found
+    return validated
 
 
 def _checked(key: str, value: Any) -> Any:
@@ -58,14 +58,14 @@ def _checked(key: str, value: Any) -> Any:
     if key in WHOLE:
         low, high = WHOLE[key]
         if not _whole(value, low, high):
-            wanted = f"{low:,}–{high:,}"
+            bounds = f"{low:,}–{high:,}"
             raise RuleInvalid(
-                field=field, wanted_zh=f"整数 {wanted}", wanted=f"a whole number, {wanted}"
+                field=field, wanted_zh=f"整数 {bounds}", wanted=f"a whole number, {bounds}"
             )
     elif key in CHOICES:
-        # 1 == True in Python; here it is no answer to a yes-or-no question.
-        if not any(type(value) is type(one) and value == one for one in CHOICES[key]):
-            names = ", ".join(str(one).lower() for one in CHOICES[key])
+        # Compare types too, because 1 == True in Python.
+        if not any(type(value) is type(choice) and value == choice for choice in CHOICES[key]):
+            names = ", ".join(str(choice).lower() for choice in CHOICES[key])
             raise RuleInvalid(field=field, wanted_zh=f"以下之一：{names}", wanted=f"one of {names}")
     elif key == "stars":
         return _stars(value)
@@ -77,36 +77,36 @@ def _checked(key: str, value: Any) -> Any:
 
 
 def _stars(value: Any) -> list[int]:
-    """Thresholds in minutes, rising."""
-    good = (
+    """Validate star thresholds: minutes in ascending order."""
+    is_valid = (
         isinstance(value, list | tuple)
         and 1 <= len(value) <= _MOST_STARS
-        and all(_whole(one, 1, _LARGEST_PURSE) for one in value)
+        and all(_whole(threshold, 1, _LARGEST_PURSE) for threshold in value)
         and all(low < high for low, high in pairwise(value))
     )
-    if not good:
+    if not is_valid:
         raise RuleInvalid(
             field="values.stars",
             wanted_zh="从低到高的整数分钟，如 [6000, 18000]",
-            wanted="whole minutes, rising, as in [6000, 18000]",
+            wanted="whole minutes in ascending order, for example [6000, 18000]",
         )
     return list(value)
 
 
 def _weights(value: Any) -> dict[str, int]:
-    """Per cent by kind of activity."""
-    good = (
+    """Validate weights: a percentage per activity kind."""
+    is_valid = (
         isinstance(value, Mapping)
         and len(value) <= _MOST_WEIGHTS
         and all(isinstance(kind, str) and 1 <= len(kind) <= _LONGEST_KIND for kind in value)
         and not any("." in kind or "$" in kind for kind in value)
-        and all(_whole(one, 0, _LARGEST_WEIGHT) for one in value.values())
+        and all(_whole(weight, 0, _LARGEST_WEIGHT) for weight in value.values())
     )
-    if not good:
+    if not is_valid:
         raise RuleInvalid(
             field="values.weights",
             wanted_zh='活动类别与百分比（0–1,000 的整数），如 {"elderly": 150}',
-            wanted='whole per cent, 0–1,000, by kind of activity, as in {"elderly": 150}',
+            wanted='a whole percentage (0–1,000) per activity type, for example {"elderly": 150}',
         )
     return dict(value)
 

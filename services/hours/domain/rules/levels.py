@@ -1,7 +1,7 @@
-"""Whose approval a long day needs.
+"""Determine which organisation must approve hours over the daily limit.
 
-Up to 8 hours of a day count at once, more than that needs the parent organisation, and more than 12
-the level above as well (both numbers are rules).
+Up to 8 hours a day count at once. More needs the parent organisation's approval, and more than 12
+also needs the level above that. Both limits are configurable.
 """
 
 from collections.abc import Sequence
@@ -11,40 +11,44 @@ PARENT, ABOVE = 1, 2
 
 
 class Need(NamedTuple):
-    """What the minutes over a limit wait for."""
+    """The approval required for minutes over a daily limit."""
 
     stage: int
     """PARENT or ABOVE."""
     ceiling: int
-    """Minutes of the day up to which this approval can let it count."""
+    """The highest daily total, in minutes, that this stage can approve."""
     path: str
-    """Whose coordinator approves."""
+    """The path of the organisation whose coordinator approves."""
 
 
 def need_of(path: str, limit: int, day_limit_parent: int) -> Need:
-    """What is asked for when the day of an organisation at ``path`` is over ``limit`` minutes."""
+    """Return the approval required when a day at ``path`` exceeds ``limit`` minutes."""
     stage = PARENT if limit < day_limit_parent else ABOVE
     ceiling = day_limit_parent if stage == PARENT else 24 * 60
     return Need(stage, ceiling, approver_path(path, stage))
 
 
 def approver_path(path: str, stage: int) -> str:
-    """Whose coordinator gives the approval of a stage. Where no organisation is above, it is the
-    root's: then only another person is another level."""
+    """Return the path of the organisation that approves a stage.
+
+    If the tree has no such level, the root approves, with a different person for each stage.
+    """
     ids = path.strip("/").split("/")
     return f"/{'/'.join(ids[: max(1, len(ids) - stage)])}/"
 
 
 def need_of_all(needs: Sequence[Need]) -> Need:
-    """What several need together: somebody who is above them all."""
-    ceiling = min(one.ceiling for one in needs)
-    return Need(max(one.stage for one in needs), ceiling, shared_path([one.path for one in needs]))
+    """Combine several required approvals into one, given by their common ancestor."""
+    ceiling = min(need.ceiling for need in needs)
+    return Need(
+        max(need.stage for need in needs), ceiling, shared_path([need.path for need in needs])
+    )
 
 
 def shared_path(paths: Sequence[str]) -> str:
-    """The lowest place in the tree under which all these paths lie."""
+    """Return the lowest common ancestor of the paths."""
     shared = []
-    for ids in zip(*(one.split("/")[:-1] for one in paths), strict=False):
+    for ids in zip(*(path.split("/")[:-1] for path in paths), strict=False):
         if len(set(ids)) > 1:
             break
         shared.append(ids[0])

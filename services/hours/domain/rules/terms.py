@@ -1,29 +1,28 @@
-"""How the presence of one claim becomes minutes: break, rounding, travel."""
+"""Convert minutes attended into credited minutes: breaks, rounding and travel time."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 
 class Terms(NamedTuple):
-    """Minutes, but for ``nearest``. What is not named is off."""
+    """The rounding, break and travel settings, in minutes. The defaults disable all three."""
 
     step: int = 1
     nearest: bool = False
-    """Rounded to the nearest multiple of ``step``, not down."""
+    """Round to the nearest multiple of ``step`` instead of down."""
     break_after: int = 0
     break_minutes: int = 0
     travel: int = 0
 
     @property
     def plain(self) -> bool:
-        """Whether every minute present is a minute that counts."""
+        """Return whether credited minutes always equal minutes attended."""
         return self.step == 1 and not self.break_minutes and not self.travel
 
     def minutes_of(self, present: int) -> tuple[int, int]:
-        """What counts of so many minutes present, before travel, and the break cut off.
+        """Return the credited minutes, before travel, and the break deducted.
 
-        Of a presence a little longer than ``break_after`` only what is longer is cut off: whoever
-        stays longer never has less.
+        Only time beyond ``break_after`` is deducted, so staying longer never earns less.
         """
         rest = max(0, min(self.break_minutes, present - self.break_after))
         minutes = present - rest
@@ -32,18 +31,18 @@ class Terms(NamedTuple):
         return minutes - minutes % self.step, rest
 
     def kept(self, present: int) -> dict[str, Any]:
-        """What a journal keeps of them: what can matter to a claim of so many minutes."""
-        found: dict[str, Any] = {"step": self.step}
+        """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
+        snapshot: dict[str, Any] = {"step": self.step}
         if self.nearest:
-            found["nearest"] = True
+            snapshot["nearest"] = True
         if self.break_minutes and present > self.break_after:
-            found["break_after"] = self.break_after
-            found["break_minutes"] = self.break_minutes
+            snapshot["break_after"] = self.break_after
+            snapshot["break_minutes"] = self.break_minutes
         if self.travel:
-            found["travel"] = self.travel
-        return found
+            snapshot["travel"] = self.travel
+        return snapshot
 
     @classmethod
-    def of(cls, kept: Mapping[str, Any]) -> "Terms":
-        """The terms a journal keeps."""
-        return cls(*(kept.get(name, cls._field_defaults[name]) for name in cls._fields))
+    def of(cls, snapshot: Mapping[str, Any]) -> "Terms":
+        """Rebuild the terms from a journal's stored settings."""
+        return cls(*(snapshot.get(name, cls._field_defaults[name]) for name in cls._fields))

@@ -1,4 +1,4 @@
-"""Which changes of rules can be tried on a past period."""
+"""Validate a simulation (trial) of rule changes over a past period."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -13,7 +13,7 @@ COUNTED = frozenset(
         "break_minutes", "travel_minutes", "day_limit",
     )
 )  # fmt: skip
-"""The rules that decide which minutes count; all others say what happens to minutes later on."""
+"""The rules that affect credited minutes; only these can be simulated."""
 LONGEST_DAYS = 3_653
 FIRST = date(2000, 1, 3)
 
@@ -21,14 +21,14 @@ FIRST = date(2000, 1, 3)
 def checked_trial(
     values: Mapping[str, Any], first: date, last: date, today: date
 ) -> dict[str, Any]:
-    """What is tried on the local days ``first`` to ``last``, ready to be kept.
+    """Validate the values and the local date range, and return the values to store.
 
     Raises RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast, TrialPeriodInvalid.
     """
-    found = checked(values)
-    for key in found:
+    validated = checked(values)
+    for key in validated:
         if key not in COUNTED:
             raise RuleNotForThePast(field=f"values.{key}", key=key)
     if not FIRST <= first <= last <= today or last - first > timedelta(days=LONGEST_DAYS):
         raise TrialPeriodInvalid(field="to", first=FIRST, today=today)
-    return found
+    return validated

@@ -1,8 +1,8 @@
-"""All that an organisation may set for its hours, as one set of values.
+"""The hour rules that an organisation can configure, with their defaults.
 
-Order 67 asks for the time really given and sets no rounding, no grace, no break, no daily limit,
-no travel and no public notice (article 7), so each of these is a setting. The defaults are what
-offices commonly do.
+Order 67 (article 7) requires the actual time to be recorded but does not specify rounding, grace
+periods, breaks, daily limits, travel or public notice, so each is a setting. The defaults follow
+common office practice.
 """
 
 from collections.abc import Mapping
@@ -19,55 +19,55 @@ _USUAL_DAY = 8 * 60
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """Minutes, unless the name or the text says otherwise.
+    """One complete set of hour rules. Values are minutes unless stated otherwise.
 
-    Clock times are cut to the minute people read on the clock, so that an explanation adds up.
+    Times are truncated to the minute, so that the figures in an explanation add up.
     """
 
     grace_before: int = 15
-    """Presence counts from so long before the shift: whoever prepares is at work."""
+    """Time before the shift that counts, to allow for preparation."""
     grace_after: int = 0
-    """Presence counts until so long after the shift."""
+    """Time after the shift that counts."""
     step: int = 1
     """A credit is rounded to a multiple of this."""
     minimum_share: int = 0
-    """Whoever was there for less than so many per cent of the shift earns nothing; 0: off."""
+    """Percentage of the shift that must be attended to earn any hours; 0 disables the rule."""
     rounding: str = DOWN
-    """Which multiple of ``step``: the one below ("down") or the nearest one ("nearest")."""
+    """The rounding mode for ``step``: "down" or "nearest"."""
     break_after: int = 6 * 60
-    """Whoever stays longer than this at a stretch has a break in it …"""
+    """Continuous attendance after which a break is deducted."""
     break_minutes: int = 0
-    """… of so long, which does not count; 0: off."""
+    """The length of the deducted break; 0 disables the rule."""
     day_limit: int = _USUAL_DAY
-    """More than this of one day waits for the parent organisation's approval …"""
+    """The daily total above which the parent organisation must approve."""
     day_limit_parent: int = 12 * 60
-    """… and more than this also for that of the level above."""
+    """The daily total above which the level above the parent must also approve."""
     travel_minutes: int = 0
-    """Added to each attendance for the way; by the practice of 2012 travel does not count."""
+    """Travel time added to each attendance; under the 2012 practice, travel does not count."""
     weights: Mapping[str, int] = field(default_factory=dict)
-    """Per cent of a minute that a kind of activity earns in the time currency; others 100."""
+    """Time credits earned per minute, as a percentage by activity kind; the default is 100."""
     notice_days: int = 3
-    """Working days a credit stands in public notice before it is final; 0: none."""
+    """Working days of public notice before a credit is final; 0 disables the notice."""
     cap_minutes: int = 1_500 * 60
-    """A wallet of the time currency holds so much; what it earns above is donated; 0: no cap."""
+    """The maximum wallet balance; earnings above it are donated. 0 means no cap."""
     redeem_from: int = 100 * 60
-    """The service somebody has given before she may redeem."""
+    """The total service required before a volunteer may redeem rewards."""
     expire_months: int = 0
-    """The time currency is worth something for so many months; 0: for ever."""
+    """Months after which unused time credits expire; 0 means never."""
     stars: tuple[int, ...] = (6_000, 18_000, 36_000, 60_000, 90_000)
-    """The service each star asks for, rising."""
+    """The total service required for each star rating, ascending."""
     stars_on_application: bool = False
-    """Stars are given when asked for, not by themselves."""
+    """Whether stars are awarded on application instead of automatically."""
     back_entry_allowed: bool = True
-    """Hours may be entered afterwards, with proof and two persons."""
+    """Whether back-entries are allowed; they need proof and a second approver."""
     recording_days: int = 10
     """Working days after an activity's end within which it is recorded (order 67, article 11)."""
     version: str = field(init=False, compare=False)
-    """Names the values that decide which minutes count; it stands in each journal."""
+    """A label for the values that affect credited minutes, stored in each journal."""
     terms: Terms = field(init=False, compare=False)
-    """What becomes of the minutes that lie within a shift."""
+    """The rounding, break and travel settings."""
     _plain: dict[str, Any] = field(init=False, compare=False, repr=False)
-    """What almost all journals keep of rules without break, rounding and travel."""
+    """The precomputed journal snapshot for rules without breaks, rounding or travel."""
 
     def __post_init__(self) -> None:
         version = f"1:{self.grace_before}/{self.grace_after}/{self.step}/{self.minimum_share}"
@@ -84,32 +84,36 @@ class Rules:
         object.__setattr__(self, "_plain", plain)
 
     def rules_for(self, path: str, day: date) -> Self:
-        """These rules, everywhere and always: a rule book of one page."""
+        """Return these same rules for any organisation and date."""
         return self
 
     def strict(self) -> "Rules":
-        """These rules for hours written down afterwards, which are never longer than the shift:
-        without grace, travel and rounding up."""
+        """Return the variant for back-entries: no grace periods, travel or rounding up.
+
+        This keeps a back-entry from exceeding its shift.
+        """
         return replace(self, grace_before=0, grace_after=0, travel_minutes=0, rounding=DOWN)
 
     def may_pass(self, present: int, claims: int) -> bool:
-        """Whether so many minutes of presence in so many claims can be over the limit of a day."""
+        """Return whether ``present`` minutes in ``claims`` claims could exceed the daily limit."""
         return present + claims * (self.step + self.travel_minutes) > self.day_limit
 
     def window(
         self, check_in: int, check_out: int, shift_start: int, shift_end: int
     ) -> tuple[int, int]:
-        """The part of a presence within the shift and its grace; empty when start == end."""
+        """Clip an attendance to the shift and its grace periods; empty when start == end."""
         start = max(check_in, shift_start - self.grace_before)
         return start, max(start, min(check_out, shift_end + self.grace_after))
 
     def needed(self, shift_start: int, shift_end: int) -> int:
-        """Minutes of presence a shift asks for; of a shift of several days, each day."""
+        """Return the minimum minutes of attendance for a shift, per day if it spans several."""
         return -(-min(shift_end - shift_start, DAY) * self.minimum_share // 100)
 
     def kept(self, present: int, needed: int) -> dict[str, Any]:
-        """What a journal keeps of the rules for a claim of so many minutes, when its shift asks
-        for ``needed``: a claim that is long enough by itself asks for nothing."""
+        """Return the rule values to store in the journal of a claim of ``present`` minutes.
+
+        ``needed`` is stored as 0 if the claim alone meets that minimum.
+        """
         if self._plain and present >= needed:
             return self._plain
         short = needed if present < needed else 0
