@@ -1,4 +1,4 @@
-"""Allocate what counts of several people's claims, with what was approved of their long days."""
+"""Compute the postings for several volunteers' claims, allowing for approved extra hours."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -13,7 +13,7 @@ from services.hours.domain.long_days import note_of
 from services.hours.store import Store
 
 Changes = Mapping[str, Mapping[str, Claim | None]]
-"""By person and attendance; None: taken back."""
+"""Claims by volunteer id and attendance id; None removes a claim."""
 
 
 def allocate_all(
@@ -25,33 +25,41 @@ def allocate_all(
     session: ClientSession,
     again: Collection[str] = (),
 ) -> dict[str, Allocation]:
-    """By person. Where a day is over its limit, one round trip asks what was approved of it, and
-    another notes what waits. ``again``: see ``allocate``."""
-    found = {
-        person: allocate(asked, credited.get(person, {}), days, again)
-        for person, asked in changes.items()
+    """Return each volunteer's allocation; ``again`` lists attendances to recount unchanged.
+
+    If a day is over its limit, one query loads its approvals and another records the held minutes.
+    """
+    allocations = {
+        person: allocate(own_changes, credited.get(person, {}), days, again)
+        for person, own_changes in changes.items()
     }
-    long = {person: one.long_days for person, one in found.items() if one.long_days}
-    if not long:
-        return found
+    over_limit = {
+        person: allocation.long_days
+        for person, allocation in allocations.items()
+        if allocation.long_days
+    }
+    if not over_limit:
+        return allocations
     approved = store.approvals.approved(
-        [(person, day) for person, its in long.items() for day in its], session
+        [(person, day) for person, dates in over_limit.items() for day in dates], session
     )
     for person, limits in approved.items():
-        mine = replace(days, approved=limits)
-        found[person] = allocate(changes[person], credited.get(person, {}), mine, again)
+        own_limits = replace(days, approved=limits)
+        allocations[person] = allocate(changes[person], credited.get(person, {}), own_limits, again)
     store.approvals.note(
         [
             note_of(person, day, its, days)
-            for person, one in found.items()
-            for day, its in one.long_days.items()
-            if day in _changed(one, days)
+            for person, allocation in allocations.items()
+            for day, its in allocation.long_days.items()
+            if day in _changed(allocation, days)
         ],
         session,
     )
-    return found
+    return allocations
 
 
 def _changed(allocation: Allocation, days: Days) -> set[date]:
-    claims = [claim for one in allocation.postings for claim in (one.credited, one.reversed)]
+    claims = [
+        claim for posting in allocation.postings for claim in (posting.credited, posting.reversed)
+    ]
     return {days.day_of(claim) for claim in claims if claim}

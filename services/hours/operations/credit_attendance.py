@@ -1,7 +1,7 @@
-"""Credit the minutes of attendances: the hour bank's one way in from the bus.
+"""Credit hours from ``attendance_recorded`` events.
 
-Idempotent by its own keys: an attendance's latest revision stands in its
-journals, and a repeat or an older revision finds it there.
+Idempotent: journals store each attendance's revision, so duplicates and older revisions are
+ignored.
 """
 
 from collections import defaultdict
@@ -26,10 +26,12 @@ _DONE = Done()
 
 
 def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outcome]:
-    """One transaction of five round trips; up to three more where claims meet older ones, and two
-    where a day is over its limit. What phones told is kept beside it, where they did.
+    """Credit a batch of attendances in one transaction, then store any device data.
 
-    Who learns, or only comes, earns nothing; what a role gives never changes."""
+    Takes five round trips, up to three more if claims interact with earlier ones, and two more if a
+    day is over its limit. Learners and other participants earn no hours; whether a role earns hours
+    never changes.
+    """
     days = Days(context.store.rules.book(), context.zone)
     outcomes: list[Outcome] = []
     newest: dict[str, Claim] = {}
@@ -41,14 +43,14 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
             continue
         try:
             claim = claim_of(event["data"], days.source, days.zone)
-        except Impossible as fault:
-            outcomes.append(Poison(str(fault)))
+        except Impossible as error:
+            outcomes.append(Poison(str(error)))
             continue
         outcomes.append(_DONE)
         if trace := trace_of(event["data"]):
             traces.append(trace)
-        rival = newest.get(claim.attendance_id)
-        if rival is None or claim.revision > rival.revision:
+        previous = newest.get(claim.attendance_id)
+        if previous is None or claim.revision > previous.revision:
             newest[claim.attendance_id] = claim
             requests[claim.volunteer_id] = event["requestid"]
 
@@ -70,32 +72,43 @@ def _allocate(
     store: Store,
     session: ClientSession,
 ) -> list[Entry]:
-    """What these claims change, person by person, given what is credited now."""
-    seen = store.journals.glance(claims, session)
-    fresh = newer(claims, seen)
-    crowded = touched(fresh, seen, days)
-    known = _look_closely(crowded, store, session) if crowded else []
+    """Compute each volunteer's postings from the new claims and the existing credits."""
+    summaries = store.journals.glance(claims, session)
+    fresh = newer(claims, summaries)
+    interacting = touched(fresh, summaries, days)
+    journals = _look_closely(interacting, store, session) if interacting else []
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
-    for one in standing(known):
-        credited[one.volunteer_id][one.attendance_id] = one
+    for active in standing(journals):
+        credited[active.volunteer_id][active.attendance_id] = active
     changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
-    for claim in newer(fresh, known):
+    for claim in newer(fresh, journals):
         changes[claim.volunteer_id][claim.attendance_id] = claim
-    places = free_places(known)
-    found = allocate_all(changes, credited, days, store=store, session=session)
-    return [Entry(person, one, places, requests[person]) for person, one in found.items()]
+    next_entries = free_places(journals)
+    allocations = allocate_all(changes, credited, days, store=store, session=session)
+    return [
+        Entry(person, allocation, next_entries, requests[person])
+        for person, allocation in allocations.items()
+    ]
 
 
 def _look_closely(
     claims: Sequence[Claim], store: Store, session: ClientSession
 ) -> Iterable[Journal]:
-    """All that the claims may change. A correction may have moved an attendance by days: then
-    the surroundings of what it leaves belong to it too."""
-    known = {one["_id"]: one for one in store.journals.near(claims, session)}
-    heard = {one["attendance_id"] for one in known.values()}
-    if corrected := {one.attendance_id for one in claims} & heard:
-        known |= {one["_id"]: one for one in store.journals.chains(corrected, session)}
-        left = [one for one in standing(known.values()) if one.attendance_id in corrected]
-        if left:
-            known |= {one["_id"]: one for one in store.journals.near(left, session)}
-    return known.values()
+    """Load every journal that the claims may affect.
+
+    A correction can move an attendance by days, so journals near its old time are included.
+    """
+    journals = {journal["_id"]: journal for journal in store.journals.near(claims, session)}
+    attendance_ids = {journal["attendance_id"] for journal in journals.values()}
+    if corrected := {claim.attendance_id for claim in claims} & attendance_ids:
+        journals |= {
+            journal["_id"]: journal for journal in store.journals.chains(corrected, session)
+        }
+        old_claims = [
+            claim for claim in standing(journals.values()) if claim.attendance_id in corrected
+        ]
+        if old_claims:
+            journals |= {
+                journal["_id"]: journal for journal in store.journals.near(old_claims, session)
+            }
+    return journals.values()

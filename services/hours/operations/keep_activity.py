@@ -1,4 +1,4 @@
-"""Keep our copy of the activities: what certificates name, and what is due after they end."""
+"""Replicate activities from events, for use in certificates and deadlines."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -9,19 +9,19 @@ from shared.contracts.envelope import Event
 
 
 def keep_activity(events: Sequence[Event], *, store: Store) -> None:
-    """Keep the highest revision of each activity, in whatever order they come."""
+    """Store the highest revision of each activity, regardless of arrival order."""
     store.copies.kept["activities"].keep(_state(event["data"]) for event in events)
 
 
 def _state(data: Mapping[str, Any]) -> dict[str, Any]:
     shifts = [
         {
-            "shift_id": one["shift_id"],
-            "start": datetime.fromisoformat(one["start"]),
-            "end": datetime.fromisoformat(one["end"]),
-            **({"gives": one["gives"]} if "gives" in one else {}),
+            "shift_id": shift["shift_id"],
+            "start": datetime.fromisoformat(shift["start"]),
+            "end": datetime.fromisoformat(shift["end"]),
+            **({"gives": shift["gives"]} if "gives" in shift else {}),
         }
-        for one in data["shifts"]
+        for shift in data["shifts"]
     ]
     return {
         **data,
@@ -29,6 +29,6 @@ def _state(data: Mapping[str, Any]) -> dict[str, Any]:
         "course": data.get("course"),
         "void_reason": data.get("reason", "") if data.get("voided") else None,
         "shifts": shifts,
-        "start": min((one["start"] for one in shifts), default=None),
-        "end": max((one["end"] for one in shifts), default=None),
+        "start": min((shift["start"] for shift in shifts), default=None),
+        "end": max((shift["end"] for shift in shifts), default=None),
     }

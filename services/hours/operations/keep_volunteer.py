@@ -1,4 +1,4 @@
-"""Keep our copy of what volunteers tells about people, and since when they are registered."""
+"""Replicate volunteers and their registration dates from the volunteers service's events."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -9,7 +9,7 @@ from shared.contracts.volunteers import VolunteerRegistered
 
 
 def keep_volunteer(events: Sequence[Event], *, store: Store) -> None:
-    """In any order."""
+    """Update the volunteer replicas; events may arrive in any order."""
     store.copies.kept["people"].keep(event["data"] for event in events)
     store.people.keep_registrations(
         (event["data"]["volunteer_id"], datetime.fromisoformat(event["time"]))

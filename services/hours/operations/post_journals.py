@@ -1,4 +1,4 @@
-"""Write what was allocated: journals, the accounts they change and what the others are told."""
+"""Post allocations to the hours ledger: write journals, update accounts and publish events."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -27,21 +27,21 @@ from shared.storage.mongo import Document
 
 @dataclass(slots=True)
 class Entry:
-    """One person's allocation and what it needs to be written."""
+    """One volunteer's allocation, with the details needed to post it."""
 
     volunteer_id: str
     allocation: Allocation
     free: Mapping[str, int]
-    """The first free place in the chain of an attendance; 0 where none is named."""
+    """The next journal sequence number by attendance id; 0 if absent."""
     request_id: str
     reason: str | None = None
-    """Why a coordinator takes a credit back."""
+    """The coordinator's reason for a manual reversal."""
 
 
 def post_journals(
     entries: Sequence[Entry], *, context: Context, session: ClientSession, at: datetime
 ) -> list[Journal]:
-    """Three round trips, in the open transaction. Returns the journals written."""
+    """Write and return the journals in the open transaction (three round trips)."""
     journals: list[Journal] = []
     events: list[Event] = []
     for entry in entries:
@@ -53,11 +53,11 @@ def post_journals(
         return []
     changes = _fold(entries, journals)
     people = [volunteer_account(entry.volunteer_id) for entry in entries]
-    known = context.store.accounts.of(people, session)
+    accounts = context.store.accounts.of(people, session)
     today = at.astimezone(context.zone).date()
     thresholds = _thresholds(entries, context.settings.stars, today, context.store, session)
-    events += _tell_stars(entries, changes, known, thresholds, at)
-    block = context.store.journals.append(journals, known, events, at, session)
+    events += _tell_stars(entries, changes, accounts, thresholds, at)
+    block = context.store.journals.append(journals, accounts, events, at, session)
     context.store.accounts.add(changes, block, session)
     return journals
 
@@ -65,7 +65,7 @@ def post_journals(
 def _post(
     entry: Entry, posting: Posting, zone: tzinfo, at: datetime
 ) -> tuple[list[Journal], Event]:
-    """The journals of one attendance and what its volunteer is told."""
+    """Build one posting's journals and the event that notifies the volunteer."""
     reason = entry.reason if posting.asked and entry.reason else reason_of(posting)
     written = journals_of(posting, entry.free.get(posting.attendance_id, 0), reason, at)
     last = written[-1]
@@ -76,7 +76,7 @@ def _post(
 
 
 def _fold(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Change]:
-    """All lines and turn-outs by account: one change each, however many journals touch it."""
+    """Sum journal lines and attendance counts into one change per account."""
     changes: defaultdict[str, Change] = defaultdict(Change)
     for journal in journals:
         for line in journal["lines"]:
@@ -85,46 +85,53 @@ def _fold(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Ch
             change.back_minutes += back_minutes_of(journal, line["minutes"])
             change.journals += 1
     for entry in entries:
-        for session, turn in entry.allocation.turnouts.items():
-            changes[session.account].attendances += turn
-            changes[volunteer_account(entry.volunteer_id)].attendances += turn
+        for session, delta in entry.allocation.turnouts.items():
+            changes[session.account].attendances += delta
+            changes[volunteer_account(entry.volunteer_id)].attendances += delta
     return changes
 
 
 def _thresholds(
     entries: Sequence[Entry],
-    usual: Sequence[int],
+    defaults: Sequence[int],
     today: date,
     store: Store,
     session: ClientSession,
 ) -> dict[str, Sequence[int]]:
-    """By person the minutes each star asks for; none where stars are given on application. It
-    costs a round trip only where some organisation's stars are its own."""
+    """Return each volunteer's star thresholds in minutes; empty if stars need an application.
+
+    Queries the database only if star rules have been customised.
+    """
     people = [entry.volunteer_id for entry in entries]
     book = store.rules.book()
     if not may_differ(book):
-        return dict.fromkeys(people, usual)
-    known = store.copies.people(people, session)
-    paths = {who: known.get(who, {}).get("organisation_path", "/") for who in people}
-    rules = {who: book.rules_for(path, today) for who, path in paths.items()}
-    return {who: () if one.stars_on_application else one.stars for who, one in rules.items()}
+        return dict.fromkeys(people, defaults)
+    replicas = store.copies.people(people, session)
+    paths = {
+        person_id: replicas.get(person_id, {}).get("organisation_path", "/") for person_id in people
+    }
+    rules = {person_id: book.rules_for(path, today) for person_id, path in paths.items()}
+    return {
+        person_id: () if own_rules.stars_on_application else own_rules.stars
+        for person_id, own_rules in rules.items()
+    }
 
 
 def _tell_stars(
     entries: Sequence[Entry],
     changes: Mapping[str, Change],
-    known: Mapping[str, Document],
+    accounts: Mapping[str, Document],
     thresholds: Mapping[str, Sequence[int]],
     at: datetime,
 ) -> list[Event]:
-    """Each star a person reaches for the first time; notes in ``changes`` that she was told."""
+    """Build an event for each star reached for the first time, and record it in ``changes``."""
     events = []
     for entry in entries:
         key = volunteer_account(entry.volunteer_id)
         change = changes.get(key)
         if change is None or change.minutes <= 0:
             continue
-        account = known.get(key, {})
+        account = accounts.get(key, {})
         minutes = account.get("minutes", 0) + change.minutes
         for star in new_stars(minutes, account.get("star", 0), thresholds[entry.volunteer_id]):
             change.star = star

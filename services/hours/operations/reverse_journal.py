@@ -1,4 +1,4 @@
-"""Take a wrong credit back, with a reason. What it shared with others is counted anew."""
+"""Reverse an incorrect credit and recount any credits that overlapped it."""
 
 from datetime import datetime
 
@@ -17,9 +17,9 @@ from shared.storage.repeats import is_repeat
 
 
 def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) -> Journal:
-    """Write the reversal of the credit ``key`` and return it.
+    """Write and return the reversal of the credit ``key``.
 
-    A later correction of the attendance credits it anew. Raises NoSuchJournal, OutOfScope,
+    A later correction of the attendance credits it again. Raises NoSuchJournal, OutOfScope,
     OwnHours, NotACredit, AlreadyReversed.
     """
 
@@ -29,9 +29,9 @@ def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) ->
             raise NoSuchJournal
         must_be_hers_to_reverse(journal, by, context.store)
         chain = context.store.journals.chains([journal["attendance_id"]], session)
-        if before := next((one for one in chain if one.get("reverses") == key), None):
-            if is_repeat(before):
-                return before
+        if existing := next((other for other in chain if other.get("reverses") == key), None):
+            if is_repeat(existing):
+                return existing
             raise AlreadyReversed
         return reverse_in(session, journal, reason, context=context, at=context.clock())
 
@@ -41,24 +41,26 @@ def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) ->
 def reverse_in(
     session: ClientSession, journal: Journal, reason: str, *, context: Context, at: datetime
 ) -> Journal:
-    """Reverse a credit that stands, in the open transaction; returns the reversal."""
+    """Reverse an active credit in the open transaction and return the reversal."""
     claim = claim_from(journal)
     person = claim.volunteer_id
     near = standing(context.store.journals.near([claim], session))
-    hers = {one.attendance_id: one for one in near if one.volunteer_id == person}
-    # Of an attendance that was moved by days only its first credit may be near, long reversed.
-    hers[claim.attendance_id] = claim
+    own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
+    # If the attendance was moved by days, the query may find only its first, reversed credit.
+    own_claims[claim.attendance_id] = claim
     days = Days(context.store.rules.book(), context.zone)
-    taken: Changes = {person: {claim.attendance_id: None}}
-    found = allocate_all(taken, {person: hers}, days, store=context.store, session=session)
-    entry = Entry(person, found[person], {}, request_id.get(), reason)
+    removal: Changes = {person: {claim.attendance_id: None}}
+    allocations = allocate_all(
+        removal, {person: own_claims}, days, store=context.store, session=session
+    )
+    entry = Entry(person, allocations[person], {}, request_id.get(), reason)
     written = post_journals([entry], context=context, session=session, at=at)
-    own = journal_id(claim.attendance_id, entry_of(journal) + 1)
-    return next(one for one in written if one["_id"] == own)
+    reversal_id = journal_id(claim.attendance_id, entry_of(journal) + 1)
+    return next(other for other in written if other["_id"] == reversal_id)
 
 
 def must_be_hers_to_reverse(journal: Journal, by: Identity, store: Store) -> None:
-    """Raises OutOfScope, OwnHours, NotACredit."""
+    """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
     organisation = store.copies.organisation(journal["organisation_id"])
     by.must_reach("coordinator", (organisation or {"path": journal["organisation_path"]})["path"])
     if journal["volunteer_id"] == by.volunteer_id:

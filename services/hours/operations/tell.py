@@ -1,7 +1,7 @@
-"""What the bank tells the others, as events ready for an outbox.
+"""Build the hours service's ledger events for the outbox.
 
-Thousands are made in a second, so they are written down as their contracts ask for and not
-validated one by one; a test holds each kind against its contract.
+Thousands are built per second, so they are not validated individually; a test checks each kind
+against its contract.
 """
 
 from collections.abc import Mapping
@@ -19,7 +19,7 @@ from shared.ids import id_from, new_id
 
 
 def tell_credit(credit: Journal, zone: tzinfo, request_id: str) -> Event:
-    """``hours_credited``: an attendance counts for the first time."""
+    """Build ``hours_credited`` for an attendance's first credit."""
     data = _data(credit, minutes_of(credit), explain_in_all(credit, zone))
     return _event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
 
@@ -27,8 +27,7 @@ def tell_credit(credit: Journal, zone: tzinfo, request_id: str) -> Event:
 def tell_correction(
     journal: Journal, before: int, reason: str, zone: tzinfo, request_id: str
 ) -> Event:
-    """``hours_corrected``: ``journal`` is the credit that counts instead of ``before`` minutes, or
-    the reversal after which nothing does."""
+    """Build ``hours_corrected`` for a credit that replaces ``before`` minutes, or a reversal."""
     minutes = minutes_of(journal) if journal["kind"] == "credit" else 0
     data = _data(journal, minutes, explain_in_all(journal, zone))
     data |= {"minutes_before": before, "reason": reason}
@@ -36,14 +35,14 @@ def tell_correction(
 
 
 def tell_star(volunteer_id: str, star: int, minutes: int, at: datetime, request_id: str) -> Event:
-    """``star_reached``, which has the same id however often it is told."""
+    """Build ``star_reached``, with a deterministic id per volunteer and star."""
     event_id = id_from("star_reached", volunteer_id, str(star))
     data = {"volunteer_id": volunteer_id, "star": star, "minutes": minutes}
     return _event(StarReached, event_id, volunteer_id, at, data, request_id)
 
 
 def tell_receiver(journal: Mapping[str, Any], data: Mapping[str, Any]) -> Event:
-    """``minutes_received``: time currency came from another volunteer."""
+    """Build ``minutes_received`` for a transfer from another volunteer."""
     request_id, key = current_request.get(), journal["_id"]
     return _event(MinutesReceived, new_id(), key, journal["at"], data, request_id)
 
@@ -69,7 +68,7 @@ def _data(journal: Journal, minutes: int, explanation: Mapping[str, str]) -> dic
 
 @lru_cache(maxsize=16)
 def _time(at: datetime) -> str:
-    """All events of a batch have the same time."""
+    """Format the timestamp; cached because all events of a batch share it."""
     return instant(at)
 
 

@@ -1,1 +1,1 @@
-"""Use cases of certificates, one file each."""
+"""Use cases for issuing, verifying and revoking certificates."""

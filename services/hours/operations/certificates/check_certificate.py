@@ -1,4 +1,4 @@
-"""Whether a certificate stands: asked by anybody who has it in hand (order 67, article 16)."""
+"""Verify a certificate for anyone who has its number and code (order 67, article 16)."""
 
 import hmac
 from datetime import datetime
@@ -17,7 +17,7 @@ from services.hours.operations.certificates.count_attempt import count_attempt, 
 from services.hours.store import Store
 
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
-# What was not printed is not shown: no ids, no reasons, nothing of the holder's account.
+# Expose only what is printed: no ids, reasons or account details.
 _PRINTED = (
     "_id", "language", "from", "to", "issued_on", "person", "issuer", "services", "minutes",
     "back_minutes", "left_out", "key_id",
@@ -29,26 +29,26 @@ _PRINTED_OF_A_LINE = (
 
 
 def check_certificate(number: str, code: str, *, address: str, context: Context) -> dict[str, Any]:
-    """{state: "stands" | "superseded" | "revoked" | "unknown", since: the instant that ended it,
-    certificate: the facts its holder printed}.
+    """Return {state, since, certificate} with the certificate's printed fields.
 
-    A number without its code is as unknown as one that never was. Raises TooManyChecks.
+    ``state`` is "stands" (valid), "superseded", "revoked" or "unknown"; ``since`` is when it became
+    invalid. A wrong code looks the same as an unknown number. Raises TooManyChecks.
     """
     at = context.clock()
     count_attempt(CHECKS, address, store=context.store, at=at)
-    known = read_number(number)
-    found = context.store.certificates.issued.find(known) if known else None
-    if found is None or not _same(found["code"], read_code(code)):
+    parsed_number = read_number(number)
+    certificate = context.store.certificates.issued.find(parsed_number) if parsed_number else None
+    if certificate is None or not _same(certificate["code"], read_code(code)):
         count_wrong(CHECKS, address, store=context.store, at=at)
         return _UNKNOWN
-    state, since = standing(found, store=context.store)
-    return {"state": state, "since": since, "certificate": _printed(found)}
+    state, since = standing(certificate, store=context.store)
+    return {"state": state, "since": since, "certificate": _printed(certificate)}
 
 
 def standing(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
-    """Its state now, and since when it stands no more.
+    """Return the certificate's current state and when it became invalid, if it has.
 
-    The journals themselves are looked at, so that a reversal shows in the same moment.
+    Reads the journals directly, so a reversal takes effect immediately.
     """
     reversals = reversals_of(journals_under(certificate))
     reversed_at = store.certificates.credits.first_of(reversals)

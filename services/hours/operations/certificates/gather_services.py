@@ -1,4 +1,4 @@
-"""What of a person's services can be certified, and by whom."""
+"""Collect a volunteer's certifiable services, grouped by issuing organisation."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,67 +14,70 @@ from services.hours.store import Store
 
 
 class Gathered(NamedTuple):
-    """``left_out``: how many services are not among the lines, because somebody objects."""
+    """The service lines for one issuer; ``left_out`` counts those omitted due to objections."""
 
     lines: list[Line]
     left_out: int
 
 
 def gather_services(
-    asked: CertificateRequest, volunteer_id: str, *, context: Context
+    request: CertificateRequest, volunteer_id: str, *, context: Context
 ) -> dict[Issuer, Gathered]:
-    """What stands of the days and activities asked for, by who certifies it.
+    """Return the active credits that match the request as service lines, by issuer.
 
     Raises IssuerUnprepared, IssuerOnItsWay.
     """
-    days = Days(asked.first, asked.last)
+    days = Days(request.first, request.last)
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
-    wanted = [
-        one
-        for one in standing_credits(journals, days, context.zone)
-        if (asked.activity_ids is None or one["activity_id"] in asked.activity_ids)
-        and asked.organisation_id in (None, one["organisation_id"])
+    selected = [
+        credit
+        for credit in standing_credits(journals, days, context.zone)
+        if (request.activity_ids is None or credit["activity_id"] in request.activity_ids)
+        and request.organisation_id in (None, credit["organisation_id"])
     ]
-    notice = context.store.certificates.credits.in_notice(one["_id"] for one in wanted)
+    notice = context.store.certificates.credits.in_notice(credit["_id"] for credit in selected)
     return {
         issuer: _gathered(credits_, notice, context)
-        for issuer, credits_ in _by_issuer(wanted, volunteer_id, context.store).items()
+        for issuer, credits_ in _by_issuer(selected, volunteer_id, context.store).items()
     }
 
 
 def _by_issuer(
     credits_: Iterable[Journal], volunteer_id: str, store: Store
 ) -> Mapping[Issuer, list[Journal]]:
-    found: defaultdict[Issuer, list[Journal]] = defaultdict(list)
+    by_issuer: defaultdict[Issuer, list[Journal]] = defaultdict(list)
     issuers: dict[str, Issuer] = {}
-    for one in credits_:
-        recorder = one["organisation_id"]
+    for credit in credits_:
+        recorder = credit["organisation_id"]
         if recorder not in issuers:
-            certifies = issuer_of(recorder, volunteer_id, store=store)
-            issuers[recorder] = prepared(certifies, store=store)
-        found[issuers[recorder]].append(one)
-    return found
+            organisation = issuer_of(recorder, volunteer_id, store=store)
+            issuers[recorder] = prepared(organisation, store=store)
+        by_issuer[issuers[recorder]].append(credit)
+    return by_issuer
 
 
 def _gathered(credits_: Sequence[Journal], notice: Mapping[str, int], context: Context) -> Gathered:
-    """``notice``: of the credits in public notice, how many objections each has."""
+    """Build the lines without objections; ``notice`` maps credits on notice to objection counts."""
     lines = _lines(credits_, context)
     for line in lines:
         line["in_notice"] = any(key in notice for key in line["journals"])
-    sure = [one for one in lines if not any(notice.get(key) for key in one["journals"])]
-    return Gathered(sure, len(lines) - len(sure))
+    undisputed = [line for line in lines if not any(notice.get(key) for key in line["journals"])]
+    return Gathered(undisputed, len(lines) - len(undisputed))
 
 
 def _lines(credits_: Sequence[Journal], context: Context) -> list[Line]:
-    """The lines with what our copies add: place, person in charge and the unit's name."""
+    """Build the lines, adding the address, person in charge and organisation name from replicas."""
     names = context.store.certificates.names
-    activities = names.activities(one["activity_id"] for one in credits_)
-    people = names.people(one["person_in_charge_id"] for one in activities.values())
-    units = names.organisations(one["organisation_id"] for one in credits_)
+    activities = names.activities(credit["activity_id"] for credit in credits_)
+    people = names.people(activity["person_in_charge_id"] for activity in activities.values())
+    units = names.organisations(credit["organisation_id"] for credit in credits_)
     places = {
-        key: Place(one["address"], people.get(one["person_in_charge_id"], {}).get("name"))
-        for key, one in activities.items()
+        key: Place(activity["address"], people.get(activity["person_in_charge_id"], {}).get("name"))
+        for key, activity in activities.items()
     }
     return lines_of(
-        credits_, places, {key: one["name"] for key, one in units.items()}, context.zone
+        credits_,
+        places,
+        {key: organisation["name"] for key, organisation in units.items()},
+        context.zone,
     )

@@ -1,8 +1,9 @@
-"""Make the certificates of a volunteer's services: by herself, free of charge, whenever she likes.
+"""Issue a volunteer's self-service certificates.
 
-Order 67, articles 14 and 15: free, printable by the volunteer, with service time, content and
-recording unit. 民发〔2015〕149号: who records it certifies it. So there is one certificate for each
-organisation that recorded (or now certifies) any of the services asked for.
+Under order 67, articles 14 and 15, certificates are free, printable by the volunteer and
+state the time, content and recording organisation. Under 民发〔2015〕149号 that organisation
+certifies, so there is one certificate for each organisation that recorded, or now holds,
+any of the services.
 """
 
 from datetime import date
@@ -32,43 +33,43 @@ MOST_SERVICES = 2_000
 
 
 def issue_certificates(
-    wanted: CertificateRequest, *, by: Identity, context: Context
+    request: CertificateRequest, *, by: Identity, context: Context
 ) -> list[Certificate]:
-    """What is made is written at once or not at all; the same command gives the same ones.
+    """Issue all certificates atomically; retrying the command returns the same ones.
 
     Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared,
     IssuerOnItsWay, TooManyCertificates, NotActive.
     """
     command, at = command_id(), context.clock()
-    if before := context.store.certificates.issued.made_by(command, by.volunteer_id):
-        return before
+    if existing := context.store.certificates.issued.made_by(command, by.volunteer_id):
+        return existing
     today = at.astimezone(context.zone).date()
-    Days(wanted.first, wanted.last).must_be_certifiable(today)
+    Days(request.first, request.last).must_be_certifiable(today)
     count_attempt(MADE, by.volunteer_id, store=context.store, at=at)
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise IssuerOnItsWay
-    made = []
-    for issuer, found in gather_services(wanted, by.volunteer_id, context=context).items():
-        if len(found.lines) > MOST_SERVICES:
-            raise TooManyServices(field="from", found=len(found.lines), most=MOST_SERVICES)
-        if any(line["minutes"] for line in found.lines):
-            facts = draft(wanted, person, issuer, *found, issued_on=today, at=at)
-            made.append(_signed(facts, command, context.store))
-    if not made:
+    certificates = []
+    for issuer, services in gather_services(request, by.volunteer_id, context=context).items():
+        if len(services.lines) > MOST_SERVICES:
+            raise TooManyServices(field="from", found=len(services.lines), most=MOST_SERVICES)
+        if any(line["minutes"] for line in services.lines):
+            content = draft(request, person, issuer, *services, issued_on=today, at=at)
+            certificates.append(_signed(content, command, context.store))
+    if not certificates:
         raise NothingToCertify
-    return _keep(made, context.store)
+    return _keep(certificates, context.store)
 
 
-def _signed(facts: Certificate, command: str, store: Store) -> Certificate:
-    """The certificate with its number, its code, and the text its issuer signs."""
-    signer = store.keys.signer(facts["issuer_id"])
-    issued_on = date.fromisoformat(facts["issued_on"])
+def _signed(content: Certificate, command: str, store: Store) -> Certificate:
+    """Add the number, verification code and signed text to a draft certificate."""
+    signer = store.keys.signer(content["issuer_id"])
+    issued_on = date.fromisoformat(content["issued_on"])
     certificate = {
-        "_id": number_of(issued_on, f"{command}\x1f{facts['issuer_id']}"),
+        "_id": number_of(issued_on, f"{command}\x1f{content['issuer_id']}"),
         "code": letters(randbits(5 * CODE_LENGTH), CODE_LENGTH),
         "command": command,
-        **facts,
+        **content,
         "key_id": signer.key_id,
     }
     message = text.unsigned(certificate, signer.key_id)
@@ -76,18 +77,20 @@ def _signed(facts: Certificate, command: str, store: Store) -> Certificate:
     return certificate
 
 
-def _keep(made: list[Certificate], store: Store) -> list[Certificate]:
-    """All or none; where the same command was at work twice at once, what the first one kept."""
+def _keep(certificates: list[Certificate], store: Store) -> list[Certificate]:
+    """Store all or none. If a concurrent retry stored them first, return its certificates."""
 
     def write(session: ClientSession) -> None:
-        store.copies.must_be_active(made[0]["volunteer_id"], session)
-        store.certificates.issued.add(made, session)
+        store.copies.must_be_active(certificates[0]["volunteer_id"], session)
+        store.certificates.issued.add(certificates, session)
 
     try:
         store.transaction(write)
     except BulkWriteError:
-        before = store.certificates.issued.made_by(made[0]["command"], made[0]["volunteer_id"])
-        if not before:
+        existing = store.certificates.issued.made_by(
+            certificates[0]["command"], certificates[0]["volunteer_id"]
+        )
+        if not existing:
             raise
-        return before
-    return made
+        return existing
+    return certificates

@@ -1,4 +1,4 @@
-"""Who certifies what an organisation recorded (民发〔2015〕149号)."""
+"""Find the organisation and signatories that certify a service record (民发〔2015〕149号)."""
 
 from services.hours.domain.certificates.certificate import Issuer
 from services.hours.domain.certificates.refusals import IssuerOnItsWay, IssuerUnprepared
@@ -7,28 +7,27 @@ from shared.storage.mongo import Document
 
 
 def issuer_of(organisation_id: str, volunteer_id: str, *, store: Store) -> Document:
-    """The organisation that recorded it, or the one the volunteer took her record to, or their
-    successor; where that is closed, the nearest one above it that is not: a superior unit
-    certifies for a unit that was dissolved.
+    """Return the organisation that holds the record after any transfers and mergers.
 
-    Raises IssuerOnItsWay while our copy has not arrived.
+    If it has closed, its nearest active ancestor certifies instead. Raises IssuerOnItsWay if the
+    organisation has not been replicated yet.
     """
-    keeper = store.cases.keeper(volunteer_id, organisation_id)
-    recorder = store.copies.organisation(keeper)
+    custodian_id = store.cases.keeper(volunteer_id, organisation_id)
+    recorder = store.copies.organisation(custodian_id)
     if recorder is None:
         raise IssuerOnItsWay
-    above = upwards(recorder["path"])
-    known = store.certificates.names.organisations(above)
-    for one in above:
-        if one in known and known[one]["status"] == "active":
-            return known[one]
+    candidate_ids = upwards(recorder["path"])
+    organisations = store.certificates.names.organisations(candidate_ids)
+    for candidate_id in candidate_ids:
+        if candidate_id in organisations and organisations[candidate_id]["status"] == "active":
+            return organisations[candidate_id]
     return recorder
 
 
 def prepared(organisation: Document, *, store: Store) -> Issuer:
-    """The issuer with those who sign for it: as it has said, else as the next one above has.
+    """Return the issuer with its own signatories, or else those of its nearest ancestor.
 
-    Raises IssuerUnprepared when nobody has.
+    Raises IssuerUnprepared if none are set.
     """
     profile = store.certificates.issuers.nearest(upwards(organisation["path"]))
     if profile is None:
@@ -44,5 +43,5 @@ def prepared(organisation: Document, *, store: Store) -> Issuer:
 
 
 def upwards(path: str) -> list[str]:
-    """The ids of an organisation and of those above it, the nearest first: "/a/b/" is b, a."""
+    """Return the ids in a path, nearest first: "/a/b/" gives b, a."""
     return path.strip("/").split("/")[::-1]

@@ -1,4 +1,4 @@
-"""Say who signs for an organisation: the persons responsible and handling, and a contact."""
+"""Set the signatories and contact details printed on an organisation's certificates."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -12,7 +12,7 @@ from shared.storage.repeats import is_repeat, marked
 def name_issuer(
     organisation_id: str, profile: Mapping[str, Any], *, by: Identity, context: Context
 ) -> dict[str, Any]:
-    """Replace {name, responsible, handler, contact}; the units below without their own use it too.
+    """Replace {name, responsible, handler, contact}; descendants without their own inherit it.
 
     Raises NoSuchOrganisation, OutOfScope.
     """
@@ -20,9 +20,9 @@ def name_issuer(
     if organisation is None:
         raise NoSuchOrganisation
     by.must_reach("coordinator", organisation["path"])
-    before = context.store.certificates.issuers.nearest([organisation_id])
-    if before and is_repeat(before):
-        return before
+    existing = context.store.certificates.issuers.nearest([organisation_id])
+    if existing and is_repeat(existing):
+        return existing
     row = {
         "_id": organisation_id,
         **profile,

@@ -1,4 +1,4 @@
-"""Let its holder have a certificate on paper, as often as she likes, as long as it stands."""
+"""Authorise the download of a valid certificate as a PDF."""
 
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import Certificate
@@ -11,15 +11,15 @@ from shared.auth import Identity
 
 
 def prepare_paper(number: str, *, by: Identity, context: Context) -> tuple[Certificate, Signer]:
-    """The certificate to be drawn and the key its issuer signs with now. Nobody else's: she alone
-    decides who sees it (order 67, article 17).
+    """Return the certificate to render and its issuer's current signing key.
 
-    Raises NoSuchCertificate, CertificateStandsNoMore, TooManyCertificates.
+    Only the holder may download it (order 67, article 17). Raises NoSuchCertificate,
+    CertificateStandsNoMore, TooManyCertificates.
     """
-    found = context.store.certificates.issued.find(number)
-    if found is None or found["volunteer_id"] != by.volunteer_id:
+    certificate = context.store.certificates.issued.find(number)
+    if certificate is None or certificate["volunteer_id"] != by.volunteer_id:
         raise NoSuchCertificate
     count_attempt(MADE, by.volunteer_id, store=context.store, at=context.clock())
-    if standing(found, store=context.store)[0] != "stands":
+    if standing(certificate, store=context.store)[0] != "stands":
         raise CertificateStandsNoMore
-    return found, context.store.keys.signer(found["issuer_id"])
+    return certificate, context.store.keys.signer(certificate["issuer_id"])

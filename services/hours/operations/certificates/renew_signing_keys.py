@@ -1,12 +1,11 @@
-"""Seal every signing key, and the keys of proofs, with the newest master key."""
+"""Re-encrypt signing keys and proof-file keys with the newest master key."""
 
 from services.hours.store import Store
 
 
 def renew_signing_keys(*, store: Store) -> int:
-    """Returns how many were sealed anew; 0 means that older master keys may be taken away.
+    """Return the number of keys re-encrypted; 0 means older master keys can be removed.
 
-    A crash or a second run does no harm. Raises MasterKeyMissing when a key is gone that is
-    still needed.
+    Safe to rerun. Raises MasterKeyMissing if a required master key is not configured.
     """
     return store.keys.reseal() + store.proofs.renew_keys()

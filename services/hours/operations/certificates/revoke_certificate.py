@@ -1,4 +1,4 @@
-"""Take back a certificate that should not have been made, with a reason its holder reads."""
+"""Revoke a wrongly issued certificate and notify its holder of the reason."""
 
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import Certificate
@@ -11,9 +11,10 @@ from shared.storage.repeats import is_repeat
 
 
 def revoke_certificate(number: str, reason: str, *, by: Identity, context: Context) -> Certificate:
-    """By a coordinator of the issuer, never her own. The hours stay: only the paper does not stand.
+    """Revoke the certificate without changing the hours.
 
-    Raises NoSuchCertificate, OutOfScope, OwnHours, AlreadyRevoked.
+    The caller must be a coordinator of the issuer and not the holder. Raises NoSuchCertificate,
+    OutOfScope, OwnHours, AlreadyRevoked.
     """
     certificate = context.store.certificates.issued.find(number)
     if certificate is None:
@@ -28,7 +29,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
         return certificate
     at = context.clock()
     revoked = {"at": at, "by": by.volunteer_id, "reason": reason}
-    fact = tell_holder(CertificateRevoked, certificate, reason, at=at)
-    if not context.store.certificates.issued.revoke(number, revoked, fact):
+    event = tell_holder(CertificateRevoked, certificate, reason, at=at)
+    if not context.store.certificates.issued.revoke(number, revoked, event):
         raise AlreadyRevoked
     return {**certificate, "revoked": revoked}

@@ -1,7 +1,7 @@
-"""A credit under a certificate was reversed: it stands no more, and its holder is told.
+"""Mark certificates as superseded when one of their credits is reversed, and notify the holder.
 
-The check page needs none of this, it looks at the journals themselves. This follows the bank's own
-``hours_corrected``, so that crediting costs nothing more.
+This consumes the service's own ``hours_corrected`` events, so it adds no cost to crediting.
+Verification does not depend on it, because that reads the journals directly.
 """
 
 from collections import defaultdict
@@ -17,7 +17,7 @@ from shared.contracts.hours import CertificateSuperseded
 
 
 def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
-    """Idempotent: a certificate is superseded once, at the first reversal heard of."""
+    """Supersede each affected certificate once, at the first reversal received. Idempotent."""
     corrections: defaultdict[str, list[tuple[int, Event]]] = defaultdict(list)
     for event in events:
         attendance, _, entry = event["data"]["journal_id"].rpartition("-")
@@ -28,15 +28,17 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
             request_id.set(first["requestid"])
             since = datetime.fromisoformat(first["time"])
             reason = first["data"]["reason"]
-            fact = tell_holder(CertificateSuperseded, certificate, reason, at=since)
-            store.certificates.issued.supersede(certificate["_id"], since, fact)
+            outbox_event = tell_holder(CertificateSuperseded, certificate, reason, at=since)
+            store.certificates.issued.supersede(certificate["_id"], since, outbox_event)
 
 
 def _after(
     certificate: Certificate, corrections: Mapping[str, Sequence[tuple[int, Event]]]
 ) -> list[Event]:
-    """The corrections that came after a credit of this certificate in its chain. One that it was
-    made from already is no news: it may be heard of late."""
+    """Return the corrections that follow one of the certificate's credits in its chain.
+
+    Events can arrive late, so corrections that the certificate already reflects are ignored.
+    """
     return [
         event
         for key in journals_under(certificate)

@@ -1,4 +1,4 @@
-"""What the holder of a certificate is told of it."""
+"""Build the event that notifies a holder that their certificate is no longer valid."""
 
 from datetime import datetime
 
@@ -10,7 +10,7 @@ from shared.storage.outbox import Fact, fact
 def tell_holder(
     contract: type[Contract], certificate: Certificate, reason: str, *, at: datetime
 ) -> Fact:
-    """The fact that a certificate was superseded or revoked, and why."""
+    """Return the outbox event for a superseded or revoked certificate, with the reason."""
     data = {
         "certificate_number": certificate["_id"],
         "volunteer_id": certificate["volunteer_id"],

@@ -1,1 +1,1 @@
-"""Looking for what is suspicious, and settling what was found."""
+"""Use cases for running anomaly scans."""

@@ -1,4 +1,4 @@
-"""Ask for a look now: the worker does it within a minute."""
+"""Request an anomaly scan, which the worker runs within a minute."""
 
 from datetime import datetime
 
@@ -7,11 +7,11 @@ from shared.storage.repeats import is_repeat
 
 
 def ask_for_look(*, context: Context) -> datetime:
-    """When it was asked for; several who ask at once get one look."""
-    before = context.store.findings.look()
-    if is_repeat(before):
-        asked: datetime = before["asked_at"]
-        return asked
+    """Record the request and return its time. Concurrent requests share one scan."""
+    scan_state = context.store.findings.look()
+    if is_repeat(scan_state):
+        requested_at: datetime = scan_state["asked_at"]
+        return requested_at
     now = context.clock()
     context.store.findings.ask(now)
     return now

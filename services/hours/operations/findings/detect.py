@@ -1,4 +1,4 @@
-"""Look for what is suspicious, and list it for coordinators: each thing once."""
+"""Scan recent credits for anomalies and store each as a finding for coordinators to review."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -13,18 +13,18 @@ from shared.ids import id_from
 from shared.storage.mongo import Document
 
 GROWN = 2
-"""What was settled comes up again when there is so many times the evidence."""
+"""A resolved finding is raised again when its evidence grows by this factor."""
 
 
 def detect(*, context: Context, limits: Limits) -> int:
-    """Look once each local day, and when somebody asked; how many new findings there are.
+    """Scan once per local day and on request; return the number of new findings.
 
-    Cut off, or done twice at once, it finds the same things under the same ids.
+    Finding ids are deterministic, so interrupted or concurrent scans create no duplicates.
     """
     now, last = context.clock(), context.store.findings.look()
     day = local_day(now, context.zone).isoformat()
-    asked, done = last.get("asked_at"), last.get("at")
-    if last.get("day") == day and not (asked and done and asked >= done):
+    requested_at, scanned_at = last.get("asked_at"), last.get("at")
+    if last.get("day") == day and not (requested_at and scanned_at and requested_at >= scanned_at):
         return 0
     since = now - timedelta(days=limits.days)
     lines = context.store.presences.since(since, context.store.traces.since(since))
@@ -32,45 +32,45 @@ def detect(*, context: Context, limits: Limits) -> int:
         context.store.presences.attended(lines),
         context.store.presences.objected(lines),
     )
-    found = suspicions(lines, limits, context.zone, attended=attended, objected=objected)
-    new = _keep(found, now, context.store)
+    anomalies = suspicions(lines, limits, context.zone, attended=attended, objected=objected)
+    new = _keep(anomalies, now, context.store)
     context.store.findings.looked(day, now)
     return new
 
 
-def _keep(found: Iterable[Suspicion], now: datetime, store: Store) -> int:
-    bases = {id_from("finding", one.kind, *one.about): one for one in found}
-    known = store.findings.last(bases) if bases else {}
+def _keep(anomalies: Iterable[Suspicion], now: datetime, store: Store) -> int:
+    bases = {id_from("finding", anomaly.kind, *anomaly.about): anomaly for anomaly in anomalies}
+    latest = store.findings.last(bases) if bases else {}
     new: list[Document] = []
     grown: list[Document] = []
-    for base, one in bases.items():
-        before = known.get(base)
-        if before is None:
-            new.append(_finding(base, base, one, now))
-        elif before["status"] == "open":
-            if one.size > before["size"]:
-                grown.append(_finding(before["_id"], base, one, now))
-        elif one.size >= GROWN * before["size"]:
-            again = _finding(id_from(base, before["_id"]), base, one, now)
-            new.append({**again, "again_after": before["_id"]})
+    for base, anomaly in bases.items():
+        previous = latest.get(base)
+        if previous is None:
+            new.append(_finding(base, base, anomaly, now))
+        elif previous["status"] == "open":
+            if anomaly.size > previous["size"]:
+                grown.append(_finding(previous["_id"], base, anomaly, now))
+        elif anomaly.size >= GROWN * previous["size"]:
+            reopened = _finding(id_from(base, previous["_id"]), base, anomaly, now)
+            new.append({**reopened, "again_after": previous["_id"]})
     store.findings.keep(new, grown)
     return len(new)
 
 
-def _finding(key: str, base: str, one: Suspicion, now: datetime) -> Document:
+def _finding(key: str, base: str, anomaly: Suspicion, now: datetime) -> Document:
     return {
         "_id": key,
         "base": base,
         "again_after": None,
-        "kind": one.kind,
-        "facts": one.facts,
-        "organisation_id": one.organisation_path.strip("/").rpartition("/")[2] or None,
-        "organisation_path": one.organisation_path,
-        "people": list(one.people),
-        "recorders": list(one.recorders),
-        "evidence": list(one.evidence),
-        "size": one.size,
-        "latest": one.latest,
+        "kind": anomaly.kind,
+        "facts": anomaly.facts,
+        "organisation_id": anomaly.organisation_path.strip("/").rpartition("/")[2] or None,
+        "organisation_path": anomaly.organisation_path,
+        "people": list(anomaly.people),
+        "recorders": list(anomaly.recorders),
+        "evidence": list(anomaly.evidence),
+        "size": anomaly.size,
+        "latest": anomaly.latest,
         "found_at": now,
         "status": "open",
         "decision": None,

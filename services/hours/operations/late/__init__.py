@@ -1,1 +1,1 @@
-"""Back-entries and requests for correction: filed, proven, decided by others."""
+"""Use cases for submitting and reviewing back-entries and correction requests."""

@@ -1,4 +1,4 @@
-"""Approve a back-entry: a second person looks at its proof, and its minutes count."""
+"""Approve a back-entry, as a second person who has reviewed its proof, and credit its minutes."""
 
 from datetime import datetime
 
@@ -23,10 +23,10 @@ from shared.storage.repeats import is_repeat, marking
 def approve_back_entry(
     key: str, proof_sha256: str | None = None, *, by: Identity, context: Context
 ) -> Document:
-    """The approved back-entry. State, journals and events are one transaction.
+    """Approve and return the back-entry, writing status, journals and events in one transaction.
 
-    ``proof_sha256``: of the file the approver has seen. Raises NoSuchBackEntry, OutOfScope,
-    OwnHours, NeedsSecondPerson, Settled, BackEntryOff, ProofMissing, Changed.
+    ``proof_sha256`` is the hash of the file the approver reviewed. Raises NoSuchBackEntry,
+    OutOfScope, OwnHours, NeedsSecondPerson, Settled, BackEntryOff, ProofMissing, Changed.
     """
     entries = context.store.back_entries
 
@@ -41,8 +41,8 @@ def approve_back_entry(
         decision = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": at}
         approved = {"status": "approved", "decision": decision}
         writes: Document = {"$set": approved}
-        if mark := marking():
-            writes["$push"] = mark
+        if command_update := marking():
+            writes["$push"] = command_update
         saved = entries.save(key, writes, session)
         credit_back_entry(saved, context=context, session=session, at=at)
         return saved
@@ -64,16 +64,20 @@ def _must_be_ready(entry: Document, proof_sha256: str | None, context: Context) 
 def credit_back_entry(
     entry: Document, *, context: Context, session: ClientSession, at: datetime, place: int = 0
 ) -> None:
-    """Credit an approved back-entry in the open transaction, as any attendance is: what it shares
-    with others counts once. ``place``: the first free one in its chain. Raises NotTakenPlace."""
+    """Credit an approved back-entry in the open transaction; overlapping time counts once.
+
+    ``place`` is the next sequence number in its journal chain. Raises NotTakenPlace.
+    """
     if context.store.copies.lock_void_reason(entry["activity_id"], session) is not None:
         raise NotTakenPlace
     days = Days(context.store.rules.book(), context.zone)
     claim = claim_of_back_entry(entry, days.source, context.zone)
     person = claim.volunteer_id
     near = standing(context.store.journals.near([claim], session))
-    hers = {one.attendance_id: one for one in near if one.volunteer_id == person}
+    own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
     new: Changes = {person: {claim.attendance_id: claim}}
-    found = allocate_all(new, {person: hers}, days, store=context.store, session=session)
-    posted = [Entry(person, found[person], {claim.attendance_id: place}, request_id.get())]
+    allocations = allocate_all(
+        new, {person: own_claims}, days, store=context.store, session=session
+    )
+    posted = [Entry(person, allocations[person], {claim.attendance_id: place}, request_id.get())]
     post_journals(posted, context=context, session=session, at=at)

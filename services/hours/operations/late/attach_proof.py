@@ -1,4 +1,4 @@
-"""Attach a proof to what somebody filed: she who filed it, until it is decided."""
+"""Let the submitter attach a proof file to a pending back-entry or correction request."""
 
 import hashlib
 
@@ -20,7 +20,7 @@ _LONGEST_SIDE = 3000  # an A4 sheet at about 250 dpi
 def prepare_proof(upload: Upload) -> Upload:
     """Validate a proof, converting to JPEG a photo that is oversized or not shown by all browsers.
 
-    Other files stay byte for byte. Raises the errors of ``small_photo`` and ``kind_of``.
+    Other files are unchanged. Raises an error for files that are too large or of the wrong type.
     """
     kind = pictures.format_of(upload.data)
     if kind in ("HEIC", "WebP") or (kind and len(upload.data) > LARGEST):
@@ -33,12 +33,11 @@ def prepare_proof(upload: Upload) -> Upload:
 def attach_proof(
     key: str, upload: Upload, *, by: Identity, among: Filed, context: Context
 ) -> Document:
-    """The record with its proof; another file takes the place of the first, the same one changes
-    nothing.
+    """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
-    The file is stored first and named afterwards, in one transaction with the step: what is never
-    named goes (clear_proofs). Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled,
-    ProofKindWrong, ProofTooLarge.
+    The file is stored first and then linked in a transaction; ``clear_proofs`` deletes unlinked
+    files. Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled, ProofKindWrong,
+    ProofTooLarge.
     """
     record = _hers(key, by, among)
     upload = prepare_proof(upload)
@@ -47,21 +46,21 @@ def attach_proof(
         return record
     must_be_open(record, "filed", "checked")
     at = context.clock()
-    facts = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
-    file_id = context.store.proofs.keep(upload.data, {**facts, "proves": key}, at)
+    metadata = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
+    file_id = context.store.proofs.keep(upload.data, {**metadata, "proves": key}, at)
 
-    def name(session: ClientSession) -> Document:
+    def link_file(session: ClientSession) -> Document:
         record = _hers(key, by, among, session)
         must_be_open(record, "filed", "checked")
-        before: ObjectId | None = (record["proof"] or {}).get("file_id")
-        context.store.proofs.name(file_id, before, at, session)
-        proof: Document = {"$set": {"proof": {"file_id": file_id, **facts}}}
-        if mark := marking():
-            proof["$push"] = mark
+        old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
+        context.store.proofs.name(file_id, old_file_id, at, session)
+        proof: Document = {"$set": {"proof": {"file_id": file_id, **metadata}}}
+        if command_update := marking():
+            proof["$push"] = command_update
         return among.save(key, proof, session)
 
     try:
-        return context.store.transaction(name)
+        return context.store.transaction(link_file)
     except Exception:
         context.store.proofs.discard(file_id)
         raise

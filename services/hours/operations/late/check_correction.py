@@ -1,4 +1,4 @@
-"""Check a request for correction: the organiser says what she found (order 67, article 13)."""
+"""Record the organiser's check of a correction request (order 67, article 13)."""
 
 from pymongo.client_session import ClientSession
 
@@ -13,7 +13,7 @@ from shared.storage.repeats import is_repeat, marking
 
 
 def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
-    """The checked request; somebody else decides it.
+    """Mark the request as checked and return it; a different person then decides it.
 
     Raises NoSuchCorrection, OutOfScope, OwnHours, Settled.
     """

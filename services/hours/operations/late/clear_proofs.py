@@ -1,4 +1,4 @@
-"""Clear away files that nothing names: their process died, or another file took their place."""
+"""Delete orphaned proof files, left by an interrupted upload or replaced by another file."""
 
 from datetime import timedelta
 
@@ -9,7 +9,7 @@ _A_ROUND = 200
 
 
 def clear_proofs(*, context: Context) -> int:
-    """One round; returns how many files were looked at."""
+    """Process one batch and return the number of files examined."""
     pending = context.store.proofs.pending_since(context.clock() - _PENDS, _A_ROUND)
     for file_id in pending:
         context.store.proofs.discard(file_id)

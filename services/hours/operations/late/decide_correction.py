@@ -1,8 +1,7 @@
-"""Decide a request for correction that was checked: accepted, it becomes what it asks for.
+"""Approve or reject a checked correction request.
 
-Where an attendance stands, activities corrects it and the credit follows by itself. Where nothing
-stands, it becomes a back-entry of these two persons; where a back-entry stands, another one takes
-its place.
+On approval, a checked-in attendance is corrected by the activities service, which triggers a new
+credit. A missing attendance becomes a back-entry, and an existing back-entry is replaced.
 """
 
 from datetime import datetime
@@ -27,7 +26,7 @@ from shared.storage.repeats import is_repeat, marking
 
 
 class Means(NamedTuple):
-    """What a decision works with, in one transaction."""
+    """The context, time and database session of one decision."""
 
     context: Context
     at: datetime
@@ -35,10 +34,10 @@ class Means(NamedTuple):
 
 
 def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Document:
-    """The decided request, in one transaction with all that follows from it here.
+    """Record the decision and its effects in one transaction, and return the request.
 
     Raises NoSuchCorrection, OutOfScope, OwnHours, NeedsSecondPerson, NotCheckedYet, Settled,
-    NothingToCorrect, SomethingStands, BackEntryWaits and what domain/late/presence.py raises.
+    NothingToCorrect, SomethingStands, BackEntryWaits and the errors of domain/late/presence.py.
     """
 
     def write(session: ClientSession) -> Document:
@@ -50,60 +49,60 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
         if request["status"] == "filed":
             raise NotCheckedYet
         must_be_open(request, "checked")
-        means = Means(context, context.clock(), session)
-        return _decide(request, verdict, by, means)
+        transaction = Means(context, context.clock(), session)
+        return _decide(request, verdict, by, transaction)
 
     return context.store.transaction(write)
 
 
-def _decide(request: Document, verdict: Verdict, by: Identity, means: Means) -> Document:
-    at, key, said = means.at, request["_id"], "accepted" if verdict.accepted else "declined"
+def _decide(request: Document, verdict: Verdict, by: Identity, transaction: Means) -> Document:
+    at, key, status = transaction.at, request["_id"], "accepted" if verdict.accepted else "declined"
     decision = {"by": by.volunteer_id, "number": by.number, "reason": verdict.reason, "at": at}
-    decided: Document = {"status": said, "decision": decision}
+    decided: Document = {"status": status, "decision": decision}
     events = []
     if verdict.accepted:
         decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
         decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
         request = {**request, **decided}
-        if entry := _carry_out(request, means):
+        if entry := _carry_out(request, transaction):
             decided["back_entry_id"] = entry["_id"]
         else:
-            who = {"decided_by": by.volunteer_id, "reason": verdict.reason}
-            data = told(request, request["volunteer_id"]) | who
+            decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
+            data = told(request, request["volunteer_id"]) | decision_fields
             data["attendance_id"] = request["attendance_id"]
             events.append(fact(CorrectionAccepted, key, data, at=at))
-    data = told(request, request["volunteer_id"]) | {"verdict": said, "reason": verdict.reason}
+    data = told(request, request["volunteer_id"]) | {"verdict": status, "reason": verdict.reason}
     events.append(fact(CorrectionDecided, key, data, at=at))
     writes = {
         "$set": decided,
         "$unset": {"standing": ""},
         "$push": {FIELD: {"$each": events}, **marking()},
     }
-    return means.context.store.corrections.save(key, writes, means.session)
+    return transaction.context.store.corrections.save(key, writes, transaction.session)
 
 
-def _carry_out(request: Document, means: Means) -> Document | None:
-    """The back-entry it becomes; None: an attendance stands, which activities corrects."""
-    context, session = means.context, means.session
+def _carry_out(request: Document, transaction: Means) -> Document | None:
+    """Create and return the back-entry, or None if the activities service makes the correction."""
+    context, session = transaction.context, transaction.session
     if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
     key = request["attendance_id"]
     last = last_of(key, context.store, session) if key else None
-    stands = last is not None and last["kind"] == "credit"
-    stood = (last["check_in_at"], last["check_out_at"]) if last and stands else ()
+    is_credited = last is not None and last["kind"] == "credit"
+    old_times = (last["check_in_at"], last["check_out_at"]) if last and is_credited else ()
     rules = rules_of(request, context)
-    must_lie_within(request, rules, now=means.at, zone=context.zone, stood=stood)
-    if last and stands:
+    must_lie_within(request, rules, now=transaction.at, zone=context.zone, stood=old_times)
+    if last and is_credited:
         must_differ(request, last)
         if "evidence" not in last:
             return None
-        why = request["decision"]["reason"]
+        reason = request["decision"]["reason"]
         reverse_in(
             session,
             last,
-            why,
+            reason,
             context=context,
-            at=means.at,
+            at=transaction.at,
         )
     must_not_be_longer(request)
     if last is None:
@@ -111,6 +110,6 @@ def _carry_out(request: Document, means: Means) -> Document | None:
     return enter_correction(
         request,
         context=context,
-        at=means.at,
+        at=transaction.at,
         session=session,
     )

@@ -1,4 +1,4 @@
-"""Decline a back-entry, with a reason; nothing of it ever counted."""
+"""Reject a pending back-entry with a reason."""
 
 from datetime import datetime
 
@@ -15,7 +15,7 @@ from shared.storage.repeats import is_repeat, marking
 
 
 def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
-    """The declined back-entry; the same presence may be filed again. Who filed it is told why.
+    """Reject and return the back-entry and notify the submitter, who may submit it again.
 
     Raises NoSuchBackEntry, OutOfScope, OwnHours, NeedsSecondPerson, Settled.
     """

@@ -1,5 +1,8 @@
-"""Make an accepted request a back-entry: who checked it stands for the filer, who decided it for
-the approver, and its proof is the request's file, or what the checker found and wrote down."""
+"""Convert an accepted correction request into an approved back-entry.
+
+The checker becomes the submitter and the decider the approver. The proof is the request's file, or
+else the checker's written statement.
+"""
 
 import hashlib
 from datetime import datetime
@@ -25,11 +28,11 @@ _ALIKE = (
 def enter_correction(
     request: Document, *, context: Context, at: datetime, session: ClientSession
 ) -> Document:
-    """The back-entry, approved and credited in the open transaction. Raises BackEntryWaits."""
+    """Create, credit and return the back-entry in the open transaction. Raises BackEntryWaits."""
     check = request["check"]
     times = (request["check_in_at"], request["check_out_at"])
-    standing = Presence(request["shift_id"], request["volunteer_id"], *times).key
-    if make_room(standing, store=context.store, session=session):
+    unique_key = Presence(request["shift_id"], request["volunteer_id"], *times).key
+    if make_room(unique_key, store=context.store, session=session):
         raise BackEntryWaits
     entry = {
         "_id": id_from("correction", request["_id"]),
@@ -39,7 +42,7 @@ def enter_correction(
         "filed_number": check["number"],
         "filed_at": check["at"],
         "status": "approved",
-        "standing": standing,
+        "standing": unique_key,
         "proof": request["proof"] or _statement(check["finding"], check["at"]),
         "correction_id": request["_id"],
     }
@@ -49,6 +52,6 @@ def enter_correction(
 
 
 def _statement(text: str, at: datetime) -> Document:
-    written = text.encode()
-    sha256 = hashlib.sha256(written).hexdigest()
-    return {"text": text, "kind": STATEMENT, "sha256": sha256, "bytes": len(written), "at": at}
+    encoded = text.encode()
+    sha256 = hashlib.sha256(encoded).hexdigest()
+    return {"text": text, "kind": STATEMENT, "sha256": sha256, "bytes": len(encoded), "at": at}

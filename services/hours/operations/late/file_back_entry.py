@@ -1,4 +1,4 @@
-"""File a back-entry: hours of somebody who was there and could not check in."""
+"""Submit a back-entry for a volunteer who attended but could not check in."""
 
 from pymongo.client_session import ClientSession
 
@@ -23,18 +23,18 @@ from shared.storage.repeats import marked
 
 
 def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: Context) -> Document:
-    """Return the back-entry; the same presence filed again meets the one that stands.
+    """Create and return the back-entry, or return the existing one for the same attendance.
 
-    Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer, BackEntryOff and what
-    domain/late/presence.py raises.
+    Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer, BackEntryOff and the errors of
+    domain/late/presence.py.
     """
     activity = _in_scope(presence, by, context.store)
 
-    def look(session: ClientSession) -> Document | None:
+    def find_existing(session: ClientSession) -> Document | None:
         return make_room(presence.key, store=context.store, session=session)
 
-    if before := context.store.transaction(look):
-        return before
+    if existing := context.store.transaction(find_existing):
+        return existing
     record, now = about(activity, presence), context.clock()
     rules = rules_of(record, context)
     if not rules.back_entry_allowed:
@@ -42,14 +42,14 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     must_be_past_service(activity, presence.shift_id, now)
     must_lie_within(record, rules, now=now, zone=context.zone)
     must_not_be_longer(record)
-    who = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
+    submitter = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
     state = {"status": "filed", "standing": presence.key, "proof": None, "decision": None}
-    row = {"_id": command_id(), **record, "reason": reason, **who, **state, **marked()}
+    row = {"_id": command_id(), **record, "reason": reason, **submitter, **state, **marked()}
     return context.store.back_entries.add(row)
 
 
 def _in_scope(presence: Presence, by: Identity, store: Store) -> Document:
-    """The activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
+    """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
     activity = store.copies.activity_of(presence.shift_id)
     if activity is None:
         raise NoSuchShift(field="shift_id")
@@ -62,6 +62,6 @@ def _in_scope(presence: Presence, by: Identity, store: Store) -> Document:
 
 
 def rules_of(record: Document, context: Context) -> Rules:
-    """The rules of its organisation on the local day its shift began."""
+    """Return the rules of the record's organisation on the local date its shift began."""
     day = local(minute_of(record["shift_start"]), context.zone)[0]
     return context.store.rules.book().rules_for(record["organisation_path"], day)

@@ -1,4 +1,4 @@
-"""Ask for a correction of one's own hours: of a line, or of a shift where nothing stands."""
+"""Submit a volunteer's request to correct a wrong or missing entry in their own hours."""
 
 from datetime import datetime
 
@@ -27,25 +27,24 @@ from shared.storage.outbox import FIELD, Fact, fact
 from shared.storage.repeats import marked
 
 
-def file_correction(asked: Asked, *, by: Identity, context: Context) -> Document:
-    """Return the request; the same one again meets the first. She and the person in charge of the
-    activity are told.
+def file_correction(correction: Asked, *, by: Identity, context: Context) -> Document:
+    """Create the request and notify the volunteer and the activity's person in charge.
 
-    Raises NoSuchJournal, NoSuchShift, SomethingStands, NothingToCorrect, CorrectionWaits and what
-    domain/late/presence.py raises.
+    A duplicate returns the first request. Raises NoSuchJournal, NoSuchShift, SomethingStands,
+    NothingToCorrect, CorrectionWaits and the errors of domain/late/presence.py.
     """
     now = context.clock()
 
-    def look(session: ClientSession) -> Document:
-        if asked.journal_id:
-            return _of_line(asked, by, context, now, session)
-        return _of_shift(asked, by, context, now, session)
+    def build_record(session: ClientSession) -> Document:
+        if correction.journal_id:
+            return _of_line(correction, by, context, now, session)
+        return _of_shift(correction, by, context, now, session)
 
-    record = context.store.transaction(look)
+    record = context.store.transaction(build_record)
     request = {
         "_id": command_id(),
         **record,
-        "text": asked.text,
+        "text": correction.text,
         "filed_by": by.volunteer_id,
         "filed_number": by.number,
         "filed_at": now,
@@ -55,63 +54,63 @@ def file_correction(asked: Asked, *, by: Identity, context: Context) -> Document
         "decision": None,
         **marked(),
     }
-    kept = context.store.corrections.add({**request, FIELD: _tell(request, context.store, now)})
-    if any(kept[name] != record[name] for name in ("check_in_at", "check_out_at")):
+    saved = context.store.corrections.add({**request, FIELD: _tell(request, context.store, now)})
+    if any(saved[name] != record[name] for name in ("check_in_at", "check_out_at")):
         raise CorrectionWaits
-    return kept
+    return saved
 
 
 def last_of(attendance_id: str, store: Store, session: ClientSession) -> Journal:
-    """The last journal of an attendance that has some."""
+    """Return the last journal of an attendance, which must have at least one."""
     return max(store.journals.chains([attendance_id], session), key=entry_of)
 
 
 def must_be_empty(record: Document, store: Store, session: ClientSession) -> None:
-    """Raises SomethingStands when a credit of hers stands at the shift."""
+    """Raise SomethingStands if the volunteer has an active credit for the shift."""
     if standing(store.journals.at_shift(record, session)):
         raise SomethingStands
 
 
 def _of_line(
-    asked: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
+    correction: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
 ) -> Document:
-    journal = context.store.journals.find(asked.journal_id or "", session)
+    journal = context.store.journals.find(correction.journal_id or "", session)
     if journal is None or journal["volunteer_id"] != by.volunteer_id:
         raise NoSuchJournal(field="journal_id")
     last = last_of(journal["attendance_id"], context.store, session)
-    record = about_line(last, asked.check_in_at, asked.check_out_at)
+    record = about_line(last, correction.check_in_at, correction.check_out_at)
     must_be_recent(record, now)
-    stood = (last["check_in_at"], last["check_out_at"])
-    must_lie_within(record, rules_of(record, context), now=now, zone=context.zone, stood=stood)
+    old_times = (last["check_in_at"], last["check_out_at"])
+    must_lie_within(record, rules_of(record, context), now=now, zone=context.zone, stood=old_times)
     must_differ(record, last)
     attendance_id = last["attendance_id"]
-    names = {"journal_id": asked.journal_id, "attendance_id": attendance_id}
-    return {**record, **names, "standing": f"line:{attendance_id}"}
+    ids = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
+    return {**record, **ids, "standing": f"line:{attendance_id}"}
 
 
 def _of_shift(
-    asked: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
+    correction: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
 ) -> Document:
-    activity = context.store.copies.activity_of(asked.shift_id or "")
+    activity = context.store.copies.activity_of(correction.shift_id or "")
     if activity is None:
         raise NoSuchShift(field="shift_id")
     presence = Presence(
-        asked.shift_id or "", by.volunteer_id, asked.check_in_at, asked.check_out_at
+        correction.shift_id or "", by.volunteer_id, correction.check_in_at, correction.check_out_at
     )
     record = about(activity, presence)
     must_be_past_service(activity, presence.shift_id, now)
     must_lie_within(record, rules_of(record, context), now=now, zone=context.zone)
     must_not_be_longer(record)
     must_be_empty(record, context.store, session)
-    names = {"journal_id": None, "attendance_id": None}
-    return {**record, **names, "standing": f"shift:{presence.shift_id}:{by.volunteer_id}"}
+    ids = {"journal_id": None, "attendance_id": None}
+    return {**record, **ids, "standing": f"shift:{presence.shift_id}:{by.volunteer_id}"}
 
 
 def _tell(request: Document, store: Store, at: datetime) -> list[Fact]:
-    hers, key = request["volunteer_id"], request["_id"]
-    facts = [fact(CorrectionFiled, key, told(request, hers), at=at)]
+    volunteer_id, key = request["volunteer_id"], request["_id"]
+    events = [fact(CorrectionFiled, key, told(request, volunteer_id), at=at)]
     activity = store.copies.activity(request["activity_id"])
-    charge = activity and activity["person_in_charge_id"]
-    if charge and charge != hers:
-        facts.append(fact(CorrectionRequested, key, told(request, charge), at=at))
-    return facts
+    in_charge_id = activity and activity["person_in_charge_id"]
+    if in_charge_id and in_charge_id != volunteer_id:
+        events.append(fact(CorrectionRequested, key, told(request, in_charge_id), at=at))
+    return events

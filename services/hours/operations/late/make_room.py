@@ -1,4 +1,4 @@
-"""Look whether a back-entry of the same presence stands."""
+"""Find an existing back-entry for the same volunteer, shift and times."""
 
 from pymongo.client_session import ClientSession
 
@@ -7,16 +7,18 @@ from services.hours.store import Store
 from shared.storage.mongo import Document
 
 
-def make_room(standing: str, *, store: Store, session: ClientSession) -> Document | None:
-    """What stands about this presence; one whose credit was reversed stands no more and makes room
-    for another."""
-    before = store.back_entries.same(standing, session)
-    if before is None or before["status"] != "approved":
-        return before
-    if before.get("voided"):  # it keeps its place for when the activity is restored
+def make_room(unique_key: str, *, store: Store, session: ClientSession) -> Document | None:
+    """Return the pending or credited back-entry with this uniqueness key, if any.
+
+    If its credit was reversed, release the key so that another back-entry can use it.
+    """
+    existing = store.back_entries.same(unique_key, session)
+    if existing is None or existing["status"] != "approved":
+        return existing
+    if existing.get("voided"):  # keep the key in case the activity is restored
         return None
-    chain = store.journals.chains([before["_id"]], session)
+    chain = store.journals.chains([existing["_id"]], session)
     if max(chain, key=entry_of)["kind"] == "credit":
-        return before
-    store.back_entries.save(before["_id"], {"$unset": {"standing": ""}}, session)
+        return existing
+    store.back_entries.save(existing["_id"], {"$unset": {"standing": ""}}, session)
     return None

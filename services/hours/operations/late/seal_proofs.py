@@ -1,4 +1,4 @@
-"""Seal the proofs that the first release stored as they came."""
+"""Encrypt the proof files that the first release stored unencrypted."""
 
 from pymongo.client_session import ClientSession
 
@@ -9,21 +9,25 @@ _A_ROUND = 20
 
 
 def seal_proofs(*, context: Context) -> int:
-    """One round; returns how many were sealed. Each gets a sealed copy, which its record names
-    instead; the plain one is cleared away (``clear_proofs``)."""
-    found = context.store.proofs.unsealed(_A_ROUND)
-    for one in found:
-        _seal(one, context)
-    return len(found)
+    """Encrypt one batch and return its size.
+
+    Each record is linked to an encrypted copy; ``clear_proofs`` then deletes the original.
+    """
+    files = context.store.proofs.unsealed(_A_ROUND)
+    for file in files:
+        _seal(file, context)
+    return len(files)
 
 
 def _seal(old: Document, context: Context) -> None:
-    at, facts = context.clock(), old["metadata"]
-    sealed = context.store.proofs.keep(b"".join(context.store.proofs.read(old["_id"])), facts, at)
+    at, metadata = context.clock(), old["metadata"]
+    encrypted_id = context.store.proofs.keep(
+        b"".join(context.store.proofs.read(old["_id"])), metadata, at
+    )
 
-    def name(session: ClientSession) -> None:
-        for among in (context.store.back_entries, context.store.corrections):
-            among.name_proof(sealed, old["_id"], session)
-        context.store.proofs.name(sealed, old["_id"], at, session)
+    def relink(session: ClientSession) -> None:
+        for records in (context.store.back_entries, context.store.corrections):
+            records.name_proof(encrypted_id, old["_id"], session)
+        context.store.proofs.name(encrypted_id, old["_id"], at, session)
 
-    context.store.transaction(name)
+    context.store.transaction(relink)

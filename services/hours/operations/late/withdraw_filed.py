@@ -1,4 +1,4 @@
-"""Withdraw a back-entry or a request for correction: she who filed it, until it is decided."""
+"""Let the submitter withdraw a pending back-entry or correction request."""
 
 from pymongo.client_session import ClientSession
 
@@ -10,7 +10,7 @@ from shared.storage.mongo import Document
 
 
 def withdraw_filed(key: str, *, by: Identity, among: Filed, store: Store) -> Document:
-    """The withdrawn record; withdrawing it again changes nothing.
+    """Withdraw and return the record. Idempotent.
 
     Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled.
     """

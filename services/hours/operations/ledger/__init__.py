@@ -1,1 +1,1 @@
-"""Writing the time currency's book."""
+"""Use cases for moving time credits and maintaining the ledgers."""

@@ -1,4 +1,4 @@
-"""Donate time currency: to one's organisation, to one's team, or a team's to its organisation."""
+"""Donate time credits from a volunteer to their organisation or team, or from a team."""
 
 from services.hours.context import Context
 from services.hours.domain.ledger.currency import (
@@ -24,30 +24,29 @@ def donate_minutes(
     by: Identity,
     context: Context,
 ) -> CurrencyJournal:
-    """Give minutes, 1 or more, to the team she belongs to, else to her organisation's pool.
+    """Donate minutes (at least 1) to the caller's team, or else to their organisation's pool.
 
-    Nothing undoes it. Raises NotYet, NoSuchTeam, NotAMember, WalletTooLow, WalletFrozen.
+    Irreversible. Raises NotYet, NoSuchTeam, NotAMember, PurseTooLow, PurseFrozen.
     """
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise NotYet
     if team_id is None:
-        into = pool_wallet(person["organisation_id"])
+        target_wallet = pool_wallet(person["organisation_id"])
     else:
-        into = team_wallet(_standing(team_id, context.store)["_id"])
+        target_wallet = team_wallet(_standing(team_id, context.store)["_id"])
         if team_id not in person["team_ids"]:
             raise NotAMember(field="team_id")
-    lines = {volunteer_wallet(by.volunteer_id): -minutes, into: minutes}
+    lines = {volunteer_wallet(by.volunteer_id): -minutes, target_wallet: minutes}
     return move_minutes(DONATE, lines, reason, by=by, context=context)
 
 
 def donate_for_team(
     team_id: str, minutes: int, reason: str | None = None, *, by: Identity, context: Context
 ) -> CurrencyJournal:
-    """A leader gives what the team was given to the pool of its organisation.
+    """Donate a team's time credits to its organisation's pool; the caller must be a leader.
 
-    A team's currency can only be donated. Raises NoSuchTeam, NotTheLeader, WalletTooLow,
-    WalletFrozen.
+    Raises NoSuchTeam, NotTheLeader, PurseTooLow, PurseFrozen.
     """
     team = _standing(team_id, context.store)
     if by.volunteer_id not in team["leader_ids"]:

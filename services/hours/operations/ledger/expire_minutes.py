@@ -1,4 +1,4 @@
-"""Let time currency expire that nobody used in time, where an organisation's rules say so."""
+"""Expire unused time credits where an organisation's rules set an expiry period."""
 
 from collections.abc import Sequence
 from datetime import date, datetime, time
@@ -16,22 +16,22 @@ _BATCH = 200
 
 
 def expire_minutes(*, context: Context) -> int:
-    """Go through all wallets; returns how many lost something.
+    """Scan all wallets and return the number in which minutes expired.
 
-    A wallet's oldest minutes are spent first. What came in before the month that lies
-    ``expire_months`` back and has not gone out since expires, once a person and month; what is
-    frozen waits. Without such a rule nothing is read.
+    The oldest minutes are spent first. Unspent minutes received before the month ``expire_months``
+    ago expire, at most once per volunteer and month. Frozen wallets are skipped, and none are read
+    if no rule sets an expiry.
     """
     book = context.store.rules.book()
-    ever = [row.values.get("expire_months") for row in book.rows]
-    if not book.defaults.expire_months and not any(ever):
+    expiry_periods = [row.values.get("expire_months") for row in book.rows]
+    if not book.defaults.expire_months and not any(expiry_periods):
         return 0
-    now, lost = context.clock(), 0
+    now, expired_count = context.clock(), 0
     after = volunteer_wallet("")
     while batch := context.store.wallets.filled(after, _BATCH):
-        lost += context.store.transaction(partial(_expire, batch, context, now))
+        expired_count += context.store.transaction(partial(_expire, batch, context, now))
         after = batch[-1]
-    return lost
+    return expired_count
 
 
 def _expire(names: Sequence[str], context: Context, now: datetime, session: ClientSession) -> int:
@@ -60,22 +60,22 @@ def _overdue(
     first = month_back(now.astimezone(context.zone).date(), months)
     names = [volunteer_wallet(owner["_id"]) for owner in owners]
     cutoff = datetime.combine(first, time(), context.zone)
-    came_in = context.store.currency_journals.came_in(names, cutoff, session)
-    made = []
+    income = context.store.currency_journals.came_in(names, cutoff, session)
+    journals = []
     for owner, name in zip(owners, names, strict=True):
         wallet = wallets.get(name, {})
         if wallet.get("frozen"):
             continue
-        before, taken_back = came_in.get(name, (0, 0))
-        minutes = overdue(before, wallet.get("spent", 0) + taken_back)
+        before, reversed_minutes = income.get(name, (0, 0))
+        minutes = overdue(before, wallet.get("spent", 0) + reversed_minutes)
         minutes = min(minutes, wallet.get("minutes", 0))
         if minutes > 0:
             month = f"{first:%Y-%m}"
-            made.append(expired(owner["_id"], minutes, owner["organisation_id"], month, now))
-    return made
+            journals.append(expired(owner["_id"], minutes, owner["organisation_id"], month, now))
+    return journals
 
 
 def month_back(today: date, months: int) -> date:
-    """The first day of the month ``months`` before this one."""
+    """Return the first day of the month that is ``months`` before ``today``."""
     number = today.year * 12 + today.month - 1 - months
     return date(number // 12, number % 12 + 1, 1)

@@ -1,4 +1,4 @@
-"""What all commands of people do with time currency: one journal, once."""
+"""Post one time-credit journal idempotently; shared by donations and transfers."""
 
 from collections.abc import Callable, Mapping, Sequence
 
@@ -20,21 +20,21 @@ def move_minutes(
     by: Identity,
     context: Context,
     check: Callable[[ClientSession], None] = lambda _: None,
-    told: Callable[[CurrencyJournal], Sequence[Event]] = lambda _: (),
+    build_events: Callable[[CurrencyJournal], Sequence[Event]] = lambda _: (),
 ) -> CurrencyJournal:
-    """Write one journal and return it; a repeat of the command finds the one it wrote.
+    """Write and return one journal; a retried command returns the existing one.
 
-    ``check`` may refuse, within the transaction; ``told``: what is told of it, once.
-    Raises NotActive, WalletTooLow, WalletFrozen, TeamMayOnlyDonate.
+    ``check`` runs inside the transaction and may raise. ``build_events`` returns the events to
+    publish. Raises NotActive, PurseTooLow, PurseFrozen, TeamMayOnlyDonate.
     """
     at = context.clock()
     key = f"{kind}:{command_id()}"
     journal = entry(key, kind, lines, at=at, by=by.volunteer_id, reason=reason)
-    events = told(journal)
+    events = build_events(journal)
 
     def write(session: ClientSession) -> CurrencyJournal:
-        if before := context.store.currency_journals.find(key, session):
-            return before
+        if existing := context.store.currency_journals.find(key, session):
+            return existing
         context.store.copies.must_be_active(by.volunteer_id, session)
         check(session)
         post_currency([journal], store=context.store, session=session, at=at, events=events)

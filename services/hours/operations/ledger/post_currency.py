@@ -1,4 +1,4 @@
-"""Write journals of the time currency: the one road into its book."""
+"""Post time-credit journals. All writes to the time-credit ledger go through this module."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -21,26 +21,25 @@ def post_currency(
     at: datetime,
     events: Sequence[Event] = (),
 ) -> list[CurrencyJournal]:
-    """Write the journals that do not stand yet, in the caller's transaction; returns those.
+    """Write and return the journals not yet stored, in the caller's transaction.
 
-    Four round trips. A repeat is known by its ``_id`` and writes nothing; ``events`` go out with
-    what is written, and not at all when nothing is. What is drawn is checked against the wallets as
-    this transaction sees them, and whoever draws from one of them at the same time meets it there:
-    the later one runs again. Raises WalletTooLow, WalletFrozen, TeamMayOnlyDonate; ValueError for a
-    batch of more than LARGEST_BATCH journals.
+    Takes four round trips. Duplicates are skipped by ``_id``; ``events`` are published only if
+    something is written. Debits are checked within the transaction, so concurrent debits of a
+    wallet conflict and the later one is retried. Raises PurseTooLow, PurseFrozen,
+    TeamMayOnlyDonate, or ValueError if the batch is too large.
     """
     if len(journals) > LARGEST_BATCH:
         raise ValueError(f"{len(journals)} journals in one batch")
     batch: dict[str, CurrencyJournal] = {}
-    for one in journals:
-        batch.setdefault(one["_id"], one)
-    known = store.currency_journals.known(list(batch), session) if batch else set()
-    fresh = [one for key, one in batch.items() if key not in known]
+    for journal in journals:
+        batch.setdefault(journal["_id"], journal)
+    existing_ids = store.currency_journals.known(list(batch), session) if batch else set()
+    fresh = [journal for key, journal in batch.items() if key not in existing_ids]
     if not fresh:
         return []
-    names = {line["purse"] for one in fresh for line in one["lines"]}
+    names = {line["purse"] for journal in fresh for line in journal["lines"]}
     wallets = store.wallets.of(sorted(names), session)
-    moved = draw(fresh, wallets)
+    deltas = draw(fresh, wallets)
     block = store.currency_journals.append(fresh, wallets, events, at, session)
-    store.wallets.add(moved, block, session)
+    store.wallets.add(deltas, block, session)
     return fresh

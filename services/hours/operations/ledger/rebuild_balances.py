@@ -1,4 +1,4 @@
-"""Restore accounts, wallets and the heads of chains from the journals and their blocks."""
+"""Rebuild account balances, wallet balances and chain heads from the journals and blocks."""
 
 from collections.abc import Callable, Iterator
 from itertools import islice
@@ -24,7 +24,7 @@ Tell = Callable[[str, int], object]
 
 
 class Restored(NamedTuple):
-    """One account, wallet or head: what it said and what it says now."""
+    """One corrected account, wallet or chain head, with its old and new values."""
 
     book: str
     key: str
@@ -35,30 +35,30 @@ class Restored(NamedTuple):
 def rebuild_balances(
     *, store: Store, session: ClientSession, owner: str, dry: bool = False, tell: Tell
 ) -> Iterator[Restored]:
-    """Correct what differs from the journals, and yield it; ``dry``: only yield.
+    """Correct and yield each value that differs from the journals; with ``dry``, only yield.
 
-    Both sides are read at one moment, that of the snapshot ``session``, so the bank may go on
-    working. Cut off, it can be run again: what is right already is not touched. Verify the journals
-    first: what they say is taken for true. ``tell`` hears the book and how much of it was read.
-    Raises RebuildRuns.
+    Reads from the snapshot ``session``, so the service can keep running. Safe to rerun. The
+    journals are trusted, so verify them first. ``tell`` is a progress callback that receives the
+    ledger name and the count read. Raises RebuildRuns.
     """
     try:
-        torn = list(_torn_heads(store, session))
+        wrong_heads = list(_torn_heads(store, session))
         for book in BOOKS:
-            found = _differences(store, book, session, tell)
-            while batch := list(islice(found, _BATCH)):
+            differences = _differences(store, book, session, tell)
+            while batch := list(islice(differences, _BATCH)):
                 if not leases.hold(store.database, _NAME, owner, _LEASE_SECONDS):
                     raise RebuildRuns
                 if not dry:
                     correct(store.database, book, batch)
                 yield from (
-                    Restored(book.name, one.key, one.kept, {**one.counted}) for one in batch
+                    Restored(book.name, difference.key, difference.kept, {**difference.counted})
+                    for difference in batch
                 )
-        for book, chain, before, after in torn:
+        for book, chain, before, after in wrong_heads:
             if not dry:
                 set_head(store.database, book, chain, before, after)
-            said = before._asdict() if before else None
-            yield Restored(book.name, f"{HEADS}{chain}", said, after._asdict())
+            old_head = before._asdict() if before else None
+            yield Restored(book.name, f"{HEADS}{chain}", old_head, after._asdict())
     finally:
         leases.release(store.database, _NAME, owner)
 
@@ -66,12 +66,12 @@ def rebuild_balances(
 def _torn_heads(
     store: Store, session: ClientSession
 ) -> Iterator[tuple[Book, str, Head | None, Head]]:
-    """Chains whose head is not their last block: as it is kept, as it should be."""
+    """Yield (ledger, chain, stored head, correct head) where a head is not the last block."""
     for book in BOOKS:
-        kept = heads(store.database, book, session)
+        stored = heads(store.database, book, session)
         last = last_blocks(store.database, book, session)
-        for chain in sorted(kept.keys() | last.keys()):
-            before, after = kept.get(chain), last.get(chain, Head())
+        for chain in sorted(stored.keys() | last.keys()):
+            before, after = stored.get(chain), last.get(chain, Head())
             if before != after:
                 yield book, chain, before, after
 
@@ -79,9 +79,9 @@ def _torn_heads(
 def _differences(
     store: Store, book: Book, session: ClientSession, tell: Tell
 ) -> Iterator[Difference]:
-    def told(count: int) -> None:
+    def report_progress(count: int) -> None:
         tell(book.name, count)
 
     if book is RECORD:
-        return Recounting(store.database, session, told).differences()
-    return wallet_sums.differences(store.database, session, told)
+        return Recounting(store.database, session, report_progress).differences()
+    return wallet_sums.differences(store.database, session, report_progress)

@@ -1,4 +1,4 @@
-"""Seal each chain of blocks once a day, as far as it goes, and sign the seal."""
+"""Write a signed daily checkpoint (seal) for each hash chain in the ledgers."""
 
 from services.hours.context import Context
 from services.hours.domain.ledger.seals import Seal, seal_id, seal_of
@@ -7,29 +7,30 @@ from shared.logs import logger
 
 
 def seal_books(*, context: Context) -> list[Seal]:
-    """Seal what stands written; returns the seals made now.
+    """Seal each chain that has grown, at most once per local day, and return the new seals.
 
-    Asked often, it does so once a local day, soon after midnight, where a chain has grown. Each
-    seal goes to the log as well: whoever keeps the logs elsewhere holds a witness that nobody
-    with the database can change. Raises MasterKeyMissing.
+    Each seal is also logged, so external logs hold a copy that database access cannot alter. Raises
+    MasterKeyMissing.
     """
     at = context.clock()
     day = at.astimezone(context.zone).date()
-    made = []
+    new_seals = []
     for chain, head in context.store.seals.heads().items():
-        before = context.store.seals.last(chain)
-        if before and (before["_id"] >= seal_id(chain, day) or before["page"] >= head.number):
+        previous = context.store.seals.last(chain)
+        if previous and (previous["_id"] >= seal_id(chain, day) or previous["page"] >= head.number):
             continue
-        journals = context.store.seals.journals(chain, before["page"] if before else 0, head.number)
-        seal = seal_of(chain, day, head, before, journals=journals, at=at)
+        journals = context.store.seals.journals(
+            chain, previous["page"] if previous else 0, head.number
+        )
+        seal = seal_of(chain, day, head, previous, journals=journals, at=at)
         seal |= _signed(seal["seal"], context.store)
         if context.store.seals.add(seal):
-            made.append(seal)
+            new_seals.append(seal)
             logger().info(
                 "ledger sealed",
                 chain=chain, day=seal["day"], block=seal["page"], seal=seal["seal"].hex(),
             )  # fmt: skip
-    return made
+    return new_seals
 
 
 def _signed(digest: bytes, store: Store) -> Seal:

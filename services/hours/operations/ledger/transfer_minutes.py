@@ -1,4 +1,4 @@
-"""Transfer time currency from one volunteer to another."""
+"""Transfer time credits from one volunteer to another."""
 
 from collections.abc import Sequence
 
@@ -16,28 +16,29 @@ from shared.contracts.envelope import Event
 def transfer_minutes(
     number: str, minutes: int, reason: str | None = None, *, by: Identity, context: Context
 ) -> CurrencyJournal:
-    """Give minutes, 1 or more, to the volunteer of this number, up to the cap of her wallet.
+    """Transfer minutes (at least 1) to the volunteer with this number and notify them.
 
-    Nothing undoes it. The receiver is told. Raises ToOneself, NoSuchReceiver, WalletFull,
-    WalletTooLow, WalletFrozen.
+    Irreversible. Raises ToOneself, NoSuchReceiver, PurseFull, PurseTooLow, PurseFrozen.
     """
     receiver = context.store.copies.numbered(number)
     if receiver is None or receiver["status"] != "active":
         raise NoSuchReceiver(field="number")
     if receiver["_id"] == by.volunteer_id:
         raise ToOneself(field="number")
-    into = volunteer_wallet(receiver["_id"])
+    target_wallet = volunteer_wallet(receiver["_id"])
     today = context.today
     cap = context.store.rules.book().value("cap_minutes", receiver["organisation_path"], today)
 
     def must_fit(session: ClientSession) -> None:
-        room = cap - context.store.wallets.find(into, session)["minutes"]
+        room = cap - context.store.wallets.find(target_wallet, session)["minutes"]
         if cap and minutes > room:
             raise PurseFull(minutes=max(0, room))
 
-    def tell(journal: CurrencyJournal) -> Sequence[Event]:
-        told = {"number": by.number, "minutes": minutes, "reason": reason}
-        return [tell_receiver(journal, {"volunteer_id": receiver["_id"], **told})]
+    def build_events(journal: CurrencyJournal) -> Sequence[Event]:
+        data = {"number": by.number, "minutes": minutes, "reason": reason}
+        return [tell_receiver(journal, {"volunteer_id": receiver["_id"], **data})]
 
-    lines = {volunteer_wallet(by.volunteer_id): -minutes, into: minutes}
-    return move_minutes(TRANSFER, lines, reason, by=by, context=context, check=must_fit, told=tell)
+    lines = {volunteer_wallet(by.volunteer_id): -minutes, target_wallet: minutes}
+    return move_minutes(
+        TRANSFER, lines, reason, by=by, context=context, check=must_fit, build_events=build_events
+    )

@@ -1,7 +1,7 @@
-"""Put fresh credits in public notice, and take back the currency of those that were reversed.
+"""Put new credits on public notice, and reverse the time credits earned by reversed ones.
 
-Follows the blocks of the record in their order, so that crediting pays nothing for it. Dying
-anywhere is harmless: a block is done again, and what stands already stays.
+Reads the hours ledger's blocks in order in the background, so it adds no cost to crediting.
+Processing a block is idempotent, so a crash is harmless.
 """
 
 from functools import partial
@@ -20,7 +20,7 @@ BLOCKS_A_ROUND = 50
 
 
 def list_credits(*, context: Context) -> int:
-    """One round over all chains of the record; returns how many blocks were followed."""
+    """Process one batch of blocks from each chain and return the number processed."""
     chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
     return sum(_follow(chain, context) for chain in chains)
 
@@ -30,18 +30,18 @@ def _follow(chain: str, context: Context) -> int:
     for block in blocks:
         journals = context.store.notices.on(block)
         _list(block, journals, context)
-        for one in journals:
-            if one["kind"] == "reversal":
-                context.store.notices.strike(one["reverses"])
-                context.store.transaction(partial(_unearn, one, context))
+        for journal in journals:
+            if journal["kind"] == "reversal":
+                context.store.notices.strike(journal["reverses"])
+                context.store.transaction(partial(_unearn, journal, context))
         context.store.notices.follow(block)
     return len(blocks)
 
 
 def _list(block: Block, journals: list[Journal], context: Context) -> None:
-    """A credit that is reversed on the same block needs no notice."""
-    reversed_ids = {one["reverses"] for one in journals if one["kind"] == "reversal"}
-    fresh = [one for one in journals if one["_id"] not in reversed_ids]
+    """Open notices for the block's credits, except those reversed in the same block."""
+    reversed_ids = {journal["reverses"] for journal in journals if journal["kind"] == "reversal"}
+    fresh = [journal for journal in journals if journal["_id"] not in reversed_ids]
     context.store.notices.open(
         batches_of(
             block, fresh, context.store.rules.book(), context.store.calendar.days(), context.zone
@@ -50,12 +50,12 @@ def _list(block: Block, journals: list[Journal], context: Context) -> None:
 
 
 def _unearn(reversal: Journal, context: Context, session: ClientSession) -> None:
-    """What its credit earned already; a credit that is settled later is found reversed then."""
+    """Reverse the credit's earning, if any; a credit not yet final is skipped when it falls due."""
     key = reversal["reverses"]
     earn = context.store.currency_journals.find(f"earn:{key}", session)
     if earn is None:
         return
     cap = context.store.currency_journals.find(f"cap:{key}", session)
     at = context.clock()
-    taken = unearned(earn, reversal["reason"], at, cap)
-    post_currency([taken], store=context.store, session=session, at=at)
+    earning_reversal = unearned(earn, reversal["reason"], at, cap)
+    post_currency([earning_reversal], store=context.store, session=session, at=at)

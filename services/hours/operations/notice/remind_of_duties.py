@@ -1,5 +1,7 @@
-"""Remind who is in charge that an activity is not closed yet: once when three working days are
-left, and once when it is late (order 67, article 11)."""
+"""Remind the person in charge to close an activity (order 67, article 11).
+
+One reminder is sent three working days before the deadline and one when it has passed.
+"""
 
 from services.hours.context import Context
 from services.hours.domain.notice import duties
@@ -13,33 +15,35 @@ _MOST = 1_000
 
 
 def remind_of_duties(*, context: Context) -> int:
-    """Returns how many reminders were given. Running it again gives none twice."""
+    """Send the due reminders and return their number. Idempotent."""
     now = context.clock()
-    count = Count.at(now, context.store.rules.book(), context.store.calendar.days(), context.zone)
-    found = [
-        duty(duties.CLOSE, row, row["end"], count)
+    calendar = Count.at(
+        now, context.store.rules.book(), context.store.calendar.days(), context.zone
+    )
+    tasks = [
+        duty(duties.CLOSE, row, row["end"], calendar)
         for row in context.store.waiting.activities(["/"], now, _MOST)
     ]
-    wanted = {_key(one): one for one in found if one.stage and one.person_id}
-    given = context.store.waiting.reminded(list(wanted))
+    due = {_key(task): task for task in tasks if task.stage and task.person_id}
+    already_sent = context.store.waiting.reminded(list(due))
     return sum(
-        context.store.waiting.remind(_reminder(key, one, context.clock))
-        for key, one in wanted.items()
-        if key not in given
+        context.store.waiting.remind(_reminder(key, task, context.clock))
+        for key, task in due.items()
+        if key not in already_sent
     )
 
 
-def _key(one: Duty) -> str:
-    return f"{one.kind}:{one.about}:{one.stage}"
+def _key(task: Duty) -> str:
+    return f"{task.kind}:{task.about}:{task.stage}"
 
 
-def _reminder(key: str, one: Duty, clock: Clock) -> Document:
+def _reminder(key: str, task: Duty, clock: Clock) -> Document:
     at = clock()
     data = {
-        "volunteer_id": one.person_id,
-        "activity_id": one.about,
-        "activity_title": one.title,
-        "due": one.due.isoformat(),
-        "late": one.late,
+        "volunteer_id": task.person_id,
+        "activity_id": task.about,
+        "activity_title": task.title,
+        "due": task.due.isoformat(),
+        "late": task.late,
     }
-    return {"_id": key, "at": at, FIELD: [fact(RecordDue, one.about, data, at=at)]}
+    return {"_id": key, "at": at, FIELD: [fact(RecordDue, task.about, data, at=at)]}

@@ -1,7 +1,7 @@
-"""Let credits whose notice is over earn time currency.
+"""Award time credits for hours whose public notice has ended.
 
-A line under objection stays until it is decided. What passes the cap of a wallet goes to the pool
-of its owner's organisation in the same batch.
+An entry with an open objection is held until that is decided. Earnings above a wallet's cap go to
+the pool of the owner's organisation in the same batch.
 """
 
 from datetime import datetime
@@ -22,7 +22,7 @@ _DEADLINES_PER_WRITE = 500
 
 
 def settle_notices(*, context: Context) -> int:
-    """One round; returns how many batches were looked at."""
+    """Process one round of due batches and return their number."""
     _recompute_deadlines(context)
     now = context.clock()
     due = context.store.notices.due(now, LOTS_A_ROUND)
@@ -55,11 +55,17 @@ def _settle(batch_id: str, context: Context, now: datetime, session: ClientSessi
 
 
 def _standing(keys: list[str], store: Store, session: ClientSession) -> list[Journal]:
-    """Those of these credits that were not reversed: a reversal has the next place in the chain."""
-    after = {_reversal_of(key): key for key in keys}
-    found = store.notices.journals([*keys, *after], session)
-    gone = {after[one["_id"]] for one in found if one["_id"] in after}
-    return [one for one in found if one["_id"] not in after and one["_id"] not in gone]
+    """Return the credits that have no reversal, which would be the next journal in the chain."""
+    by_reversal_id = {_reversal_of(key): key for key in keys}
+    journals = store.notices.journals([*keys, *by_reversal_id], session)
+    reversed_ids = {
+        by_reversal_id[journal["_id"]] for journal in journals if journal["_id"] in by_reversal_id
+    }
+    return [
+        journal
+        for journal in journals
+        if journal["_id"] not in by_reversal_id and journal["_id"] not in reversed_ids
+    ]
 
 
 def _reversal_of(key: str) -> str:
@@ -69,26 +75,26 @@ def _reversal_of(key: str) -> str:
 def _earn(
     batch: Batch, credits_: list[Journal], context: Context, now: datetime, session: ClientSession
 ) -> list[CurrencyJournal]:
-    """What these credits earn and what of it passes the caps, wallet by wallet."""
+    """Build the earning journals, and donation journals for amounts above each wallet's cap."""
     book = context.store.rules.book()
     today = now.astimezone(context.zone).date()
-    people = context.store.copies.people({one["volunteer_id"] for one in credits_}, session)
+    people = context.store.copies.people({credit["volunteer_id"] for credit in credits_}, session)
     wallets = context.store.wallets.of([volunteer_wallet(key) for key in people], session)
-    known = context.store.currency_journals.known(
-        [f"earn:{one['_id']}" for one in credits_], session
+    earned_ids = context.store.currency_journals.known(
+        [f"earn:{credit['_id']}" for credit in credits_], session
     )
-    holds = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}
+    balances = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}
     journals = []
     for credit in credits_:
         minutes = earns(credit, book, context.zone)
-        if not minutes or f"earn:{credit['_id']}" in known:
+        if not minutes or f"earn:{credit['_id']}" in earned_ids:
             continue
         name = volunteer_wallet(credit["volunteer_id"])
         home = people.get(credit["volunteer_id"]) or batch
         cap = book.rules_for(home["organisation_path"], today).cap_minutes
-        over = excess(holds.get(name, 0), minutes, cap)
+        over = excess(balances.get(name, 0), minutes, cap)
         journals.append(earn := earned(credit, minutes, now))
         if over:
             journals.append(capped(earn, over, home["organisation_id"], now))
-        holds[name] = holds.get(name, 0) + minutes - over
+        balances[name] = balances.get(name, 0) + minutes - over
     return journals

@@ -1,1 +1,1 @@
-"""The shop, honours, trainings, evaluations and applications for stars."""
+"""Use cases for rewards, training records and the record export."""

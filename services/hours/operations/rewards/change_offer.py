@@ -1,4 +1,4 @@
-"""Change an offer: its words, its price, its times, or how many pieces there are."""
+"""Edit a reward's description, price, availability or stock."""
 
 from typing import Any
 
@@ -14,10 +14,10 @@ from shared.storage.repeats import is_repeat, marking
 def change_offer(
     offer_id: str, changes: dict[str, Any], more: int = 0, *, by: Identity, store: Store
 ) -> Document:
-    """Return the offer; ``more``: pieces that came, below zero: that went. What was reserved keeps
-    its price.
+    """Update and return the offer; ``more`` adjusts the stock up or down.
 
-    Raises NoSuchOffer, OutOfScope, ClosesBeforeItOpens, SoldOut.
+    Existing reservations keep their price. Raises NoSuchOffer, OutOfScope, ClosesBeforeItOpens,
+    SoldOut.
     """
 
     def write(session: ClientSession) -> Document:
@@ -25,13 +25,13 @@ def change_offer(
         by.must_reach("coordinator", store.copies.path_of(offer))
         if is_repeat(offer):
             return offer
-        wanted = {**offer, **changes}
-        must_open_first(wanted["opens_at"], wanted["closes_at"])
+        updated = {**offer, **changes}
+        must_open_first(updated["opens_at"], updated["closes_at"])
         writes: Document = {"$inc": {"stock": more}}
         if changes:
             writes["$set"] = changes
-        if mark := marking():
-            writes["$push"] = mark
+        if command_update := marking():
+            writes["$push"] = command_update
         saved = store.offers.save(offer_id, writes, session, only={"stock": {"$gte": -more}})
         if saved is None:
             raise SoldOut(field="more")

@@ -1,4 +1,4 @@
-"""Give back what was reserved and not fetched in time."""
+"""Cancel and refund reservations that were not collected in time."""
 
 from functools import partial
 
@@ -13,8 +13,8 @@ NOT_FETCHED = "逾期未领取 · not fetched in time"
 
 
 def expire_reservations(*, context: Context) -> int:
-    """Returns how many; each is a transaction of its own."""
-    now, given = context.clock(), 0
+    """Refund each overdue reservation in its own transaction and return the count."""
+    now, refunded = context.clock(), 0
 
     def write(key: str, session: ClientSession) -> int:
         row = context.store.reservations.get(key, session)
@@ -24,5 +24,5 @@ def expire_reservations(*, context: Context) -> int:
         return 1
 
     while keys := context.store.reservations.overdue(now, _BATCH):
-        given += sum(context.store.transaction(partial(write, key)) for key in keys)
-    return given
+        refunded += sum(context.store.transaction(partial(write, key)) for key in keys)
+    return refunded

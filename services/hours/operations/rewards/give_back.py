@@ -1,4 +1,4 @@
-"""Give reserved or fetched goods back: the piece is in stock again, the minutes in the wallet."""
+"""Refund a reserved or collected reward, restoring the stock and the wallet balance."""
 
 from datetime import datetime
 
@@ -26,22 +26,23 @@ from shared.storage.repeats import is_repeat, marking
 def give_back(
     reservation_id: str, reason: str | None = None, *, by: Identity, context: Context
 ) -> Document:
-    """Return the reservation: by the volunteer until it is handed over, by a coordinator also
-    afterwards, with a reason and never her own.
+    """Refund and return the reservation.
 
-    Raises NoSuchReservation, OutOfScope, OwnReservation, ReasonMissing, NotReserved.
+    A volunteer may cancel before collection. A coordinator may also refund someone else's after
+    collection, with a reason. Raises NoSuchReservation, OutOfScope, OwnReservation, ReasonMissing,
+    NotReserved.
     """
 
     def write(session: ClientSession) -> Document:
         row = context.store.reservations.get(reservation_id, session)
-        hers = row["volunteer_id"] == by.volunteer_id
-        if not hers:
+        is_owner = row["volunteer_id"] == by.volunteer_id
+        if not is_owner:
             by.must_reach("coordinator", context.store.copies.path_of(row))
         if is_repeat(row):
             return row
-        if hers and row["status"] == HANDED_OVER:
+        if is_owner and row["status"] == HANDED_OVER:
             raise OwnReservation
-        if not hers and not reason:
+        if not is_owner and not reason:
             raise ReasonMissing(field="reason")
         return return_goods(
             row, by.volunteer_id, reason, context.clock(), store=context.store, session=session
@@ -59,19 +60,19 @@ def return_goods(
     store: Store,
     session: ClientSession,
 ) -> Document:
-    """Give back in the open transaction; ``by`` None: nobody fetched it. Raises NotReserved."""
+    """Refund in the open transaction; ``by`` is None for an expiry. Raises NotReserved."""
     if row["status"] not in (RESERVED, HANDED_OVER):
         raise NotReserved
-    hers, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
-    lines = {hers: row["minutes"], shop: -row["minutes"]}
+    wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
+    lines = {wallet: row["minutes"], shop: -row["minutes"]}
     key = f"give_back:{row['_id']}"
-    back = entry(key, GIVE_BACK, lines, at=at, by=by, reason=row["title"], refers=row["_id"])
-    post_currency([back], store=store, session=session, at=at)
+    refund = entry(key, GIVE_BACK, lines, at=at, by=by, reason=row["title"], refers=row["_id"])
+    post_currency([refund], store=store, session=session, at=at)
     store.offers.move(row["offer_id"], 1, session)
     names = ("volunteer_id", "title", "place", "minutes")
-    told = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
+    data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
     writes: Document = {
         "$set": {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}},
-        "$push": {FIELD: fact(OfferReturned, row["_id"], told, at=at), **marking()},
+        "$push": {FIELD: fact(OfferReturned, row["_id"], data, at=at), **marking()},
     }
     return store.reservations.save(row["_id"], writes, session) or row

@@ -1,4 +1,4 @@
-"""Hand reserved goods over to the volunteer who shows their code."""
+"""Record that a volunteer has collected a reserved reward."""
 
 from pymongo.client_session import ClientSession
 
@@ -19,7 +19,7 @@ from shared.storage.repeats import is_repeat, marking
 
 
 def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
-    """Return the reservation. ``code``: what the volunteer shows.
+    """Check the collection code, then mark the reservation as collected and return it.
 
     Raises NoSuchReservation, OutOfScope, OwnReservation, NotActive, NotReserved, WrongCode.
     """
@@ -38,11 +38,11 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
         if not same_code(row["code"], code):
             raise WrongCode(field="code")
         names = ("volunteer_id", "title", "place", "minutes")
-        told = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
+        data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
         writes: Document = {
             "$set": {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}},
             "$push": {
-                FIELD: fact(OfferFetched, reservation_id, told, at=at),
+                FIELD: fact(OfferFetched, reservation_id, data, at=at),
                 **marking(),
             },
         }

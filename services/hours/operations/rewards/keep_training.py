@@ -1,4 +1,4 @@
-"""Keep the trainings that courses give, beside those organisers record (order 67, article 8)."""
+"""Store training records from course events alongside manual ones (order 67, article 8)."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -11,7 +11,7 @@ _WHY = "考勤更正后未达到到课比例 · too few lessons after a correcti
 
 
 def keep_training(events: Sequence[Event], *, store: Store) -> None:
-    """The highest revision of each stands, in whatever order they come."""
+    """Store the highest revision of each record, regardless of arrival order."""
     store.copies.kept["trainings"].keep(_training(event) for event in events)
 
 

@@ -1,4 +1,4 @@
-"""Offer something for time currency."""
+"""Create a reward (offer) that volunteers can redeem with time credits."""
 
 from typing import Any
 
@@ -12,10 +12,10 @@ from shared.storage.mongo import Document
 def make_offer(
     organisation_id: str, terms: dict[str, Any], *, by: Identity, context: Context
 ) -> Document:
-    """Return the offer. ``terms``: title, description, place, minutes, stock, keep_days, opens_at
-    (None: now), closes_at.
+    """Create and return the offer.
 
-    Raises NoSuchOrganisation, OutOfScope, ClosesBeforeItOpens.
+    ``terms`` has title, description, place, minutes, stock, keep_days, opens_at (None for now) and
+    closes_at. Raises NoSuchOrganisation, OutOfScope, ClosesBeforeItOpens.
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])

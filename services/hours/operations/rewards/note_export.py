@@ -1,4 +1,4 @@
-"""Note who takes the records of an organisation out of the system, before it is done."""
+"""Authorise an export of an organisation's records and write it to the audit log."""
 
 from datetime import date
 
@@ -19,10 +19,10 @@ def note_export(
     context: Context,
     key: str | None = None,
 ) -> Document:
-    """Return the organisation. ``kind``: "csv" or "xlsx"; ``key``: the note's id, where somebody
-    waits and is told how far it has come.
+    """Log the export before it runs and return the organisation.
 
-    Raises NoSuchOrganisation, OutOfScope, ExportPeriodInvalid.
+    ``kind`` is "csv" or "xlsx". ``key`` is the log entry's id, given when a page polls for
+    progress. Raises NoSuchOrganisation, OutOfScope, ExportPeriodInvalid.
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])

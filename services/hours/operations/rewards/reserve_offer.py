@@ -1,4 +1,4 @@
-"""Reserve a piece of an offer: it is paid at once, and waits to be fetched."""
+"""Redeem a reward: pay for one item now and reserve it for collection."""
 
 from datetime import datetime, timedelta, tzinfo
 
@@ -30,11 +30,11 @@ from shared.storage.outbox import FIELD, fact
 def reserve_offer(
     offer_id: str, minutes: int | None = None, *, by: Identity, context: Context
 ) -> Document:
-    """Return the reservation. Stock, wallet and reservation are one transaction: the last piece
-    goes to one person, and no wallet below zero.
+    """Create and return the reservation.
 
-    ``minutes``: the price she was shown. Raises NotYet, NotActive, NoSuchOffer, NotForHer,
-    NotOnOffer, PriceChanged, NotEnoughService, SoldOut, WalletTooLow, WalletFrozen.
+    Stock, wallet and reservation change in one transaction, which prevents overselling and
+    overdrafts. ``minutes`` is the price the volunteer saw. Raises NotYet, NotActive, NoSuchOffer,
+    NotForHer, NotOnOffer, PriceChanged, NotEnoughService, SoldOut, PurseTooLow, PurseFrozen.
     """
     key, code = command_id(), new_code()
     person = context.store.copies.person(by.volunteer_id)
@@ -42,8 +42,8 @@ def reserve_offer(
         raise NotYet
 
     def write(session: ClientSession) -> Document:
-        if before := context.store.reservations.find(key, session):
-            return before
+        if existing := context.store.reservations.find(key, session):
+            return existing
         context.store.copies.must_be_active(by.volunteer_id, session)
         offer, at = context.store.offers.get(offer_id, session), context.clock()
         _must_be_hers_to_have(offer, person, context.store)
@@ -68,13 +68,13 @@ def _must_be_hers_to_have(offer: Document, person: Document, store: Store) -> No
 def _must_have_served(
     person: Document, at: datetime, context: Context, session: ClientSession
 ) -> None:
-    """By the practice of 2012 nobody redeems who has not served 100 hours."""
+    """Require the minimum service for redeeming (100 hours under the 2012 practice)."""
     day = at.astimezone(context.zone).date()
-    asked = context.store.rules.book().value("redeem_from", person["organisation_path"], day)
+    required = context.store.rules.book().value("redeem_from", person["organisation_path"], day)
     key = volunteer_account(person["_id"])
     served = context.store.accounts.of([key], session).get(key, {}).get("minutes", 0)
-    if served < asked:
-        raise NotEnoughService(asked=asked, minutes=served)
+    if served < required:
+        raise NotEnoughService(asked=required, minutes=served)
 
 
 def _reservation(
@@ -82,7 +82,7 @@ def _reservation(
 ) -> Document:
     until = waits_until(at, offer["keep_days"], zone)
     shared = {name: offer[name] for name in ("title", "place", "minutes")}
-    told = {
+    event_data = {
         "volunteer_id": person["_id"],
         "reservation_id": key,
         **shared,
@@ -102,19 +102,19 @@ def _reservation(
         "status": RESERVED,
         "handed": None,
         "back": None,
-        FIELD: [fact(OfferReserved, key, told, at=at)],
+        FIELD: [fact(OfferReserved, key, event_data, at=at)],
     }
 
 
 def _pay(row: Document, store: Store, session: ClientSession) -> None:
-    hers, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
-    paid = entry(
+    wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
+    payment = entry(
         f"redeem:{row['_id']}",
         REDEEM,
-        {hers: -row["minutes"], shop: row["minutes"]},
+        {wallet: -row["minutes"], shop: row["minutes"]},
         at=row["at"],
         by=row["volunteer_id"],
         reason=row["title"],
         refers=row["_id"],
     )
-    post_currency([paid], store=store, session=session, at=row["at"])
+    post_currency([payment], store=store, session=session, at=row["at"])

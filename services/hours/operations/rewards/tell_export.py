@@ -1,14 +1,13 @@
-"""Say how far an export has come, while it is made: its page shows it to whoever waits."""
+"""Record the progress of a running export, for display on its page."""
 
 from services.hours.store import Store
 
 EVERY = 1_000
-"""Rows between two words about it."""
+"""Rows between progress updates."""
 
 
 def tell_export(key: str, rows: int | None, *, store: Store) -> None:
-    """``key``: the note of the export; ``rows`` written so far, None: the file is whole, or will
-    never be."""
+    """Update the export log entry ``key``; ``rows`` is None once it has finished or failed."""
     if rows is None:
         store.people.export_made(key)
     elif rows % EVERY == 0:

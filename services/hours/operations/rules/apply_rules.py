@@ -1,4 +1,4 @@
-"""Apply rules that were tried dry: a second person's decision."""
+"""Apply simulated rules retroactively, on a second coordinator's approval."""
 
 from datetime import timedelta
 
@@ -21,15 +21,16 @@ from shared.storage.mongo import Document
 MOST_DAYS = 7
 _ROW = ("_id", "organisation_id", "path", "from", "to", "values")
 SPREADING = timedelta(seconds=15)
-"""Until then every process has read the new row: three times as long as a book is kept, and longer
-than a transaction that began before may try."""
+"""Time for every process to load the new row: three times the rule book's cache lifetime, and
+longer than an earlier transaction can keep retrying.
+"""
 
 
 def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -> Document:
-    """Write the row for the past period; the worker then counts everybody again by reversals and
-    new credits (recount_by_rules). The reason stands in each.
+    """Store the rule change for the past period and queue the recount for the worker.
 
-    What is applied already is returned as it is. Raises NoSuchTrial, OutOfScope, SamePersonTwice,
+    The worker posts reversals and new credits with ``reason`` (recount_by_rules). An already
+    applied simulation is returned unchanged. Raises NoSuchTrial, OutOfScope, SamePersonTwice,
     GainsByIt, TrialNotCounted, TrialTooOld.
     """
 
@@ -45,9 +46,9 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
         now = context.clock()
         if now - trial["at"] > timedelta(days=MOST_DAYS):
             raise TrialTooOld(days=MOST_DAYS)
-        words = {"by": by.volunteer_id, "at": now, "reason": reason}
+        approval = {"by": by.volunteer_id, "at": now, "reason": reason}
         row = {key: trial[key] for key in _ROW}
-        context.store.rules.add(row | words, session)
+        context.store.rules.add(row | approval, session)
         sums = dict.fromkeys(("people", "gained", "lost", "journals"), 0)
         changes = {
             "state": APPLYING,
@@ -57,7 +58,7 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
             "done": 0,
             "total": context.store.served.count(),
             "request_id": request_id.get(),
-            "applied": {**words, **sums, "begins_at": now + SPREADING},
+            "applied": {**approval, **sums, "begins_at": now + SPREADING},
         }
         return context.store.trials.apply(trial_id, changes, session)
 
@@ -65,11 +66,11 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
 
 
 def must_be_hers_to_apply(trial: Document, by: Identity, store: Store) -> None:
-    """Raises SamePersonTwice, TrialNotCounted, GainsByIt."""
+    """Check that the caller may apply it. Raises SamePersonTwice, TrialNotCounted, GainsByIt."""
     if by.volunteer_id == trial["by"]:
         raise SamePersonTwice
     if trial["state"] == COUNTING:
         raise TrialNotCounted
-    line = store.trials.line(trial["_id"], by.volunteer_id)
-    if line and line["difference"] > 0:
+    own_result = store.trials.line(trial["_id"], by.volunteer_id)
+    if own_result and own_result["difference"] > 0:
         raise GainsByIt

@@ -1,4 +1,4 @@
-"""Confirm rules that somebody else has set: whoever sets them may gain by them herself."""
+"""Confirm a rule change as the second approver, since its author might benefit from it."""
 
 from services.hours.context import Context
 from services.hours.domain.rules.refusals import (
@@ -12,10 +12,10 @@ from shared.storage.mongo import Document
 
 
 def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
-    """The row holds from its day on; confirming it twice changes nothing.
+    """Confirm the change so that it takes effect on its start date. Idempotent.
 
-    It has to be confirmed before its day begins: hours of that day are credited by the rules that
-    hold then. Raises NoSuchRule, OutOfScope, SamePersonTwice, RuleTakenBack, RuleInForce.
+    This must happen before that date, because hours are credited under the rules then in force.
+    Raises NoSuchRule, OutOfScope, SamePersonTwice, RuleTakenBack, RuleInForce.
     """
     row, now = context.store.rules.find(row_id), context.clock()
     if row is None:

@@ -1,4 +1,4 @@
-"""Let more of somebody's long day count, or don't: domain/rules/levels.py says who may."""
+"""Approve or reject a volunteer's extra hours (minutes over the daily limit)."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -33,7 +33,7 @@ APPROVED, DECLINED = "approved", "declined"
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """``minutes``: how much of the day counts in all; None: as much as may be approved."""
+    """An approver's decision. ``minutes`` is the approved daily total; None means the maximum."""
 
     approve: bool
     reason: str
@@ -43,10 +43,10 @@ class Decision:
 def decide_long_day(
     volunteer_id: str, day: date, decision: Decision, *, by: Identity, context: Context
 ) -> Document:
-    """Write the decision down; what is approved is reversed and credited anew with it.
+    """Record the decision and return the updated day. Approval reverses and reposts its credits.
 
-    Returns the day as it is then. Raises NoSuchLongDay, OutOfScope, OwnHours, OwnRecord,
-    SamePersonTwice, NothingWaits, ApprovalOutOfRange.
+    Raises NoSuchLongDay, OutOfScope, OwnHours, OwnRecord, SamePersonTwice, NothingWaits,
+    ApprovalOutOfRange.
     """
     key = day_key(volunteer_id, day)
 
@@ -59,21 +59,22 @@ def decide_long_day(
             return row
         limit = _limit(row, by, decision)
         at = context.clock()
-        words = _words(decision, row["stage"], limit) | {"by": by.volunteer_id, "at": at}
+        decision_record = _words(decision, row["stage"], limit) | {"by": by.volunteer_id, "at": at}
         if not decision.approve:
-            context.store.approvals.decide(key, words, {}, session)
+            context.store.approvals.decide(key, decision_record, {}, session)
             return context.store.approvals.settle(key, False, session)
-        context.store.approvals.decide(key, words, {"limit": limit}, session)
+        context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
         entry = _count_again(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
-        wanted = row["minutes"] + row["held"]
-        return context.store.approvals.settle(key, row["ceiling"] <= limit < wanted, session)
+        claimed_minutes = row["minutes"] + row["held"]
+        return context.store.approvals.settle(
+            key, row["ceiling"] <= limit < claimed_minutes, session
+        )
 
     return context.store.transaction(write)
 
 
 def _words(decision: Decision, stage: int, limit: int) -> Document:
-    """The decision as it is written down."""
     return {
         "decision": APPROVED if decision.approve else DECLINED,
         "stage": stage,
@@ -83,9 +84,9 @@ def _words(decision: Decision, stage: int, limit: int) -> Document:
 
 
 def must_be_hers_to_decide(row: Document, by: Identity, store: Store) -> None:
-    """Raises OutOfScope, OwnHours, OwnRecord."""
-    held = [one for one in row["claims"] if one["held"]] or row["claims"]
-    paths = [approver_path(store.copies.path_of(one), row["stage"] or 1) for one in held]
+    """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
+    held = [claim for claim in row["claims"] if claim["held"]] or row["claims"]
+    paths = [approver_path(store.copies.path_of(claim), row["stage"] or 1) for claim in held]
     by.must_reach("coordinator", shared_path(paths))
     if by.volunteer_id == row["volunteer_id"]:
         raise OwnHours
@@ -94,15 +95,15 @@ def must_be_hers_to_decide(row: Document, by: Identity, store: Store) -> None:
 
 
 def must_not_have_approved(row: Document, by: Identity) -> None:
-    """One person does not give two approvals of a day. Raises SamePersonTwice."""
-    for one in row["decisions"]:
-        other = one["decision"] == APPROVED and one["stage"] != row["stage"]
-        if other and one["by"] == by.volunteer_id:
+    """Raise SamePersonTwice if the caller approved another stage of this day."""
+    for decision in row["decisions"]:
+        is_other_stage = decision["decision"] == APPROVED and decision["stage"] != row["stage"]
+        if is_other_stage and decision["by"] == by.volunteer_id:
             raise SamePersonTwice
 
 
 def _limit(row: Document, by: Identity, decision: Decision) -> int:
-    """Minutes of the day that count with the decision."""
+    """Validate the decision and return the resulting daily limit in minutes."""
     if not row["held"]:
         raise NothingWaits
     if not decision.approve:
@@ -118,20 +119,22 @@ def _limit(row: Document, by: Identity, decision: Decision) -> int:
 def _count_again(
     volunteer_id: str, day: date, reason: str, context: Context, session: ClientSession
 ) -> Entry:
-    """The allocation of her day, now that more of it was approved."""
+    """Reallocate the day's held claims under the newly approved limit."""
     days = Days(context.store.rules.book(), context.zone)
     midnight = datetime.combine(day, datetime.min.time(), context.zone)
     reach = timedelta(minutes=2 * REACH)
     first, last = midnight - reach, midnight + timedelta(days=1) + reach
-    around = context.store.served.between([volunteer_id], first, last, session)
-    hers: dict[str, Claim] = {one.attendance_id: one for one in standing(around)}
-    again = {key for key, one in hers.items() if one.count.held and days.day_of(one) == day}
-    found = allocate_all(
+    journals = context.store.served.between([volunteer_id], first, last, session)
+    claims: dict[str, Claim] = {claim.attendance_id: claim for claim in standing(journals)}
+    recount_ids = {
+        key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
+    }
+    allocations = allocate_all(
         {volunteer_id: {}},
-        {volunteer_id: hers},
+        {volunteer_id: claims},
         days,
-        again=again,
+        again=recount_ids,
         store=context.store,
         session=session,
     )
-    return Entry(volunteer_id, found[volunteer_id], {}, request_id.get(), reason)
+    return Entry(volunteer_id, allocations[volunteer_id], {}, request_id.get(), reason)

@@ -1,5 +1,7 @@
-"""Count people again under other rules: dry for a trial, by reversals and new credits when it is
-applied. The worker does it in steps; whoever dies in one, the next goes on where it began.
+"""Background job that recounts volunteers' hours under changed rules.
+
+A simulation (trial) only records the differences; applying it posts reversals and new credits. The
+job runs in steps and resumes from the last completed step after a crash.
 """
 
 import time
@@ -24,15 +26,15 @@ from services.hours.store.rules.trials import APPLIED, COUNTED, COUNTING
 from shared.storage.mongo import Document
 
 READ = 2_000
-"""Journals looked at in one step, about: a step keeps the other green threads waiting."""
+"""Approximate number of journals read per step; a step blocks the other green threads."""
 MOST = 300
-"""Credits of one person that are replaced in one step, and of several together about as many."""
+"""Maximum credits replaced per volunteer in one step, and roughly the maximum per step."""
 _AFTER_ALL = datetime.max.replace(tzinfo=UTC)
 _AT_A_TIME_SECONDS = 2.0
 
 
 def recount_by_rules(*, context: Context) -> int:
-    """The job: work at the trials for a little while; returns how many steps were done."""
+    """Process queued simulations for a short time and return the number of steps run."""
     until, steps = time.monotonic() + _AT_A_TIME_SECONDS, 0
     while time.monotonic() < until and (trial := context.store.trials.next(context.clock())):
         if trial["state"] == COUNTING:
@@ -44,40 +46,46 @@ def recount_by_rules(*, context: Context) -> int:
 
 
 def _count(trial: Document, context: Context) -> None:
-    """One step of a trial: the next people, and a line for each who would gain or lose."""
+    """Simulate the next batch of volunteers and store a result for each who is affected."""
     people = context.store.served.people(trial["cursor"], READ)
-    tried = replace(row_of(trial), at=_AFTER_ALL)
-    book = context.store.rules.book(fresh=True).with_row(tried)
+    trial_row = replace(row_of(trial), at=_AFTER_ALL)
+    book = context.store.rules.book(fresh=True).with_row(trial_row)
     lines = []
-    for person, hers in _served(people, trial, context).items():
+    for person, claims in _served(people, trial, context).items():
         line = _line(
-            trial, person, _dry(person, hers, trial, Days(book, context.zone), context.store)
+            trial, person, _dry(person, claims, trial, Days(book, context.zone), context.store)
         )
         if line["attendances"]:
             lines.append(line)
     if trial["tries"] > 1:
         context.store.trials.forget(trial["_id"], people)
     context.store.trials.keep(lines)
-    sums = {"done": len(people), **_figures([one["difference"] for one in lines])}
+    sums = {"done": len(people), **_figures([result["difference"] for result in lines])}
     end = {} if people else {"state": COUNTED, "working": False}
     context.store.trials.move(trial, {"cursor": people[-1] if people else "", **end}, sums)
 
 
-def _dry(person: str, hers: Claims, trial: Document, days: Days, store: Store) -> Allocation:
-    """What would be written of all that somebody has served."""
-    changes, again, _ = again_under(days.source, hers, _scope(trial), days.zone, len(hers))
-    found = allocate(changes, hers, days, again)
-    if found.long_days:
-        approved = store.approvals.approved([(person, day) for day in found.long_days])
+def _dry(person: str, claims: Claims, trial: Document, days: Days, store: Store) -> Allocation:
+    """Return a volunteer's allocation under the simulated rules, without writing it."""
+    changes, recount_ids, _ = again_under(
+        days.source, claims, _scope(trial), days.zone, len(claims)
+    )
+    allocation = allocate(changes, claims, days, recount_ids)
+    if allocation.long_days:
+        approved = store.approvals.approved([(person, day) for day in allocation.long_days])
         if limits := approved.get(person):
-            return allocate(changes, hers, Days(days.source, days.zone, limits), again)
-    return found
+            return allocate(changes, claims, Days(days.source, days.zone, limits), recount_ids)
+    return allocation
 
 
-def _line(trial: Document, person: str, found: Allocation) -> Document:
-    moved = [one for one in found.postings if one.reversed and one.counted != one.reversed.count]
-    before = sum(one.reversed.count.minutes for one in moved if one.reversed)
-    after = sum(one.counted.minutes for one in moved)
+def _line(trial: Document, person: str, allocation: Allocation) -> Document:
+    changed = [
+        posting
+        for posting in allocation.postings
+        if posting.reversed and posting.counted != posting.reversed.count
+    ]
+    before = sum(posting.reversed.count.minutes for posting in changed if posting.reversed)
+    after = sum(posting.counted.minutes for posting in changed)
     return {
         "_id": f"{trial['_id']}:{person}",
         "trial_id": trial["_id"],
@@ -85,37 +93,37 @@ def _line(trial: Document, person: str, found: Allocation) -> Document:
         "before": before,
         "after": after,
         "difference": after - before,
-        "attendances": len(moved),
+        "attendances": len(changed),
         "expires_at": trial["expires_at"],
     }
 
 
 def _apply(trial: Document, context: Context, at: datetime) -> None:
-    """One step of what is applied, in one transaction with its place: no step is taken twice."""
+    """Apply one step and advance the cursor in the same transaction, so no step runs twice."""
     people = context.store.served.people(trial["cursor"], READ)
     days = Days(context.store.rules.book(fresh=True), context.zone)
 
     def write(session: ClientSession) -> None:
-        now = context.store.trials.find(trial["_id"], session) or trial
-        if (now["state"], now["cursor"]) != (trial["state"], trial["cursor"]):
-            return  # another worker has just done it
-        known = _served(people, trial, context, session)
+        current = context.store.trials.find(trial["_id"], session) or trial
+        if (current["state"], current["cursor"]) != (trial["state"], trial["cursor"]):
+            return  # another worker has just completed this step
+        claims_by_person = _served(people, trial, context, session)
         entries: list[Entry] = []
         differences: list[int] = []
-        cursor, carried = trial["cursor"], now["carried"]
+        cursor, carried = trial["cursor"], current["carried"]
         for person in people:
-            found, complete = _again(
-                person, known.get(person, {}), trial, days, context.store, session
+            allocation, complete = _again(
+                person, claims_by_person.get(person, {}), trial, days, context.store, session
             )
-            if found.postings:
-                words = (trial["request_id"], trial["applied"]["reason"])
-                entries.append(Entry(person, found, {}, *words))
-            carried += _difference(found)
+            if allocation.postings:
+                provenance = (trial["request_id"], trial["applied"]["reason"])
+                entries.append(Entry(person, allocation, {}, *provenance))
+            carried += _difference(allocation)
             if not complete:
                 break
             differences.append(carried)
             cursor, carried = person, 0
-            if sum(len(one.allocation.postings) for one in entries) >= MOST:
+            if sum(len(entry.allocation.postings) for entry in entries) >= MOST:
                 break
         changes: Document = {"cursor": cursor, "carried": carried}
         if not people:
@@ -127,28 +135,30 @@ def _apply(trial: Document, context: Context, at: datetime) -> None:
 
 
 def _again(
-    person: str, hers: Claims, trial: Document, days: Days, store: Store, session: ClientSession
+    person: str, claims: Claims, trial: Document, days: Days, store: Store, session: ClientSession
 ) -> tuple[Allocation, bool]:
-    """What is to be written of somebody, and whether that is all of it."""
-    changes, again, complete = again_under(days.source, hers, _scope(trial), days.zone, MOST)
-    if not again and not changes:
-        return Allocation([], {}), True
-    found = allocate_all(
-        {person: changes}, {person: hers}, days, store=store, session=session, again=again
+    """Return a volunteer's next allocation and whether it completes their recount."""
+    changes, recount_ids, complete = again_under(
+        days.source, claims, _scope(trial), days.zone, MOST
     )
-    return found[person], complete
+    if not recount_ids and not changes:
+        return Allocation([], {}), True
+    allocations = allocate_all(
+        {person: changes}, {person: claims}, days, store=store, session=session, again=recount_ids
+    )
+    return allocations[person], complete
 
 
-def _difference(found: Allocation) -> int:
-    """Minutes that somebody has more."""
+def _difference(allocation: Allocation) -> int:
+    """Return the net change in the volunteer's minutes."""
     return sum(
-        one.counted.minutes - (one.reversed.count.minutes if one.reversed else 0)
-        for one in found.postings
+        posting.counted.minutes - (posting.reversed.count.minutes if posting.reversed else 0)
+        for posting in allocation.postings
     )
 
 
 def _sums(entries: Sequence[Entry], differences: Sequence[int]) -> Document:
-    """What a step adds to the trial's figures; ``differences``: of those who are done."""
+    """Return a step's counter increments; ``differences`` covers the completed volunteers."""
     written = sum(len(entry.allocation.postings) for entry in entries)
     figures = {f"applied.{key}": value for key, value in _figures(differences).items()}
     return {"done": len(differences), **figures, "applied.journals": 2 * written}
@@ -156,9 +166,9 @@ def _sums(entries: Sequence[Entry], differences: Sequence[int]) -> Document:
 
 def _figures(differences: Sequence[int]) -> Document:
     return {
-        "people": sum(1 for one in differences if one),
-        "gained": sum(one for one in differences if one > 0),
-        "lost": -sum(one for one in differences if one < 0),
+        "people": sum(1 for difference in differences if difference),
+        "gained": sum(difference for difference in differences if difference > 0),
+        "lost": -sum(difference for difference in differences if difference < 0),
     }
 
 
@@ -173,11 +183,11 @@ def _scope(trial: Document) -> Scope:
 def _served(
     people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
 ) -> dict[str, dict[str, Claim]]:
-    """The credits that stand of these people in the period and as far around it as matters."""
+    """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
     scope, reach = _scope(trial), timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
-    found: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
-    for one in standing(context.store.served.between(people, first, last, session)):
-        found[one.volunteer_id][one.attendance_id] = one
-    return found
+    claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    for claim in standing(context.store.served.between(people, first, last, session)):
+        claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
+    return claims_by_person

@@ -1,4 +1,4 @@
-"""Set rules of an organisation for the days to come."""
+"""Schedule a change to an organisation's hour rules."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -17,16 +17,15 @@ _FURTHEST_DAYS = 3 * 366
 def set_rules(
     organisation_id: str, first: date, values: Mapping[str, Any], *, by: Identity, context: Context
 ) -> Document:
-    """Write a row of rules that holds from the local day ``first`` on, tomorrow at the earliest,
-    once somebody else has confirmed it (confirm_rules).
+    """Store a rule change that starts on the local date ``first``, tomorrow at the earliest.
 
-    A past day's hours are credited already; those are changed by a trial that a second person
-    applies. Raises NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown, RuleInvalid,
-    RuleTooEarly, RuleTooFar.
+    It needs a second person's confirmation (confirm_rules). Past hours can be changed only by
+    applying a simulation. Raises NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown,
+    RuleInvalid, RuleTooEarly, RuleTooFar.
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    found, now = checked(values), context.clock()
+    validated, now = checked(values), context.clock()
     today = now.astimezone(context.zone).date()
     if first <= today:
         raise RuleTooEarly(field="from", earliest=today + timedelta(days=1))
@@ -37,7 +36,7 @@ def set_rules(
         "organisation_id": organisation_id,
         "path": organisation["path"],
         "from": first.isoformat(),
-        "values": found,
+        "values": validated,
         "by": by.volunteer_id,
         "at": now,
         "confirmed": None,

@@ -1,4 +1,4 @@
-"""Take back rules that do not hold yet."""
+"""Withdraw a rule change that has not taken effect yet."""
 
 from services.hours.context import Context
 from services.hours.domain.rules.refusals import NoSuchRule, RuleInForce
@@ -7,7 +7,7 @@ from shared.storage.mongo import Document
 
 
 def take_back_rules(row_id: str, *, by: Identity, context: Context) -> Document:
-    """The row stays in the history, marked; taking it back twice changes nothing.
+    """Mark the change as withdrawn, keeping it in the history. Idempotent.
 
     Raises NoSuchRule, OutOfScope, RuleInForce.
     """

@@ -1,4 +1,4 @@
-"""Try rules dry on a past period: who would gain or lose what."""
+"""Start a simulation (trial) that shows who would gain or lose past hours under other rules."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -25,20 +25,20 @@ def try_rules(
     by: Identity,
     context: Context,
 ) -> Document:
-    """Put a trial in line; the worker counts it (recount_by_rules). Nothing is credited.
+    """Queue a simulation for the worker (recount_by_rules). No hours change.
 
-    ``values``: None tries the period without what was applied to it before. Raises
+    A None in ``values`` simulates removing a value applied to the period earlier. Raises
     NoSuchOrganisation, OutOfScope, RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast,
     TrialPeriodInvalid.
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     now = context.clock()
-    found = checked_trial(values, first, last, now.astimezone(context.zone).date())
+    validated = checked_trial(values, first, last, now.astimezone(context.zone).date())
     trial = {
         "organisation_id": organisation_id,
         "path": organisation["path"],
-        "values": found,
+        "values": validated,
         "from": first.isoformat(),
         "to": last.isoformat(),
         "by": by.volunteer_id,
@@ -49,7 +49,6 @@ def try_rules(
 
 
 def _unbegun() -> Document:
-    """What a trial is when nobody has counted anything."""
     return {
         "_id": command_id(),
         "state": COUNTING,
@@ -58,6 +57,6 @@ def _unbegun() -> Document:
         **dict.fromkeys(("done", "people", "gained", "lost", "tries", "carried"), 0),
         "applied": None,
         "request_id": request_id.get(),
-        # By MongoDB's clock it goes, whatever day a rehearsal has.
+        # MongoDB expires documents by real time, even when the service's clock is simulated.
         "expires_at": system_clock() + KEPT,
     }
