@@ -1,4 +1,4 @@
-"""The only files that know this service's collections; one file for each group of them."""
+"""MongoDB access for the hours service, with one module per group of collections."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -56,9 +56,11 @@ OUTBOXES = (
 
 
 class Store:
-    """The service's database, by group of collections; ``master`` opens the signing keys,
-    ``partition`` says on which chains of blocks this process writes, ``rules`` hold where no
-    organisation has set its own."""
+    """The service's repositories.
+
+    ``master`` holds the encryption keys, ``partition`` selects the hash chains this process writes
+    to, and ``rules`` are the defaults for organisations that have set none.
+    """
 
     def __init__(
         self,
@@ -108,13 +110,13 @@ class Store:
         self.people = People(database)
 
     def prepare(self) -> None:
-        """Bring the database to this release's format. Repeatable."""
+        """Migrate the database to this release's format. Safe to rerun."""
         migrate(self.database, FORMAT)
 
     def transaction(self, work: Callable[[ClientSession], Found]) -> Found:
-        """All writes of ``work`` or none; see shared.storage.mongo.transaction.
+        """Run ``work`` atomically; see shared.storage.mongo.transaction.
 
-        Of two that write the same journal or account at once, the later one meets a write
-        conflict and runs again on what the earlier one wrote.
+        If two transactions write the same journal or account, the later one gets a write conflict
+        and is retried.
         """
         return transaction(self.database, work)

@@ -1,14 +1,14 @@
-"""The collection ``accounts``: the sums of the journals' lines, kept with each journal.
+"""The ``accounts`` collection: running hour balances, updated with every journal.
 
 _id                        "volunteer:<id>" or "issued:<organisation_id>:<YYYY-MM>";
-                           "chain:record:<partition>" is the head of a chain (ledger/chains.py)
-minutes                    the sum of its lines; over all accounts it is 0
-back_minutes               of these: entered afterwards instead of checked in; 0 where not there
-journals                   how many lines that are; grows with every write, so that two
-                           transactions on one account always see each other
-attendances                times somebody came (人次)
-star                       of a volunteer: the highest star she was ever told of
-organisation_id, month     of an issuing account
+                           "chain:record:<partition>" is a chain head (ledger/chains.py)
+minutes                    sum of the account's journal lines; all accounts sum to 0
+back_minutes               the back-entered part; absent means 0
+journals                   number of lines; changes on every write, so that concurrent
+                           transactions on one account always conflict
+attendances                number of attendances (人次)
+star                       volunteer accounts: the highest star rating announced
+organisation_id, month     issuing accounts only
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -36,7 +36,7 @@ INDEXES = [
 
 @dataclass(slots=True)
 class Change:
-    """What a batch adds to one account; ``star`` replaces what she was told."""
+    """A batch's increments to one account; ``star`` replaces the announced rating."""
 
     minutes: int = 0
     back_minutes: int = 0
@@ -46,41 +46,39 @@ class Change:
 
 
 class Accounts:
-    """Each method is one round trip."""
+    """Repository of hour balances. Each method is one round trip."""
 
     def __init__(self, database: Db, chain: Chain) -> None:
         self._rows = database[COLLECTION]
         self._chain = chain
 
     def of(self, keys: Sequence[str], session: ClientSession) -> dict[str, Document]:
-        """The accounts that exist of these, with ``minutes`` and ``star``, and the head of the
-        chain."""
-        found = self._rows.find(
+        """Return the existing accounts (``minutes`` and ``star``) and the chain head, by id."""
+        rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},
             {"minutes": 1, "star": 1, "number": 1, "digest": 1},
             batch_size=len(keys) + 2,
             session=session,
         )
-        return {row["_id"]: row for row in found}
+        return {row["_id"]: row for row in rows}
 
     def add(self, changes: Mapping[str, Change], block: Block, session: ClientSession) -> None:
-        """Add the changes up; an account that is not there yet begins with them. ``block``: the
-        one their journals stand on."""
+        """Apply the changes, creating missing accounts, and advance the chain head to ``block``."""
         updates = [_update(key, change) for key, change in changes.items()]
         updates.append(self._chain.turn(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
         run(self._rows.database, command, session)
 
     def volunteer(self, volunteer_id: str) -> Document | None:
-        """A volunteer's account."""
         return self._rows.find_one({"_id": volunteer_account(volunteer_id)})
 
     def issued(
         self, organisation_ids: Iterable[str], first: str, last: str, by: str
     ) -> list[Document]:
-        """{_id: month or organisation_id, minutes, back_minutes, attendances} of these
-        organisations within the months ``first`` to ``last``; ``by``: "month" or
-        "organisation_id"."""
+        """Sum the organisations' minutes, back_minutes and attendances over a range of months.
+
+        ``by`` is the field to group on, returned as ``_id``: "month" or "organisation_id".
+        """
         return list(
             self._rows.aggregate(
                 [
@@ -116,6 +114,6 @@ def _update(key: str, change: Change) -> Document:
         write["$inc"]["back_minutes"] = change.back_minutes
     if change.star is not None:
         write["$set"] = {"star": change.star}
-    if named := named_by(key):
-        write["$setOnInsert"] = named
+    if id_fields := named_by(key):
+        write["$setOnInsert"] = id_fields
     return {"q": {"_id": key}, "u": write, "upsert": True}

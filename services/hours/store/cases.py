@@ -1,17 +1,15 @@
-"""The collections of what people file and others decide (services/hours/cases), and what the rest
-of the service asks of them.
+"""Indexes and queries for the approval workflows defined in services/hours/cases.
 
-star_applications  star, minutes (served when she applied), decision, standing (the volunteer, while
-                   it is open: one at a time)
-
-custody            kind transfer (of one volunteer's record) or succession (of everything): from_id,
+star_applications  star, minutes (total when applying), decision, standing (the volunteer's id
+                   while open, which allows only one open application)
+custody            kind "transfer" (one volunteer's record) or "succession" (a merger): from_id,
                    to_id, to_path (organisations), decision
-objections         journal_id, volunteer_id (whose line), activity_id, activity_title, reason, by
-                   (who objects), decision; _id of journal and objector: one a person and line
-freezes            volunteer_id, reason, lifted (None while it stands)
+objections         journal_id, volunteer_id (the entry's owner), activity_id, activity_title,
+                   reason, by (the objector), decision; one per objector and journal
+freezes            volunteer_id, reason, lifted (None while in force)
 
-Of all: _id, organisation_id, organisation_path, volunteer_id, by, at, status, outbox, commands, and
-the fields of their kind. Who took a step, when, and what was said stands in the field of the step.
+All have _id, organisation_id, organisation_path, volunteer_id, by, at, status, outbox and commands.
+Each transition stores its actor, time and input in its own field.
 """
 
 from collections.abc import Sequence
@@ -60,33 +58,33 @@ OUTBOXES = (STARS, CUSTODY, OBJECTIONS, FREEZES)
 
 
 class Cases:
-    """Each method is one round trip."""
+    """Read-only queries on star applications, custody transfers and objections."""
 
     def __init__(self, database: Db) -> None:
         self._stars, self._custody = database[STARS], database[CUSTODY]
         self._objections = database[OBJECTIONS]
 
     def star(self, volunteer_id: str, session: ClientSession | None = None) -> int:
-        """The highest star somebody was given on application; 0: none."""
-        asked = {"volunteer_id": volunteer_id, "status": "granted"}
+        """Return the highest star rating granted on application, or 0."""
+        query = {"volunteer_id": volunteer_id, "status": "granted"}
         best = self._stars.find_one(
-            asked, {"star": 1}, sort=[("star", DESCENDING)], session=session
+            query, {"star": 1}, sort=[("star", DESCENDING)], session=session
         )
         return best["star"] if best else 0
 
     def successors(self, session: ClientSession | None = None) -> dict[str, str]:
-        """Who took over from whom: there are few, and none twice."""
-        found = self._custody.find({"kind": "succession", "status": "accepted"}, session=session)
-        return {row["from_id"]: row["to_id"] for row in found}
+        """Map each merged organisation to its single successor; the result is small."""
+        rows = self._custody.find({"kind": "succession", "status": "accepted"}, session=session)
+        return {row["from_id"]: row["to_id"] for row in rows}
 
     def keeper(self, volunteer_id: str, from_id: str) -> str:
-        """Return who keeps what ``from_id`` recorded of this volunteer; two round trips."""
+        """Return the current custodian of the volunteer's ``from_id`` record; two round trips."""
         query = {"volunteer_id": volunteer_id, "status": "accepted"}
         rows = self._custody.find(query).sort(["decision.at", "at", "_id"])
         transfers = [(row["from_id"], row["to_id"]) for row in rows]
         return keeper_of(from_id, transfers, self.successors())
 
     def against(self, journal_ids: Sequence[str]) -> list[Document]:
-        """What was said against these credits, the oldest first."""
-        found = self._objections.find({"journal_id": {"$in": list(journal_ids)}})
-        return list(found.sort("at", ASCENDING))
+        """Return the objections to these credits, oldest first."""
+        rows = self._objections.find({"journal_id": {"$in": list(journal_ids)}})
+        return list(rows.sort("at", ASCENDING))

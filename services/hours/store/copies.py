@@ -1,16 +1,16 @@
-"""Our copies of what volunteers and activities tell.
+"""Local replicas of data owned by the volunteers and activities services.
 
 people         _id = volunteer_id, number, name, sex, birth_date, phone, language, organisation_id,
-               organisation_path, team_ids, status, revision, identified (False while she is known
-               by name only; absent in older copies)
+               organisation_path, team_ids, status, revision, identified (False if known only
+               by name; absent in older documents)
 organisations  _id = organisation_id, name, level, code, parent_id, path, status, revision
 teams          _id = team_id, name, organisation_id, organisation_path, leader_ids, status, revision
 activities     _id = activity_id, title, kind, organisation_id, organisation_path,
                person_in_charge_id, address, status, shifts: [{shift_id, start, end}], start, end
-               (of all shifts), place: None | {latitude, longitude, radius}, course: what it
-               asks of its learners (None or absent: it is none), revision, void_reason (None or
+               (of all shifts), place: None | {latitude, longitude, radius}, course (its
+               requirements; None or absent unless a course), revision, void_reason (None or
                absent unless voided), locks (see ``lock_void_reason``)
-trainings      those of courses stand among the others, by pass_id; see store/rewards/records.py
+trainings      _id = pass_id; stored with manual training records (store/rewards/records.py)
 """
 
 from collections.abc import Iterable
@@ -37,8 +37,8 @@ _TRAINING = (
     "volunteer_id", "title", "minutes", "date", "unit", "content", "organisation_id",
     "organisation_path", "by", "at", "lapsed",
 )  # fmt: skip
-# A revocation by a person outlasts whatever the course reports afterwards. Records of earlier
-# releases lack ``lapsed`` until the course reports something new.
+# A manual revocation overrides later course events. Records from earlier releases lack ``lapsed``
+# until the course sends a new event.
 _STAYS = {"$or": [{"$gt": ["$revoked.by", ""]}, {"$eq": [{"$type": "$lapsed"}, "missing"]}]}
 _REVOKED = {"$cond": [_STAYS, "$revoked", "$lapsed"]}
 _TRAINING_STATE = {"revoked": _REVOKED, "status": {"$cond": [_REVOKED, "revoked", "stands"]}}
@@ -57,7 +57,7 @@ INDEXES = {
 
 
 class Copies(copies.Copies):
-    """Those of all services, and activities."""
+    """The standard replicas, plus activities and course training records."""
 
     missing = NoSuchOrganisation
 
@@ -72,15 +72,15 @@ class Copies(copies.Copies):
         self._activities = self.kept["activities"].rows
 
     def must_be_active(self, volunteer_id: str, session: ClientSession) -> None:
-        """Before her hours leave an account. Raises NotActive."""
+        """Raise NotActive if the volunteer is suspended or has left."""
         person = self._people.find_one({"_id": volunteer_id}, {"status": 1}, session=session)
         if person and person["status"] != "active":
             raise NotActive
 
-    def organisations_named(self, beginning: str, most: int) -> list[Document]:
-        """Active organisations whose names begin so, by name."""
-        query = {"name": {"$gte": beginning, "$lt": beginning + "\U0010ffff"}, "status": "active"}
-        return list(self._organisations.find(query, limit=most).sort("name", ASCENDING))
+    def organisations_named(self, prefix: str, limit: int) -> list[Document]:
+        """Return active organisations whose names start with ``prefix``, sorted by name."""
+        query = {"name": {"$gte": prefix, "$lt": prefix + "\U0010ffff"}, "status": "active"}
+        return list(self._organisations.find(query, limit=limit).sort("name", ASCENDING))
 
     def activity(self, activity_id: str) -> Document | None:
         return self._activities.find_one({"_id": activity_id})
@@ -96,10 +96,10 @@ class Copies(copies.Copies):
         return self._activities.find_one({"shifts.shift_id": shift_id})
 
     def ended(
-        self, paths: Iterable[str], first: datetime, last: datetime, most: int
+        self, paths: Iterable[str], first: datetime, last: datetime, limit: int
     ) -> list[Document]:
-        """Activities under ``paths`` that ended in between, the latest first."""
-        if not (inside := within("organisation_path", paths)):
+        """Return activities under ``paths`` that ended in the time range, newest first."""
+        if not (in_scope := within("organisation_path", paths)):
             return []
-        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, "$or": inside}
-        return list(self._activities.find(query, limit=most).sort("end", DESCENDING))
+        query = {"end": {"$gte": first, "$lte": last}, "void_reason": None, "$or": in_scope}
+        return list(self._activities.find(query, limit=limit).sort("end", DESCENDING))

@@ -1,4 +1,4 @@
-"""Counts for everybody: sums alone, nothing of any person."""
+"""Aggregate queries for public statistics, containing no personal data."""
 
 from collections.abc import Sequence
 
@@ -9,7 +9,7 @@ from shared.storage.mongo import Db, Document
 
 
 class Figures:
-    """Each method is one round trip."""
+    """Counts of volunteers, teams and honours. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._people = database["people"]
@@ -17,22 +17,24 @@ class Figures:
         self._honours = database[HONOURS]
 
     def volunteers(self) -> int:
-        """How many people are registered and have not left."""
+        """Count active volunteers."""
         return self._people.count_documents({"status": "active"})
 
     def teams(self) -> int:
         return self._teams.count_documents({"status": "active"})
 
-    def first_teams(self, most: int) -> list[Document]:
-        """Names of teams with their organisation, by name; nobody of their members."""
-        found = self._teams.find({"status": "active"}, {"name": 1, "organisation_id": 1})
-        return list(found.sort([("name", ASCENDING), ("_id", ASCENDING)]).limit(most))
+    def first_teams(self, limit: int) -> list[Document]:
+        """Return the name and organisation of the first active teams, sorted by name."""
+        rows = self._teams.find({"status": "active"}, {"name": 1, "organisation_id": 1})
+        return list(rows.sort([("name", ASCENDING), ("_id", ASCENDING)]).limit(limit))
 
     def honours(
-        self, organisation_ids: Sequence[str], first: str, last: str, most: int
+        self, organisation_ids: Sequence[str], first: str, last: str, limit: int
     ) -> list[Document]:
-        """{_id: {title, unit}, people}: how many people were given which honour between two local
-        days, the most frequent first; revoked ones left out."""
+        """Count the recipients of each unrevoked honour between two local dates.
+
+        Returns {_id: {title, unit}, people}, most frequent first.
+        """
         query: Document = {
             "organisation_id": {"$in": list(organisation_ids)},
             "date": {"$gte": first, "$lte": last},
@@ -42,11 +44,11 @@ class Figures:
             "_id": {"title": "$title", "unit": "$unit"},
             "people": {"$addToSet": "$volunteer_id"},
         }
-        steps: list[Document] = [
+        pipeline: list[Document] = [
             {"$match": query},
             {"$group": group},
             {"$project": {"people": {"$size": "$people"}}},
             {"$sort": {"people": -1, "_id": 1}},
-            {"$limit": most},
+            {"$limit": limit},
         ]
-        return list(self._honours.aggregate(steps))
+        return list(self._honours.aggregate(pipeline))

@@ -1,6 +1,6 @@
-"""The format of this service's database: its indexes, and the steps from earlier formats.
+"""The database schema of the hours service: indexes and migrations.
 
-CONTRIBUTING.md says how a step is added.
+See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.hours.store import (
@@ -31,8 +31,8 @@ FORMAT = Format(
         notes.INDEXES,
         copies.INDEXES,
         {
-            one.COLLECTION: one.INDEXES
-            for one in (journals, accounts, rows, approvals, reads, unidentified)
+            module.COLLECTION: module.INDEXES
+            for module in (journals, accounts, rows, approvals, reads, unidentified)
         },
         trials.INDEXES,
         certificates.INDEXES,

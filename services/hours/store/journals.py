@@ -1,4 +1,4 @@
-"""The collection ``journals``: only ever inserted into; nothing of a journal ever changes.
+"""The ``journals`` collection: the append-only hours ledger.
 
 _id               "<attendance_id>-000", then -001 and so on: the attendance's chain
 kind              "credit" | "reversal"; ``reverses`` and ``reason`` say what and why
@@ -11,7 +11,7 @@ window, overlap, short, rules: why so many minutes count (domain/explanations.py
 at                when it was written
 commands          by which command it was written, where that had a key (shared/storage/repeats.py)
 
-Among the journals stand the blocks they were written on, of kind "page" (domain/ledger/blocks.py).
+The collection also holds the hash-chain blocks, of kind "page" (domain/ledger/blocks.py).
 The ``outbox`` of a block carries the events of its journals until they are published; no state.
 """
 
@@ -60,32 +60,35 @@ _ALL_AT_ONCE = 100_000
 
 
 class Journals:
-    """Each method is one round trip. Blocks have no volume and no attendance: only ``find`` could
-    meet them."""
+    """Repository of hours journals. Each method is one round trip.
+
+    Blocks have no volume or attendance id, so only ``find`` needs to exclude them.
+    """
 
     def __init__(self, database: Db, chain: Chain) -> None:
         self._rows = database[COLLECTION]
         self._chain = chain
 
     def glance(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
-        """What may matter to the claims, in short: the first journal of each one's attendance and
-        whatever its volunteer did within a day of it. Enough to see that nothing does."""
+        """Return summaries of nearby journals, enough to rule out duplicates and overlaps.
+
+        Covers each attendance's first journal and the volunteer's journals within a day.
+        """
         return self._find(_around(claims, DAY), _GLANCE, session)
 
     def near(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
-        """The journals of the claims' volunteers within eight days of each claim (twice the REACH
-        of domain/allocation.py), and the first journal of each one's attendance."""
+        """Return each attendance's first journal and the volunteer's journals within 2 * REACH."""
         return self._find(_around(claims, 2 * REACH), None, session)
 
     def chains(
         self, attendance_ids: Iterable[str], session: ClientSession | None = None
     ) -> list[Journal]:
-        """All journals of these attendances."""
-        ranges = [{"_id": {"$gte": f"{one}-", "$lt": f"{one}."}} for one in attendance_ids]
+        """Return all journals of these attendances."""
+        ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
         return self._find({"$or": ranges}, None, session)
 
     def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
-        """A person's journals of one shift; ``record`` says whose, of which and when it was."""
+        """Return the journals for the volunteer and shift in ``record``."""
         first, last = minute_of(record["shift_start"]) - DAY, minute_of(record["shift_end"]) + DAY
         query: Document = {
             "volume": {"$gte": volume_of(first), "$lte": volume_of(last)},
@@ -96,11 +99,10 @@ class Journals:
         return self._find(query, None, session)
 
     def find(self, key: str, session: ClientSession | None = None) -> Journal | None:
-        """One journal."""
         return self._rows.find_one({"_id": key, **NO_BLOCK}, session=session)
 
     def services(self, keys: Iterable[str]) -> dict[str, Journal]:
-        """Of these journals which service they are about: its title and its time."""
+        """Return the activity title and check-in time of these journals, by id."""
         fields = {"activity_title": 1, "check_in_at": 1}
         return {row["_id"]: row for row in self._rows.find({"_id": {"$in": list(keys)}}, fields)}
 
@@ -112,17 +114,23 @@ class Journals:
         at: datetime,
         session: ClientSession,
     ) -> Block:
-        """Write new journals and their block with its events; ``accounts``: what ``Accounts.of``
-        found. Raises BulkWriteError when one of them is there already."""
-        bearing = [{**one, **mark} for one in journals] if (mark := marked()) else journals
-        written, block = self._chain.block(bearing, accounts, events, at)
-        run(self._rows.database, {"insert": COLLECTION, "documents": [*written, block]}, session)
+        """Insert journals and their block with its events; ``accounts`` includes the chain head.
+
+        Raises BulkWriteError if a journal already exists.
+        """
+        documents = (
+            [{**journal, **command_fields} for journal in journals]
+            if (command_fields := marked())
+            else journals
+        )
+        encoded, block = self._chain.block(documents, accounts, events, at)
+        run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
     def statement(
-        self, volunteer_id: str, after: tuple[datetime, str] | None, most: int
+        self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
     ) -> list[Journal]:
-        """A person's journals, the latest service first; ``after``: the last row had before."""
+        """List a volunteer's journals, latest check-in first, after the cursor ``after``."""
         query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
         if after:
             moment, key = after
@@ -130,7 +138,7 @@ class Journals:
             query["check_in_at"] = {"$lte": moment}
             query["$or"] = [{"check_in_at": {"$lt": moment}}, {"_id": {"$lt": key}}]
         order = [("volume", DESCENDING), ("check_in_at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=most, hint="volumes").sort(order))
+        return list(self._rows.find(query, limit=limit, hint="volumes").sort(order))
 
     def _find(
         self, query: Document, fields: Document | None, session: ClientSession | None
@@ -139,9 +147,9 @@ class Journals:
 
 
 def _around(claims: Iterable[Claim], reach: int) -> Document:
-    """What lies within ``reach`` minutes of each claim.
+    """Build a query for journals within ``reach`` minutes of each claim.
 
-    Claims of one day share a clause: a batch is mostly of one day, a replay of many.
+    Claims on the same day share a clause: a batch usually covers one day, a replay many.
     """
     heads: list[str] = []
     people: dict[int, set[str]] = {}

@@ -1,7 +1,7 @@
-"""The bank counted again from nothing: its journals against its accounts.
+"""Reconcile the hours ledger: recompute every account from its journals and report differences.
 
-The database sorts, on its disk where it must, so that what is held here is one person's journals
-and some numbers for each organisation and month.
+MongoDB does the sorting, on disk if necessary, so memory holds only one volunteer's journals and
+the totals per organisation and month.
 """
 
 from collections import defaultdict
@@ -30,7 +30,7 @@ _READ = dict.fromkeys(
 
 @dataclass(slots=True)
 class Sums:
-    """What an account's journals come to."""
+    """An account's totals, computed from its journals."""
 
     minutes: int = 0
     back_minutes: int = 0
@@ -38,18 +38,21 @@ class Sums:
     attendances: int = 0
 
 
-FIELDS = tuple(one.name for one in fields(Sums))
+FIELDS = tuple(sum_field.name for sum_field in fields(Sums))
 
 
 @dataclass(frozen=True, slots=True)
 class Recount:
-    """``unbalanced``: journals whose lines do not sum to 0. ``wrong``: accounts that are not what
-    their journals say. Both name at most 100."""
+    """The result of a reconciliation.
+
+    ``unbalanced`` lists journals whose lines do not sum to 0, and ``wrong`` accounts that differ
+    from their journals; at most 100 each.
+    """
 
     journals: int
     accounts: int
     ledger_minutes: int
-    """All accounts together: 0 when nothing was lost or made."""
+    """The sum of all accounts, which should be 0."""
     unbalanced: list[str] = field(default_factory=list)
     wrong: list[Difference] = field(default_factory=list)
 
@@ -59,32 +62,35 @@ class Recount:
 
 
 class Recounting:
-    """One reading of the whole record: at one moment within ``session``, else while nothing is on
-    its way. ``tell`` hears how many journals were read."""
+    """One pass over the hours ledger.
+
+    Needs a snapshot ``session`` or an idle service. ``on_progress`` receives counts of journals
+    read.
+    """
 
     def __init__(
         self,
         database: Db,
         session: ClientSession | None = None,
-        tell: Callable[[int], object] = lambda _: None,
+        on_progress: Callable[[int], object] = lambda _: None,
     ) -> None:
         self._database = database
         self._session = session
-        self._tell = tell
+        self._on_progress = on_progress
         self._elsewhere: defaultdict[str, Sums] = defaultdict(Sums)
         self.unbalanced: list[str] = []
         self.journals = self.accounts = self.minutes = 0
 
     def differences(self) -> Iterator[Difference]:
-        """The accounts that are not what their journals say."""
+        """Yield the accounts that differ from their journals."""
         yield from compare(self._kept({"_id": _HERS}), self._people(), FIELDS)
         counted = sorted((key, asdict(sums)) for key, sums in self._elsewhere.items())
         yield from compare(self._kept({"_id": {"$not": _HERS}}), counted, FIELDS)
 
     def _kept(self, query: Document) -> Iterator[tuple[str, Document]]:
-        numbers = {**query, "minutes": {"$exists": True}}
+        balance_query = {**query, "minutes": {"$exists": True}}
         rows = self._database[accounts.COLLECTION].find(
-            numbers, batch_size=_AT_ONCE, session=self._session
+            balance_query, batch_size=_AT_ONCE, session=self._session
         )
         for row in rows.sort("_id", ASCENDING):
             self.accounts += 1
@@ -92,7 +98,7 @@ class Recounting:
             yield row["_id"], row
 
     def _people(self) -> Iterator[tuple[str, Numbers]]:
-        """Each person's sums in the order of the ids; the others are added up beside."""
+        """Yield each volunteer's totals in id order, accumulating the other accounts' totals."""
         rows = self._database[journals.COLLECTION].find(
             journals.NO_BLOCK,
             _READ,
@@ -102,46 +108,45 @@ class Recounting:
         )
         ordered = rows.sort([("volunteer_id", ASCENDING), ("_id", ASCENDING)])
         for volunteer_id, group in groupby(ordered, itemgetter("volunteer_id")):
-            hers = volunteer_account(volunteer_id)
-            yield hers, asdict(self._person(hers, list(group)))
+            account_id = volunteer_account(volunteer_id)
+            yield account_id, asdict(self._person(account_id, list(group)))
 
-    def _person(self, hers: str, written: Sequence[Journal]) -> Sums:
+    def _person(self, account_id: str, own_journals: Sequence[Journal]) -> Sums:
         own = Sums()
-        for journal in written:
+        for journal in own_journals:
             for line in journal["lines"]:
-                sums = own if line["account"] == hers else self._elsewhere[line["account"]]
+                sums = own if line["account"] == account_id else self._elsewhere[line["account"]]
                 sums.minutes += line["minutes"]
                 sums.back_minutes += back_minutes_of(journal, line["minutes"])
                 sums.journals += 1
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
-        for names, _, _ in _held(written):
+        for names, _, _ in _held(own_journals):
             for name in names:
-                (own if name == hers else self._elsewhere[name]).attendances += 1
-        self.journals += len(written)
-        self._tell(len(written))
+                (own if name == account_id else self._elsewhere[name]).attendances += 1
+        self.journals += len(own_journals)
+        self._on_progress(len(own_journals))
         return own
 
 
 def recount(database: Db) -> Recount:
     """Read every journal and every account; a million journals take about a minute."""
-    reading = Recounting(database)
-    wrong = list(reading.differences())
+    reconciler = Recounting(database)
+    wrong = list(reconciler.differences())
     return Recount(
-        reading.journals,
-        reading.accounts,
-        reading.minutes,
-        reading.unbalanced[:_MOST_NAMED],
+        reconciler.journals,
+        reconciler.accounts,
+        reconciler.minutes,
+        reconciler.unbalanced[:_MOST_NAMED],
         wrong[:_MOST_NAMED],
     )
 
 
-def _held(written: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
-    """The sessions of one person (domain/claims.py), each once: those of chains of journals that
-    end in a credit that is not void."""
-    last = {one["attendance_id"]: one for one in written}
+def _held(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
+    """Return a volunteer's distinct sessions whose journal chain ends in a non-void credit."""
+    last = {journal["attendance_id"]: journal for journal in own_journals}
     return {
-        (tuple(line["account"] for line in one["lines"]), one["shift_id"], one["day"])
-        for one in last.values()
-        if one["kind"] == "credit" and not one["void"]
+        (tuple(line["account"] for line in journal["lines"]), journal["shift_id"], journal["day"])
+        for journal in last.values()
+        if journal["kind"] == "credit" and not journal["void"]
     }

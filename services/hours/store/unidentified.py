@@ -1,10 +1,9 @@
-"""The collection ``unidentified``: attendances of people known by name only, until the office has
-completed who they are.
+"""The ``unidentified`` collection: attendances held until staff complete the person's identity.
 
-_id            the attendance's
+_id            the attendance id
 volunteer_id
-minutes        how long she was there
-event          the attendance's latest revision as it came
+minutes        time attended
+event          the event with the attendance's latest revision
 """
 
 from collections.abc import Iterable, Sequence
@@ -20,13 +19,13 @@ INDEXES = [IndexModel([("volunteer_id", ASCENDING)], name="volunteer_id")]
 
 
 class Unidentified:
-    """What waits; nothing of it is in the books."""
+    """Repository of held attendances, which are not yet in the ledger."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def keep(self, events: Sequence[Event]) -> None:
-        """Keep the latest revision of each attendance."""
+        """Store the latest revision of each attendance."""
         writes = []
         for event in events:
             row = {"volunteer_id": event["data"]["volunteer_id"], "event": dict(event)}
@@ -40,21 +39,24 @@ class Unidentified:
             self._rows.bulk_write(writes, ordered=False)
 
     def of(self, volunteer_ids: Iterable[str]) -> list[Document]:
-        """What waits of these people."""
+        """Return these volunteers' held attendances."""
         return list(self._rows.find({"volunteer_id": {"$in": list(volunteer_ids)}}))
 
     def minutes(self, volunteer_id: str) -> int:
-        """How long she was there in all that waits."""
+        """Return a volunteer's total held minutes."""
         return sum(row["minutes"] for row in self.of([volunteer_id]))
 
     def drop(self, rows: Iterable[Document]) -> None:
-        """These are in the books now, unless a later revision has come."""
+        """Delete rows that have been credited, unless a newer revision has arrived."""
         for row in rows:
-            seen = {"_id": row["_id"], "event.data.revision": row["event"]["data"]["revision"]}
-            self._rows.delete_one(seen)
+            query = {"_id": row["_id"], "event.data.revision": row["event"]["data"]["revision"]}
+            self._rows.delete_one(query)
 
 
 def _minutes(event: Event) -> int:
-    times = (datetime.fromisoformat(event["data"][f"check_{way}_at"]) for way in ("in", "out"))
+    times = (
+        datetime.fromisoformat(event["data"][f"check_{direction}_at"])
+        for direction in ("in", "out")
+    )
     first, last = (moment.replace(second=0, microsecond=0) for moment in times)
     return int((last - first).total_seconds() // 60)

@@ -1,4 +1,4 @@
-"""The collections certificates need, beside the journals they rest on."""
+"""Storage for certificates, signatories, signing keys and rate limits."""
 
 from services.hours.store.certificates import attempts, issued, keys
 from services.hours.store.certificates.attempts import Attempts
@@ -11,7 +11,7 @@ from shared.storage.mongo import Db
 
 
 class Certificates:
-    """One file for each collection."""
+    """The repositories used for certificates."""
 
     def __init__(self, database: Db) -> None:
         self.issued = Issued(database)
@@ -21,4 +21,4 @@ class Certificates:
         self.names = Names(database)
 
 
-INDEXES: Indexes = {one.COLLECTION: one.INDEXES for one in (issued, keys, attempts)}
+INDEXES: Indexes = {module.COLLECTION: module.INDEXES for module in (issued, keys, attempts)}

@@ -1,7 +1,8 @@
-"""The collection ``knocks``, attempts: how often somebody asked lately, by a hash of who it is.
+"""The ``knocks`` collection: fixed-window rate-limit counters.
 
-_id = hash of who and of the window of time; count; seen: by the database's own clock, which
-rehearsals do not move; MongoDB forgets it an hour later
+_id    hash of the caller and the time window
+count  weighted number of attempts
+seen   last attempt by the database's clock, never simulated; the row expires an hour later
 """
 
 import hashlib
@@ -16,19 +17,19 @@ INDEXES = [IndexModel([("seen", ASCENDING)], name="forgotten", expireAfterSecond
 
 
 class Attempts:
-    """Counts in windows of time, a round trip each; addresses are not kept in clear."""
+    """Rate-limit counters. IP addresses are stored only as hashes."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def count(self, *who: str, weight: int, seconds: int, at: datetime) -> tuple[int, int]:
-        """Add ``weight`` in this window of so many seconds: (its sum, seconds it still lasts)."""
-        window, gone = divmod(int(at.timestamp()), seconds)
-        name = hashlib.sha256("\x1f".join((*who, str(window))).encode()).hexdigest()
-        found = self._rows.find_one_and_update(
-            {"_id": name},
+    def count(self, *key_parts: str, weight: int, seconds: int, at: datetime) -> tuple[int, int]:
+        """Add ``weight`` to the current window; return its total and remaining seconds."""
+        window, elapsed = divmod(int(at.timestamp()), seconds)
+        key = hashlib.sha256("\x1f".join((*key_parts, str(window))).encode()).hexdigest()
+        row = self._rows.find_one_and_update(
+            {"_id": key},
             {"$inc": {"count": weight}, "$currentDate": {"seen": True}},
             upsert=True,
             return_document=ReturnDocument.AFTER,
         )
-        return int(found["count"]) if found else weight, seconds - gone
+        return int(row["count"]) if row else weight, seconds - elapsed

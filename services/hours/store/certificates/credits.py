@@ -1,4 +1,4 @@
-"""What certificates read of the collection ``journals`` (store/journals.py names the fields)."""
+"""Journal and public notice queries used for certificates."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -23,14 +23,14 @@ _DAYS_TO_THE_NEXT_MONTH = 31
 
 
 class Credits:
-    """Each method is one round trip."""
+    """Read-only queries on credits. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._notices = database[NOTICES]
 
     def between(self, volunteer_id: str, first: datetime, last: datetime) -> list[Journal]:
-        """A person's credits and reversals with a check-in between two instants."""
+        """Return a volunteer's credits and reversals with a check-in in the time range."""
         query = {
             "volume": {"$in": _volumes(first, last)},
             "volunteer_id": volunteer_id,
@@ -39,22 +39,23 @@ class Credits:
         return list(self._rows.find(query, _READ, hint="volumes", batch_size=10_000))
 
     def first_of(self, journals: Sequence[str]) -> datetime | None:
-        """When the earliest written of these journals was written; None while none of them is."""
-        found = self._rows.find({"_id": {"$in": list(journals)}}, {"at": 1})
-        earliest = list(found.sort("at", ASCENDING).limit(1))
+        """Return when the earliest of these journals was written, or None if none exists."""
+        rows = self._rows.find({"_id": {"$in": list(journals)}}, {"at": 1})
+        earliest = list(rows.sort("at", ASCENDING).limit(1))
         return earliest[0]["at"] if earliest else None
 
     def in_notice(self, journals: Iterable[str]) -> dict[str, int]:
-        """Those of these credits that are in public notice, with how many objections each has
-        (store/notice/batches.py)."""
-        asked = set(journals)
-        batches = self._notices.find({"lines.journal_id": {"$in": list(asked)}}, {"lines": 1})
+        """Return the number of open objections for each of these credits on public notice."""
+        journal_ids = set(journals)
+        batches = self._notices.find({"lines.journal_id": {"$in": list(journal_ids)}}, {"lines": 1})
         lines = [line for batch in batches for line in batch["lines"]]
-        return {one["journal_id"]: one["held"] for one in lines if one["journal_id"] in asked}
+        return {
+            line["journal_id"]: line["held"] for line in lines if line["journal_id"] in journal_ids
+        }
 
 
 def _volumes(first: datetime, last: datetime) -> list[int]:
-    """The volumes (months in UTC) of the ledger between two instants."""
+    """Return the ledger volumes (UTC months) that cover the time range."""
     day = 24 * 60
     minutes = range(minute_of(first), minute_of(last), _DAYS_TO_THE_NEXT_MONTH // 2 * day)
     return sorted({volume_of(minute) for minute in (*minutes, minute_of(last))})

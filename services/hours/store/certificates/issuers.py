@@ -1,7 +1,7 @@
-"""The collection ``issuers``: who signs for an organisation, as its coordinator said.
+"""The ``issuers`` collection: each organisation's certificate signatories.
 
-_id = organisation_id, name (None: that of the organisation), responsible, handler, contact, by, at,
-commands (shared/storage/repeats.py)
+Fields: _id (the organisation id), name (None uses the organisation's), responsible, handler,
+contact, by, at, commands (idempotency keys).
 """
 
 from collections.abc import Mapping, Sequence
@@ -12,20 +12,20 @@ COLLECTION = "issuers"
 
 
 class Issuers:
-    """Each method is one round trip."""
+    """Repository of signatory profiles. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def put(self, organisation_id: str, profile: Mapping[str, object]) -> None:
-        """What holds from now on; certificates of before keep what they say."""
+        """Replace the profile. Certificates already issued do not change."""
         self._rows.replace_one({"_id": organisation_id}, profile, upsert=True)
 
     def any(self) -> bool:
-        """Whether somebody signs anywhere."""
+        """Return whether any organisation has set signatories."""
         return self._rows.find_one({}, {}) is not None
 
     def nearest(self, organisation_ids: Sequence[str]) -> Document | None:
-        """The profile of the first of these that has one."""
-        found = {one["_id"]: one for one in self._rows.find({"_id": {"$in": organisation_ids}})}
-        return next((found[one] for one in organisation_ids if one in found), None)
+        """Return the profile of the first of these organisations that has one."""
+        profiles = {row["_id"]: row for row in self._rows.find({"_id": {"$in": organisation_ids}})}
+        return next((profiles[key] for key in organisation_ids if key in profiles), None)

@@ -1,11 +1,11 @@
-"""The collection ``signing_keys``: one Ed25519 pair in use for each recording organisation.
+"""The ``signing_keys`` collection: one active Ed25519 key pair per issuing organisation.
 
-_id              the key's id: 16 hex digits of the SHA-256 of its public half
-organisation_id  whose it is
-public           32 bytes, for everybody and for ever: what it signed must stay verifiable
-cipher           nonce and private half, sealed with AES-256-GCM under the master key of
-                 ``version`` and bound to this record: in another's place it does not open
-in_use           True of the one that signs now; absent of those that signed before
+_id              key id: 16 hex digits of the public key's SHA-256
+organisation_id  the owner
+public           32 bytes, never deleted, so that old signatures stay verifiable
+cipher           nonce and private key, AES-256-GCM encrypted under master key ``version``
+                 and bound to this document by associated data
+in_use           True for the current key; absent for retired keys
 """
 
 import hashlib
@@ -21,7 +21,8 @@ from shared.settings import Keys as MasterKeys
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "signing_keys"
-# Unique: of two that make the first pair of an organisation at once, one reads the other's.
+# Unique, so that concurrent attempts to create an organisation's first key end up with the same
+# one.
 INDEXES = [
     IndexModel(
         [("organisation_id", ASCENDING)],
@@ -34,7 +35,7 @@ _NONCE_BYTES = 12
 
 
 class MasterKeyMissing(Exception):
-    """Raised when no master key is configured, or not the version a pair was sealed with."""
+    """Raised when the required master key version is not configured."""
 
 
 class Signer(NamedTuple):
@@ -43,57 +44,57 @@ class Signer(NamedTuple):
 
 
 class Keys:
-    """Signing keys at rest. ``master`` holds 32 bytes by version; the highest one seals."""
+    """Encrypted signing keys. ``master`` maps versions to 32-byte keys; the newest encrypts."""
 
     def __init__(self, database: Db, master: MasterKeys) -> None:
         self._rows = database[COLLECTION]
         self._master = {version: AESGCM(key) for version, key in master.items()}
 
     def signer(self, organisation_id: str) -> Signer:
-        """The pair an organisation signs with; the first who asks has it made.
+        """Return the organisation's signing key, generating it on first use.
 
         Raises MasterKeyMissing, and cryptography's InvalidTag when the record was tampered with.
         """
-        mine = {"organisation_id": organisation_id, "in_use": True}
-        row = self._rows.find_one(mine)
+        query = {"organisation_id": organisation_id, "in_use": True}
+        row = self._rows.find_one(query)
         while row is None:
-            made = self._make(organisation_id)
+            generated = self._make(organisation_id)
             try:
-                self._rows.insert_one(made)
-                row = made
+                self._rows.insert_one(generated)
+                row = generated
             except DuplicateKeyError:
-                row = self._rows.find_one(mine)
+                row = self._rows.find_one(query)
         return Signer(row["_id"], self._open(row))
 
     def public(self, key_id: str) -> Ed25519PublicKey | None:
-        """The public half of a key, in use or not; None when there never was such a key."""
+        """Return the public key, active or retired, or None if the id is unknown."""
         row = self._rows.find_one({"_id": key_id}, {"public": 1})
         return Ed25519PublicKey.from_public_bytes(row["public"]) if row else None
 
     def owner(self, key_id: str) -> str | None:
-        """The organisation whose key it is."""
+        """Return the id of the organisation that owns the key."""
         row = self._rows.find_one({"_id": key_id}, {"organisation_id": 1})
         return str(row["organisation_id"]) if row else None
 
     def retire(self, organisation_id: str) -> None:
-        """Sign with a new pair from now on; what the old one signed stays verifiable."""
+        """Retire the organisation's current key; its signatures stay verifiable."""
         self._rows.update_one(
             {"organisation_id": organisation_id, "in_use": True}, {"$unset": {"in_use": ""}}
         )
 
-    def reseal(self, most: int = 500) -> int:
-        """Seal up to ``most`` pairs with the newest master key; returns how many it did.
+    def reseal(self, limit: int = 500) -> int:
+        """Re-encrypt up to ``limit`` keys with the newest master key and return the count.
 
-        0 means that older master keys may be taken away. Raises MasterKeyMissing.
+        0 means older master keys can be removed. Raises MasterKeyMissing.
         """
         if not self._master:
             return 0
         done = 0
-        other = {"version": {"$ne": max(self._master)}}
-        for row in self._rows.find(other, limit=most):
-            sealed = self._seal(row["_id"], self._open(row))
-            found = {"_id": row["_id"], "version": row["version"]}
-            done += self._rows.update_one(found, {"$set": sealed}).modified_count
+        outdated = {"version": {"$ne": max(self._master)}}
+        for row in self._rows.find(outdated, limit=limit):
+            encrypted = self._seal(row["_id"], self._open(row))
+            query = {"_id": row["_id"], "version": row["version"]}
+            done += self._rows.update_one(query, {"$set": encrypted}).modified_count
         return done
 
     def _make(self, organisation_id: str) -> Document:
@@ -107,21 +108,21 @@ class Keys:
         if not self._master:
             raise MasterKeyMissing("HOURS_KEYS_MASTER is not configured")
         version, nonce = max(self._master), os.urandom(_NONCE_BYTES)
-        place = _place(key_id, version)
-        cipher = self._master[version].encrypt(nonce, key.private_bytes_raw(), place)
+        associated_data = _place(key_id, version)
+        cipher = self._master[version].encrypt(nonce, key.private_bytes_raw(), associated_data)
         return {"cipher": nonce + cipher, "version": version}
 
     def _open(self, row: Document) -> Ed25519PrivateKey:
         version, cipher = row["version"], row["cipher"]
         if version not in self._master:
             raise MasterKeyMissing(f"HOURS_KEYS_MASTER has no version {version}")
-        nonce, place = cipher[:_NONCE_BYTES], _place(row["_id"], version)
-        private = self._master[version].decrypt(nonce, cipher[_NONCE_BYTES:], place)
+        nonce, associated_data = cipher[:_NONCE_BYTES], _place(row["_id"], version)
+        private = self._master[version].decrypt(nonce, cipher[_NONCE_BYTES:], associated_data)
         return Ed25519PrivateKey.from_private_bytes(private)
 
 
 def key_id_of(public: bytes) -> str:
-    """The id of a public key (32 raw bytes): a key cannot be passed off as another."""
+    """Derive a key id from the raw public key, so that one key cannot pose as another."""
     return hashlib.sha256(public).hexdigest()[:16]
 
 

@@ -1,4 +1,4 @@
-"""What certificates read of our copies (store/copies.py names the fields), many at once."""
+"""Batch look-ups of the activity, volunteer and organisation details printed on certificates."""
 
 from collections.abc import Iterable
 
@@ -9,21 +9,21 @@ _ORGANISATION = {"name": 1, "path": 1, "status": 1}
 
 
 class Names:
-    """Each method is one round trip; what we have no copy of is left out."""
+    """Replica look-ups, one round trip each. Unknown ids are omitted."""
 
     def __init__(self, database: Db) -> None:
         self._database = database
 
     def activities(self, ids: Iterable[str]) -> dict[str, Document]:
-        """{_id, address, person_in_charge_id} by id."""
+        """Return {_id, address, person_in_charge_id} by id."""
         return self._of("activities", ids, _ACTIVITY)
 
     def people(self, ids: Iterable[str]) -> dict[str, Document]:
-        """{_id, name} by id."""
+        """Return {_id, name} by id."""
         return self._of("people", ids, {"name": 1})
 
     def organisations(self, ids: Iterable[str]) -> dict[str, Document]:
-        """{_id, name, path, status} by id."""
+        """Return {_id, name, path, status} by id."""
         return self._of("organisations", ids, _ORGANISATION)
 
     def _of(self, collection: str, ids: Iterable[str], fields: Document) -> dict[str, Document]:

@@ -1,6 +1,6 @@
-"""What the detectors found, and what they look at."""
+"""Storage for anomalies (findings) and the data that the detectors read."""
 
 from services.hours.store.findings import rows, traces
 from shared.storage.indexes import Indexes
 
-INDEXES: Indexes = {one.COLLECTION: one.INDEXES for one in (rows, traces)}
+INDEXES: Indexes = {module.COLLECTION: module.INDEXES for module in (rows, traces)}

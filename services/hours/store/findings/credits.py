@@ -1,4 +1,4 @@
-"""Credits as the detectors look at them: those that stand, with what is known around them."""
+"""Load active credits, with device and location data, for the anomaly detectors."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
@@ -21,7 +21,7 @@ _AT_ONCE = 500
 
 
 class Presences:
-    """What is credited, for the detectors."""
+    """Read-only queries that feed the anomaly detectors."""
 
     def __init__(self, database: Db) -> None:
         self._journals = database["journals"]
@@ -30,35 +30,34 @@ class Presences:
         self._objections = database["objections"]
 
     def since(self, at: datetime, traces: dict[str, Document]) -> list[Line]:
-        """The standing credits of presences since ``at``, and of back-entries approved since then
-        however long ago the presence was."""
-        found = {row["_id"]: row for row in self._recent(at)}
-        found |= {row["_id"]: row for row in self._entered(at)}
-        reversed_ids = {row.get("reverses") for row in found.values()}
+        """Return active credits checked in since ``at``, and back-entries approved since then."""
+        journals = {row["_id"]: row for row in self._recent(at)}
+        journals |= {row["_id"]: row for row in self._entered(at)}
+        reversed_ids = {row.get("reverses") for row in journals.values()}
         rows = [
             row
-            for key, row in found.items()
+            for key, row in journals.items()
             if row["kind"] == "credit" and key not in reversed_ids and row["lines"][0]["minutes"]
         ]
         places = self._places({row["activity_id"] for row in rows})
         return [_line(row, traces.get(row["_id"].rpartition("-")[0], {}), places) for row in rows]
 
     def attended(self, lines: Iterable[Line]) -> set[str]:
-        """Those activities of ``lines`` at which somebody was checked in, then and there."""
-        entered = [line for line in lines if line.way == BACK_ENTRY]
-        if not entered:
+        """Return the ids of back-entered activities that also had an on-site check-in."""
+        back_entries = [line for line in lines if line.way == BACK_ENTRY]
+        if not back_entries:
             return set()
         query = {
-            "volume": {"$in": list({volume_of(minute_of(line.came)) for line in entered})},
-            "activity_id": {"$in": list({line.activity_id for line in entered})},
+            "volume": {"$in": list({volume_of(minute_of(line.came)) for line in back_entries})},
+            "activity_id": {"$in": list({line.activity_id for line in back_entries})},
             "checked_in_by": {"$ne": BACK_ENTRY},
         }
         return set(self._journals.distinct("activity_id", query))
 
     def objected(self, lines: Iterable[Line]) -> set[str]:
-        """Those activities of ``lines`` against which somebody objects."""
-        these = list({line.activity_id for line in lines if line.way == BACK_ENTRY})
-        return set(self._objections.distinct("activity_id", {"activity_id": {"$in": these}}))
+        """Return the ids of back-entered activities that have an objection."""
+        activity_ids = list({line.activity_id for line in lines if line.way == BACK_ENTRY})
+        return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
 
     def _recent(self, at: datetime) -> Iterator[Document]:
         query = {"volume": {"$gte": volume_of(minute_of(at))}, "check_in_at": {"$gte": at}}
@@ -76,12 +75,12 @@ class Presences:
 
     def _places(self, activity_ids: Iterable[str]) -> dict[str, Place]:
         query = {"_id": {"$in": list(activity_ids)}, "place": {"$type": "object"}}
-        found = self._activities.find(query, {"place": 1})
+        rows = self._activities.find(query, {"place": 1})
         return {
             row["_id"]: Place(
                 row["place"]["latitude"], row["place"]["longitude"], row["place"]["radius"]
             )
-            for row in found
+            for row in rows
         }
 
 

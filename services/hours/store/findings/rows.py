@@ -1,18 +1,18 @@
-"""The collections ``findings`` and ``looks``.
+"""The ``findings`` (anomalies) and ``looks`` (scan state) collections.
 
 findings
-_id              of what it is about, and of the finding it comes after, if it came again
-base             of what it is about; ``again_after``: the dismissed finding before it, or None
-kind, facts      domain/findings/explanations.py
-organisation_id, organisation_path   the smallest organisation that has all of it
-people, recorders                    whose hours, and who wrote or approved them
-evidence, size   ids of journals (the first of them), and how many there are
-latest, found_at when the latest presence began; when it was found
+_id              derived from the subject and, if raised again, the previous finding
+base             derived from the subject; ``again_after``: the previous finding, or None
+kind, facts      see domain/findings/explanations.py
+organisation_id, organisation_path   the lowest organisation that contains all the evidence
+people, recorders                    the volunteers, and staff who recorded or approved the hours
+evidence, size   the first journal ids, and their total number
+latest, found_at the latest check-in, and the time of detection
 status           open | dismissed | frozen
 decision         None | {by, number, reason, at, frozen: [volunteer ids]}
-commands         shared/storage/repeats.py
+commands         idempotency keys
 
-looks            _id "findings": day (local, of the last look), at, asked_at, commands
+looks            _id "findings": day (local date of the last scan), at, asked_at, commands
 """
 
 from collections.abc import Iterable, Sequence
@@ -36,7 +36,7 @@ _LOOK = {"_id": COLLECTION}
 
 
 class Wanted(NamedTuple):
-    """Which findings: of the subtrees under ``paths``, of one kind, in one state."""
+    """A filter on organisation subtrees (``paths``), kind and status."""
 
     paths: Sequence[str]
     kind: str | None = None
@@ -44,19 +44,19 @@ class Wanted(NamedTuple):
 
 
 class Findings:
-    """Each method is one round trip."""
+    """Repository of anomalies. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._looks = database["looks"]
 
     def last(self, bases: Iterable[str]) -> dict[str, Document]:
-        """The last finding about each of these things, by base."""
-        found = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
-        return {row["base"]: row for row in found}
+        """Return the latest finding for each base id."""
+        rows = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
+        return {row["base"]: row for row in rows}
 
     def keep(self, new: Sequence[Document], grown: Sequence[Document]) -> None:
-        """Add new findings, and write what has grown of those that are still open."""
+        """Insert new findings and update open ones that have more evidence."""
         writes = [UpdateOne({"_id": row["_id"]}, {"$setOnInsert": row}, upsert=True) for row in new]
         fields = (
             "organisation_id", "organisation_path", "people", "recorders", "evidence", "size",
@@ -73,40 +73,42 @@ class Findings:
             self._rows.bulk_write(writes, ordered=False)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document:
-        """Raises NoSuchFinding."""
-        if found := self._rows.find_one({"_id": key}, session=session):
-            return found
+        """Return the finding. Raises NoSuchFinding."""
+        if row := self._rows.find_one({"_id": key}, session=session):
+            return row
         raise NoSuchFinding
 
-    def list(self, wanted: Wanted, after: tuple[datetime, str] | None, most: int) -> list[Document]:
-        """The latest first; ``after``: the last row had before."""
-        # "0" follows "/": the range holds all that begins with the path.
-        ranges = [{"organisation_path": {"$gte": p, "$lt": p[:-1] + "0"}} for p in wanted.paths]
+    def list(
+        self, filters: Wanted, after: tuple[datetime, str] | None, limit: int
+    ) -> list[Document]:
+        """List matching findings, newest first, after the cursor ``after``."""
+        # "0" sorts right after "/", so the range is a prefix match on the path.
+        ranges = [{"organisation_path": {"$gte": p, "$lt": p[:-1] + "0"}} for p in filters.paths]
         if not ranges:
             return []
         clauses: list[Document] = [{"$or": ranges}]
         clauses += [
             {name: value}
-            for name, value in (("kind", wanted.kind), ("status", wanted.status))
+            for name, value in (("kind", filters.kind), ("status", filters.status))
             if value
         ]
         if after:
             moment, key = after
             earlier = [{"found_at": {"$lt": moment}}, {"found_at": moment, "_id": {"$lt": key}}]
             clauses.append({"$or": earlier})
-        return list(self._rows.find({"$and": clauses}, limit=most).sort(_LATEST))
+        return list(self._rows.find({"$and": clauses}, limit=limit).sort(_LATEST))
 
     def look(self) -> Document:
-        """The last look, and the last time somebody asked for one."""
+        """Return the times of the last scan and the last scan request."""
         return self._looks.find_one(_LOOK) or {}
 
     def looked(self, day: str, at: datetime) -> None:
-        """Note a look that began at ``at``."""
+        """Record a scan that began at ``at``."""
         self._looks.update_one(_LOOK, {"$set": {"day": day, "at": at}}, upsert=True)
 
     def ask(self, at: datetime) -> None:
-        """Ask the worker for a look."""
+        """Request a scan from the worker."""
         writes: Document = {"$max": {"asked_at": at}}
-        if mark := marking():
-            writes["$push"] = mark
+        if command_update := marking():
+            writes["$push"] = command_update
         self._looks.update_one(_LOOK, writes, upsert=True)

@@ -1,10 +1,9 @@
-"""The collection ``traces``: what phones told at check-in. Not part of the ledger; gone after a
-while, since nobody needs it for longer.
+"""The ``traces`` collection: device data from check-ins, stored outside the ledger for 90 days.
 
-_id        the attendance's
-device     a keyed hash, where the phone sent its mark
-distance   metres from the activity's place, where she checked in by location
-at         of the check-in
+_id        the attendance id
+device     keyed hash of the device id, if the phone sent one
+distance   metres from the activity's location, for check-ins by location
+at         the check-in time
 """
 
 from collections.abc import Iterable
@@ -22,19 +21,20 @@ INDEXES = [
 
 
 class Traces:
-    """Each method is one round trip."""
+    """Repository of check-in device data. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def keep(self, traces: Iterable[Document]) -> None:
-        """Keep them; a repeat changes nothing."""
+        """Insert the traces, ignoring duplicates."""
         writes = [
-            UpdateOne({"_id": one["_id"]}, {"$setOnInsert": one}, upsert=True) for one in traces
+            UpdateOne({"_id": trace["_id"]}, {"$setOnInsert": trace}, upsert=True)
+            for trace in traces
         ]
         if writes:
             self._rows.bulk_write(writes, ordered=False)
 
     def since(self, at: datetime) -> dict[str, Document]:
-        """By attendance."""
+        """Return the traces since ``at`` by attendance id."""
         return {row["_id"]: row for row in self._rows.find({"at": {"$gte": at}})}

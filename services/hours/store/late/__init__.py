@@ -1,4 +1,4 @@
-"""What people file about hours that come late, and the proofs of it."""
+"""Storage for back-entries, correction requests and their proof files."""
 
 from services.hours.store.late import filed, proofs
 from shared.storage.indexes import Indexes

@@ -1,20 +1,20 @@
-"""The collections ``back_entries`` and ``corrections``: what somebody filed, and what became of it.
+"""The ``back_entries`` and ``corrections`` collections.
 
-Of both:
-_id, filed_by, filed_number, filed_at   who filed it: id and volunteer's number
+Common fields:
+_id, filed_by, filed_number, filed_at   the submitter's id and volunteer number, and the time
 volunteer_id, activity_id, activity_title, activity_kind, organisation_id, organisation_path,
-shift_id, shift_start, shift_end, role, check_in_at, check_out_at   the presence it asks for
+shift_id, shift_start, shift_end, role, check_in_at, check_out_at   the requested attendance
 proof            None | {file_id, sha256, kind, bytes, at}; a written statement has ``text``
                  instead of ``file_id``
 status           filed | approved | declined | withdrawn; a correction: filed | checked | accepted |
                  declined | withdrawn
-standing         names the presence while nothing says no to it: one at a time
+standing         uniqueness key that prevents duplicates; removed to allow resubmission
 decision         None | {by, number, reason, at}
-commands, outbox shared/storage/repeats.py, shared/storage/outbox.py
+commands, outbox idempotency keys and unpublished events
 
-back_entries     ``reason``; ``correction_id`` where a request led to it
-corrections      ``text``, ``journal_id`` (None: nothing stands at the shift), ``check``: None |
-                 {by, number, finding, at}, ``back_entry_id`` where it led to one
+back_entries     ``reason``; ``correction_id`` if created from a correction request
+corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
+                 {by, number, finding, at}, ``back_entry_id`` if it created one
 """
 
 from collections.abc import Sequence
@@ -50,7 +50,7 @@ _PLAIN = {FIELD: 0}
 
 
 class Filed:
-    """One of the two. Each method is one round trip."""
+    """Repository of either back-entries or correction requests."""
 
     def __init__(self, database: Db, name: str) -> None:
         self.name = name
@@ -60,40 +60,42 @@ class Filed:
         return self._rows.find_one({"_id": key}, _PLAIN, session=session)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document:
-        """Raises NoSuchBackEntry, NoSuchCorrection."""
-        if found := self.find(key, session):
-            return found
+        """Return the record. Raises NoSuchBackEntry, NoSuchCorrection."""
+        if row := self.find(key, session):
+            return row
         raise NoSuchBackEntry if self.name == BACK_ENTRIES else NoSuchCorrection
 
     def same(self, standing: str, session: ClientSession | None = None) -> Document | None:
-        """What stands about this presence."""
+        """Return the record with this uniqueness key, if any."""
         return self._rows.find_one({"standing": standing}, _PLAIN, session=session)
 
     def add(self, row: Document, session: ClientSession | None = None) -> Document:
-        """Write it; where it, or one about the same presence, is there already: that one. Within
-        a transaction: raises DuplicateKeyError then."""
+        """Insert and return the record, or return an existing duplicate.
+
+        In a transaction, a duplicate raises DuplicateKeyError instead.
+        """
         try:
             self._rows.insert_one(row, session=session)
         except DuplicateKeyError:
             if session is not None:
                 raise
-            there = {"$or": [{"_id": row["_id"]}, {"standing": row["standing"]}]}
-            return self._rows.find_one(there, _PLAIN) or row
+            duplicate_query = {"$or": [{"_id": row["_id"]}, {"standing": row["standing"]}]}
+            return self._rows.find_one(duplicate_query, _PLAIN) or row
         return {name: value for name, value in row.items() if name != FIELD}
 
     def save(self, key: str, writes: Document, session: ClientSession) -> Document:
-        """Write a step; returns the row as it is then."""
-        found: Document | None = self._rows.find_one_and_update(
+        """Apply an update and return the updated record."""
+        row: Document | None = self._rows.find_one_and_update(
             {"_id": key}, writes, _PLAIN, return_document=True, session=session
         )
-        if found is None:
+        if row is None:
             raise LookupError(key)
-        return found
+        return row
 
-    def name_proof(self, file_id: ObjectId, instead: ObjectId, session: ClientSession) -> None:
-        """The same proof lies in another file."""
+    def name_proof(self, file_id: ObjectId, old_file_id: ObjectId, session: ClientSession) -> None:
+        """Point the records that use ``old_file_id`` to another file with the same content."""
         self._rows.update_many(
-            {"proof.file_id": instead}, {"$set": {"proof.file_id": file_id}}, session=session
+            {"proof.file_id": old_file_id}, {"$set": {"proof.file_id": file_id}}, session=session
         )
 
     def approved_ids(self, activity_id: str) -> Sequence[str]:
@@ -101,23 +103,23 @@ class Filed:
         return self._rows.distinct("_id", {"activity_id": activity_id, "status": "approved"})
 
     def about(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
-        """What she filed about one attendance, the latest first."""
+        """Return a volunteer's requests about one attendance, newest first."""
         query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
         return list(self._rows.find(query, _PLAIN).sort(_LATEST))
 
     def list(
-        self, query: Document, after: tuple[datetime, str] | None, most: int
+        self, query: Document, after: tuple[datetime, str] | None, limit: int
     ) -> Sequence[Document]:
-        """The latest first; ``after``: the last row had before."""
+        """List matching records, newest first, after the cursor ``after``."""
         if after:
             moment, key = after
             earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]
             query = {"$and": [query, {"$or": earlier}]}
-        return list(self._rows.find(query, _PLAIN, limit=most).sort(_LATEST))
+        return list(self._rows.find(query, _PLAIN, limit=limit).sort(_LATEST))
 
 
 def within(paths: Sequence[str]) -> Document:
-    """The condition that something belongs to the subtrees under ``paths``."""
-    # "0" follows "/": the range holds all that begins with the path.
+    """Return a query that matches the organisation subtrees under ``paths``."""
+    # "0" sorts right after "/", so the range is a prefix match on the path.
     ranges = [{"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
     return {"$or": ranges} if ranges else {"_id": None}

@@ -1,11 +1,9 @@
-"""Proofs: files in the GridFS bucket ``proofs``, and the collection ``proofs.pending``.
+"""Encrypted proof files in the GridFS bucket ``proofs``.
 
-A file is written in many parts and then named by what it proves. A process may die in between, so
-each file stands among the pending ones from before its first part until it is named; what pends for
-long is cleared away. Files are sealed (``sealing.py``) and have their keys in metadata.sealed;
-those of the first release are sealed by ``seal_proofs``.
-
-proofs.pending   _id = the file's, at
+A file is uploaded in chunks and then linked to its record. A process may crash in between, so the
+file is listed in ``proofs.pending`` ({_id: file id, at}) until it is linked, and stale pending
+files are deleted. Each file's wrapped key is in metadata.sealed; a background job encrypts the
+files of the first release.
 """
 
 from collections.abc import Iterator
@@ -28,7 +26,7 @@ PENDING = f"{BUCKET}.pending"
 _FILES, _CHUNKS = f"{BUCKET}.files", f"{BUCKET}.chunks"
 INDEXES = {
     PENDING: [IndexModel([("at", ASCENDING)], name="at")],
-    # As GridFS would make them.
+    # The same indexes that GridFS would create.
     _FILES: [IndexModel([("filename", ASCENDING), ("uploadDate", ASCENDING)])],
     _CHUNKS: [IndexModel([("files_id", ASCENDING), ("n", ASCENDING)], unique=True)],
 }
@@ -36,70 +34,71 @@ _PART = 255 * 1024
 
 
 class Proofs:
-    """The files, by their ids."""
+    """Repository of proof files."""
 
     def __init__(self, database: Db, master: Keys) -> None:
         self._database = database
         self._envelopes = Envelopes(master)
         self._pending = database[PENDING]
 
-    def keep(self, data: bytes, facts: Document, at: datetime) -> ObjectId:
-        """Store a file that pends until ``name`` says what it proves."""
+    def keep(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
+        """Encrypt and store a file, which stays pending until it is linked to a record."""
         file_id = ObjectId()
-        sealed, key = self._envelopes.seal(data, str(file_id))
+        ciphertext, key = self._envelopes.seal(data, str(file_id))
         self._pending.insert_one({"_id": file_id, "at": at})
         self._bucket().upload_from_stream_with_id(
-            file_id, facts["sha256"], sealed, metadata={**facts, "sealed": key}
+            file_id, metadata["sha256"], ciphertext, metadata={**metadata, "sealed": key}
         )
         return file_id
 
     def name(
-        self, file_id: ObjectId, instead: ObjectId | None, at: datetime, session: ClientSession
+        self, file_id: ObjectId, old_file_id: ObjectId | None, at: datetime, session: ClientSession
     ) -> None:
-        """The file is named in a record by this transaction; the one it is ``instead`` of goes."""
+        """Mark the file as linked, and queue the file it replaces for deletion."""
         self._pending.delete_one({"_id": file_id}, session=session)
-        if instead:
-            self._pending.insert_one({"_id": instead, "at": at}, session=session)
+        if old_file_id:
+            self._pending.insert_one({"_id": old_file_id, "at": at}, session=session)
 
-    def pending_since(self, at: datetime, most: int) -> list[ObjectId]:
-        """Files that nobody named since then, the oldest first."""
-        rows = self._pending.find({"at": {"$lte": at}}, limit=most).sort("at", ASCENDING)
+    def pending_since(self, at: datetime, limit: int) -> list[ObjectId]:
+        """Return the ids of files pending since ``at`` or earlier, oldest first."""
+        rows = self._pending.find({"at": {"$lte": at}}, limit=limit).sort("at", ASCENDING)
         return [row["_id"] for row in rows]
 
     def discard(self, file_id: ObjectId) -> None:
-        """Delete a file that pends, or what there is of it; one that is named stays."""
-        owned = {"proof.file_id": file_id}
+        """Delete a pending file, even a partial one, unless a record links to it."""
+        linked_query = {"proof.file_id": file_id}
         if not any(
-            self._database[name].find_one(owned, {"_id": 1}) for name in (BACK_ENTRIES, CORRECTIONS)
+            self._database[name].find_one(linked_query, {"_id": 1})
+            for name in (BACK_ENTRIES, CORRECTIONS)
         ):
-            with suppress(NoFile):  # its parts may be there all the same, and are gone then
+            with suppress(NoFile):  # orphaned chunks are deleted even then
                 self._bucket().delete(file_id)
         self._pending.delete_one({"_id": file_id})
 
     def read(self, file_id: ObjectId) -> Iterator[bytes]:
-        """The file, part by part."""
+        """Yield the decrypted file in chunks."""
         with self._bucket().open_download_stream(file_id) as stream:
             data = stream.read()
-            sealed = (stream.metadata or {}).get("sealed")
-        whole = self._envelopes.open(data, sealed, str(file_id)) if sealed else data
-        for start in range(0, len(whole), _PART):
-            yield whole[start : start + _PART]
+            wrapped_key = (stream.metadata or {}).get("sealed")
+        content = self._envelopes.open(data, wrapped_key, str(file_id)) if wrapped_key else data
+        for start in range(0, len(content), _PART):
+            yield content[start : start + _PART]
 
-    def unsealed(self, most: int) -> list[Document]:
-        """Files of the first release that a record names: {_id, metadata}."""
+    def unsealed(self, limit: int) -> list[Document]:
+        """Return {_id, metadata} of linked files that are still unencrypted."""
         pending = self._pending.distinct("_id")
-        wanted = {"metadata.sealed": {"$exists": False}, "_id": {"$nin": pending}}
-        return list(self._database[_FILES].find(wanted, {"metadata": 1}, limit=most))
+        query = {"metadata.sealed": {"$exists": False}, "_id": {"$nin": pending}}
+        return list(self._database[_FILES].find(query, {"metadata": 1}, limit=limit))
 
-    def renew_keys(self, most: int = 500) -> int:
-        """Seal the keys of up to ``most`` files with the newest master key; returns how many."""
+    def renew_keys(self, limit: int = 500) -> int:
+        """Re-encrypt up to ``limit`` file keys with the newest master key; return the count."""
         files, done = self._database[_FILES], 0
-        other = {"metadata.sealed.version": {"$exists": True, "$ne": self._envelopes.version}}
-        for one in files.find(other, {"metadata.sealed": 1}, limit=most):
-            sealed = one["metadata"]["sealed"]
-            renewed = self._envelopes.renewed(sealed, str(one["_id"]))
-            found = {"_id": one["_id"], "metadata.sealed.version": sealed["version"]}
-            done += files.update_one(found, {"$set": {"metadata.sealed": renewed}}).modified_count
+        outdated = {"metadata.sealed.version": {"$exists": True, "$ne": self._envelopes.version}}
+        for file in files.find(outdated, {"metadata.sealed": 1}, limit=limit):
+            wrapped_key = file["metadata"]["sealed"]
+            renewed = self._envelopes.renewed(wrapped_key, str(file["_id"]))
+            query = {"_id": file["_id"], "metadata.sealed.version": wrapped_key["version"]}
+            done += files.update_one(query, {"$set": {"metadata.sealed": renewed}}).modified_count
         return done
 
     def _bucket(self) -> GridFSBucket:

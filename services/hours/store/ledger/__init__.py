@@ -1,7 +1,7 @@
-"""The blocks both books are written on, the wallets and the journals of the currency."""
+"""Storage for hash chains, daily seals, wallets and time-credit journals."""
 
 from services.hours.store.ledger import currency_journals, seals
 from shared.storage.indexes import Indexes
 
 OUTBOXES = (currency_journals.COLLECTION,)
-INDEXES: Indexes = {one.COLLECTION: one.INDEXES for one in (currency_journals, seals)}
+INDEXES: Indexes = {module.COLLECTION: module.INDEXES for module in (currency_journals, seals)}

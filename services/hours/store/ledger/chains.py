@@ -1,8 +1,8 @@
-"""A chain of blocks within a book: each batch of journals is one block more.
+"""Append blocks to a ledger's hash chain, one block per batch of journals.
 
-The head of a chain stands among the accounts its book keeps, as "chain:record:0": it is read and
-written with them, so that a block costs no round trip of its own. Two that write to one chain at
-once meet there, and the later one runs again; a partition is a chain for whoever should not meet.
+The chain head is stored with the ledger's accounts (as "chain:record:0") and is read and written
+with them, so a block needs no extra round trip. Concurrent writers to one chain conflict on the
+head and the later one retries; separate partitions avoid that.
 """
 
 from collections.abc import Mapping, Sequence
@@ -21,7 +21,7 @@ HEADS = "chain:"
 
 
 class Book(NamedTuple):
-    """A book by the collections of its journals and of its accounts, among which heads stand."""
+    """A ledger's name and its journal and account collections."""
 
     name: str
     journals: str
@@ -34,7 +34,7 @@ BOOKS = (RECORD, CURRENCY)
 
 
 class Chain:
-    """The chain of one book on one partition."""
+    """The hash chain of one ledger in one partition."""
 
     def __init__(self, book: Book, partition: str) -> None:
         self.name = f"{book.name}:{partition}"
@@ -47,21 +47,21 @@ class Chain:
         events: Sequence[Event],
         at: datetime,
     ) -> tuple[list[RawBSONDocument], Block]:
-        """The journals as they are stored, and the block they stand on.
+        """Return the BSON-encoded journals and their block.
 
-        ``accounts`` has what was read under ``key``. The block carries the events of the batch, so
-        that a journal is written once and never touched again.
+        ``accounts`` includes the chain head under ``key``. The batch's events go in the block's
+        outbox, so journals never need updating.
         """
-        written = [bson.encode(one) for one in journals]
+        encoded = [bson.encode(journal) for journal in journals]
         row = accounts.get(self.key)
         head = Head(row["number"], row["digest"]) if row else Head()
-        digests = [digest_of(one) for one in written]
-        block = block_after(head, self.name, [one["_id"] for one in journals], digests, at)
+        digests = [digest_of(raw) for raw in encoded]
+        block = block_after(head, self.name, [journal["_id"] for journal in journals], digests, at)
         if events:
             block[FIELD] = seal(events)
-        return [RawBSONDocument(one) for one in written], block
+        return [RawBSONDocument(raw) for raw in encoded], block
 
     def turn(self, block: Block) -> Document:
-        """The update that makes ``block`` the head."""
+        """Return the update that makes ``block`` the head."""
         head = {"number": block["number"], "digest": block["digest"]}
         return {"q": {"_id": self.key}, "u": {"$set": head}, "upsert": True}

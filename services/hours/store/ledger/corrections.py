@@ -1,7 +1,7 @@
-"""What is wrong in the accounts of a book is put right, and nothing else is touched.
+"""Repair incorrect balances and chain heads while the service is running.
 
-A number is corrected by what it is wrong by, never set: what was posted since it was read is
-added to it by somebody else, and both come out right. A head is set while it is what it was.
+A balance is incremented by its error instead of overwritten, so concurrent postings are preserved.
+A head is replaced only if it has not changed since it was read.
 """
 
 from collections.abc import Iterable
@@ -15,31 +15,34 @@ from services.hours.store.ledger.comparing import Difference
 from shared.storage.mongo import Db, Document
 
 
-def correct(database: Db, book: Book, found: Iterable[Difference]) -> None:
-    """Correct accounts, or wallets, by their differences. One round trip."""
-    writes = [UpdateOne({"_id": one.key}, _write(book, one), upsert=True) for one in found]
+def correct(database: Db, book: Book, differences: Iterable[Difference]) -> None:
+    """Correct accounts or wallets by their differences in one round trip."""
+    writes = [
+        UpdateOne({"_id": difference.key}, _write(book, difference), upsert=True)
+        for difference in differences
+    ]
     if writes:
         database[book.accounts].bulk_write(writes, ordered=False)
 
 
-def set_head(database: Db, book: Book, chain: str, kept: Head | None, last: Head) -> None:
-    """Let a chain go on after ``last``."""
-    known = {"number": kept.number} if kept else {"number": {"$exists": False}}
+def set_head(database: Db, book: Book, chain: str, stored: Head | None, last: Head) -> None:
+    """Set the chain's head to ``last`` if it is still ``stored``."""
+    unchanged = {"number": stored.number} if stored else {"number": {"$exists": False}}
     database[book.accounts].update_one(
-        {"_id": f"{HEADS}{chain}", **known}, {"$set": last._asdict()}, upsert=kept is None
+        {"_id": f"{HEADS}{chain}", **unchanged}, {"$set": last._asdict()}, upsert=stored is None
     )
 
 
-def _write(book: Book, one: Difference) -> Document:
+def _write(book: Book, difference: Difference) -> Document:
     write: Document = {"$inc": {}, "$set": {}}
-    for name, counted in one.counted.items():
-        kept = (one.kept or {}).get(name, 0)
-        if name in SELDOM and counted == kept:
+    for name, counted in difference.counted.items():
+        stored = (difference.kept or {}).get(name, 0)
+        if name in SELDOM and counted == stored:
             continue
-        if isinstance(kept, int) and not isinstance(kept, bool):
-            write["$inc"][name] = counted - kept
-        else:  # nothing can be added to it, so nobody did
+        if isinstance(stored, int) and not isinstance(stored, bool):
+            write["$inc"][name] = counted - stored
+        else:  # not an integer, so it cannot have been incremented
             write["$set"][name] = counted
     if book is RECORD:
-        write["$set"] |= named_by(one.key)
+        write["$set"] |= named_by(difference.key)
     return {key: fields for key, fields in write.items() if fields}

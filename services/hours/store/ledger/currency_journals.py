@@ -1,10 +1,11 @@
-"""The collection ``currency_journals``: the book of the time currency; only inserted into.
+"""The ``currency_journals`` collection: the append-only time-credit ledger.
 
-_id      what it is about: "earn:<journal>", "redeem:<reservation>", "donate:<command>" …
-kind     earn, earn_reversal, donate, transfer, redeem, give_back, cap, expire; or page
+_id      derived from the cause: "earn:<journal>", "redeem:<reservation>", "donate:<command>" …
+kind     earn, earn_reversal, donate, transfer, redeem, give_back, cap, expire; "page" for a block
 lines    [{purse, minutes}, …], which sum to 0
-at, by, reason, refers: when, by whom, why, and the id of what it is about
-A block: domain/ledger/blocks.py; its ``outbox`` carries the events of its journals.
+at, by, reason, refers   time, actor, reason and the id of the related record
+
+A block (domain/ledger/blocks.py) holds its journals' events in its ``outbox``.
 """
 
 from collections.abc import Mapping, Sequence
@@ -33,16 +34,16 @@ INDEXES = [
 
 
 class CurrencyJournals:
-    """Each method is one round trip."""
+    """Repository of time-credit journals. Each method is one round trip."""
 
     def __init__(self, database: Db, chain: Chain) -> None:
         self._rows = database[COLLECTION]
         self._chain = chain
 
     def known(self, keys: Sequence[str], session: ClientSession | None = None) -> set[str]:
-        """Which of these journals stand already."""
-        found = self._rows.find({"_id": {"$in": list(keys)}}, {"_id": 1}, session=session)
-        return {row["_id"] for row in found}
+        """Return those of the journal ids that already exist."""
+        rows = self._rows.find({"_id": {"$in": list(keys)}}, {"_id": 1}, session=session)
+        return {row["_id"] for row in rows}
 
     def append(
         self,
@@ -52,49 +53,52 @@ class CurrencyJournals:
         at: datetime,
         session: ClientSession,
     ) -> Block:
-        """Write new journals and their block; ``wallets``: what ``Wallets.of`` found.
+        """Insert journals and their block; ``wallets`` includes the chain head.
 
-        Raises BulkWriteError when one is there already.
+        Raises BulkWriteError if a journal already exists.
         """
-        written, block = self._chain.block(journals, wallets, events, at)
-        run(self._rows.database, {"insert": COLLECTION, "documents": [*written, block]}, session)
+        encoded, block = self._chain.block(journals, wallets, events, at)
+        run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:
-        """One journal."""
         return self._rows.find_one({"_id": key}, session=session)
 
     def came_in(
         self, wallets: Sequence[str], before: datetime, session: ClientSession
     ) -> dict[str, tuple[int, int]]:
-        """By wallet the minutes that came in before an instant, and those that were earned at any
-        time and taken back since. What the shop gave back had come in when it was earned."""
+        """Return (minutes received before the cutoff, all reversed earnings) by wallet.
+
+        Refunds are excluded, because those minutes were counted when first received.
+        """
         old = {"$and": [{"$lt": ["$at", before]}, {"$gt": ["$lines.minutes", 0]}]}
-        came = {"$and": [old, {"$ne": ["$kind", GIVE_BACK]}]}
-        back = {"$eq": ["$kind", EARN_REVERSAL]}
-        steps: list[Document] = [
+        is_income = {"$and": [old, {"$ne": ["$kind", GIVE_BACK]}]}
+        is_reversal = {"$eq": ["$kind", EARN_REVERSAL]}
+        pipeline: list[Document] = [
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {"$unwind": "$lines"},
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {
                 "$group": {
                     "_id": "$lines.purse",
-                    "came": {"$sum": {"$cond": [came, "$lines.minutes", 0]}},
-                    "back": {"$sum": {"$cond": [back, {"$multiply": ["$lines.minutes", -1]}, 0]}},
+                    "came": {"$sum": {"$cond": [is_income, "$lines.minutes", 0]}},
+                    "back": {
+                        "$sum": {"$cond": [is_reversal, {"$multiply": ["$lines.minutes", -1]}, 0]}
+                    },
                 }
             },
         ]
-        rows = self._rows.aggregate(steps, session=session)
+        rows = self._rows.aggregate(pipeline, session=session)
         return {row["_id"]: (row["came"], row["back"]) for row in rows}
 
     def statement(
-        self, wallet: str, after: tuple[datetime, str] | None, most: int
+        self, wallet: str, after: tuple[datetime, str] | None, limit: int
     ) -> list[CurrencyJournal]:
-        """The journals of a wallet, the latest first; ``after``: the last row had before."""
+        """List a wallet's journals, newest first, after the cursor ``after``."""
         query: Document = {"lines.purse": wallet, "lines": {"$exists": True}}
         if after:
             moment, key = after
             query["at"] = {"$lte": moment}
             query["$or"] = [{"at": {"$lt": moment}}, {"_id": {"$lt": key}}]
         order = [("at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=most, hint="purses").sort(order))
+        return list(self._rows.find(query, limit=limit, hint="purses").sort(order))

@@ -1,7 +1,6 @@
-"""The partitions of the worker's copies: each leases one, so that no two write to the same chains.
+"""Lease one ledger partition to each worker process, so that no two write to the same chains.
 
-A copy that dies frees its partition within ``SECONDS``; the next one that starts takes the
-lowest that is free.
+A crashed worker's lease expires, and the next worker to start takes the lowest free partition.
 """
 
 from itertools import count
@@ -13,10 +12,10 @@ SECONDS = 15.0
 
 
 def take(database: Db, owner: str) -> str:
-    """The partition that is ``owner``'s from now on."""
+    """Lease and return the lowest free partition."""
     return next(str(number) for number in count() if keep(database, str(number), owner))
 
 
 def keep(database: Db, partition: str, owner: str) -> bool:
-    """Hold it for ``SECONDS`` more; False when another has it by now."""
+    """Acquire or extend the lease; return False if another worker holds it."""
     return leases.hold(database, f"shelf:{partition}", owner, SECONDS)

@@ -1,4 +1,4 @@
-"""A book read from end to end, as it is stored, in the order it was written."""
+"""Scan a whole ledger and read its chain heads, for verification and repair."""
 
 from collections.abc import Iterator
 
@@ -20,29 +20,29 @@ _PLAIN: CodecOptions[Document] = CodecOptions(tz_aware=True)
 def entries(
     database: Db, book: Book, session: ClientSession | None = None
 ) -> Iterator[tuple[Document, bytes | None]]:
-    """Each journal with its digest, each block with None."""
+    """Yield (journal, digest) and (block, None) in the order they were written."""
     rows = database[book.journals].with_options(codec_options=_RAW)
-    written = rows.find({}, session=session, batch_size=_AT_ONCE, hint=[("$natural", 1)])
-    for row in written:
+    cursor = rows.find({}, session=session, batch_size=_AT_ONCE, hint=[("$natural", 1)])
+    for row in cursor:
         stored = bytes(row.raw)
         entry = bson.decode(stored, _PLAIN)
         yield entry, None if entry.get("kind") == BLOCK else digest_of(stored)
 
 
 def last_blocks(database: Db, book: Book, session: ClientSession | None = None) -> dict[str, Head]:
-    """The last block of each chain of a book, by the chain's name."""
-    steps: list[Document] = [
+    """Return the last block of each of the ledger's chains, by chain name."""
+    pipeline: list[Document] = [
         {"$match": {"_id": {"$gte": "page:", "$lt": "page;"}, "kind": BLOCK}},
         {"$sort": {"_id": ASCENDING}},
         {"$project": {"chain": 1, "number": 1, "digest": 1}},
         {"$group": {"_id": "$chain", "last": {"$last": "$$ROOT"}}},
     ]
-    rows = database[book.journals].aggregate(steps, session=session)
+    rows = database[book.journals].aggregate(pipeline, session=session)
     return {row["_id"]: Head(row["last"]["number"], row["last"]["digest"]) for row in rows}
 
 
 def heads(database: Db, book: Book, session: ClientSession | None = None) -> dict[str, Head]:
-    """The heads of a book's chains as they are kept, by the chain's name."""
+    """Return the stored head of each of the ledger's chains, by chain name."""
     rows = database[book.accounts].find(
         {"_id": {"$gte": HEADS, "$lt": HEADS[:-1] + ";"}}, session=session
     )

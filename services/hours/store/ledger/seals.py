@@ -1,14 +1,13 @@
-"""The collection ``seals``: the daily seals of the chains of blocks; only inserted into.
+"""The append-only ``seals`` collection: signed daily checkpoints of the hash chains.
 
 _id           "<chain>:<day>", "record:0:2026-05-03"
-chain, day    whose last block it seals, and on which local day it was made
-block, digest  that block
-journals      how many journals stand on the chain up to it
-previous      the field ``seal`` of the chain's seal before; 32 zero bytes in the first
-at            when it was made
-seal          domain/ledger/seals.py: seal_digest
-key_id, signature  Ed25519 over ``seal`` by the organisation at the root of the tree; None where
-              there is none
+chain, day    the chain and the local date of sealing
+page, digest  number and digest of the chain's last block
+journals      number of journals in the chain up to that block
+previous      ``seal`` of the chain's previous seal; 32 zero bytes for the first
+at            creation time
+seal          the signed digest (``seal_digest`` in domain/ledger/seals.py)
+key_id, signature  Ed25519 signature by the root organisation; None if there is no root
 """
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
@@ -25,35 +24,35 @@ INDEXES = [IndexModel([("chain", ASCENDING), ("page", DESCENDING)], name="chain"
 
 
 class Seals:
-    """Each method is one round trip, but for ``heads``: one a book."""
+    """Repository of daily seals."""
 
     def __init__(self, database: Db) -> None:
         self._database = database
         self._rows = database[COLLECTION]
 
     def heads(self) -> dict[str, Head]:
-        """The last block of every chain of both books, by the chain's name."""
-        found: dict[str, Head] = {}
+        """Return the head of every chain in both ledgers, by chain name."""
+        by_chain: dict[str, Head] = {}
         for book in BOOKS:
-            found |= heads(self._database, book)
-        return found
+            by_chain |= heads(self._database, book)
+        return by_chain
 
     def last(self, chain: str) -> Seal | None:
         return self._rows.find_one({"chain": chain}, sort=[("page", DESCENDING)])
 
     def journals(self, chain: str, after: int, to: int) -> int:
-        """How many journals stand on the blocks ``after`` (not it) to ``to`` (it too)."""
-        book = next(one for one in BOOKS if chain.startswith(f"{one.name}:"))
+        """Count the journals in blocks ``after`` (exclusive) to ``to`` (inclusive)."""
+        book = next(ledger for ledger in BOOKS if chain.startswith(f"{ledger.name}:"))
         blocks: Document = {
             "_id": {"$gt": block_id(chain, after), "$lte": block_id(chain, to)},
             "kind": BLOCK,
         }
-        counted = [{"$match": blocks}, {"$group": {"_id": None, "journals": {"$sum": "$count"}}}]
-        found = next(self._database[book.journals].aggregate(counted), {"journals": 0})
-        return int(found["journals"])
+        pipeline = [{"$match": blocks}, {"$group": {"_id": None, "journals": {"$sum": "$count"}}}]
+        total = next(self._database[book.journals].aggregate(pipeline), {"journals": 0})
+        return int(total["journals"])
 
     def add(self, seal: Seal) -> bool:
-        """Keep a seal; False when that day is sealed already."""
+        """Insert a seal; return False if the chain already has one for that day."""
         try:
             self._rows.insert_one(seal)
         except DuplicateKeyError:

@@ -1,4 +1,4 @@
-"""The wallets counted again from nothing: the currency's journals against them."""
+"""Recompute wallet balances from the time-credit journals and compare them with stored ones."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, fields
@@ -13,40 +13,42 @@ from services.hours.store.ledger import currency_journals, wallets
 from services.hours.store.ledger.comparing import Difference, Numbers, compare
 from shared.storage.mongo import Db, Document
 
-FIELDS = tuple(one.name for one in fields(Moved))
+FIELDS = tuple(field.name for field in fields(Moved))
 _AT_ONCE = 5_000
 
 
 def differences(
     database: Db,
     session: ClientSession | None = None,
-    tell: Callable[[int], object] = lambda _: None,
+    on_progress: Callable[[int], object] = lambda _: None,
 ) -> Iterator[Difference]:
-    """The wallets that are not what their journals say: at one moment within ``session``.
-    ``tell`` hears how many journals were read: two lines are about one."""
-    kept = database[wallets.COLLECTION].find(
+    """Yield the wallets that differ from their journals, reading from the snapshot ``session``.
+
+    ``on_progress`` receives the approximate number of journals read (two lines each).
+    """
+    stored = database[wallets.COLLECTION].find(
         {"minutes": {"$exists": True}}, batch_size=_AT_ONCE, session=session
     )
-    rows = ((row["_id"], row) for row in kept.sort("_id", ASCENDING))
-    yield from compare(rows, _counted(database, session, tell), FIELDS)
+    rows = ((row["_id"], row) for row in stored.sort("_id", ASCENDING))
+    yield from compare(rows, _counted(database, session, on_progress), FIELDS)
 
 
 def _counted(
-    database: Db, session: ClientSession | None, tell: Callable[[int], object]
+    database: Db, session: ClientSession | None, on_progress: Callable[[int], object]
 ) -> Iterator[tuple[str, Numbers]]:
     line = {"kind": 1, "purse": "$lines.purse", "minutes": "$lines.minutes"}
-    steps: list[Document] = [
+    pipeline: list[Document] = [
         {"$match": {"kind": {"$ne": BLOCK}}},
         {"$unwind": "$lines"},
         {"$project": {"_id": 0, **line}},
         {"$sort": {"purse": ASCENDING}},
     ]
     rows = database[currency_journals.COLLECTION].aggregate(
-        steps, allowDiskUse=True, batchSize=_AT_ONCE, session=session
+        pipeline, allowDiskUse=True, batchSize=_AT_ONCE, session=session
     )
     for name, lines in groupby(rows, lambda row: row["purse"]):
         sums = Moved()
-        for one in lines:
-            sums.add(one["kind"], one["minutes"])
-        tell(-(-sums.journals // 2))
+        for wallet_line in lines:
+            sums.add(wallet_line["kind"], wallet_line["minutes"])
+        on_progress(-(-sums.journals // 2))
         yield name, asdict(sums)

@@ -1,12 +1,12 @@
-"""The wallets, in the collection ``purses``: the sums of the currency's journals.
+"""The ``purses`` collection: time-credit wallet balances.
 
 _id       "volunteer:<id>", "team:<id>", "minted:<organisation>:<YYYY-MM>", "pool:<organisation>",
-          "shop:<organisation>", "expired:<organisation>"; and the heads of
-          chains, "chain:currency:<partition>"
-minutes   the sum of its lines = earned + received - spent; over all wallets it is 0
-journals  how many lines that are; grows with every write
-earned, received, spent: domain/ledger/drawing.py
-frozen    {by, at, reason} while nothing may be drawn; otherwise not there
+          "shop:<organisation>", "expired:<organisation>"; chain heads are
+          "chain:currency:<partition>"
+minutes   the balance: earned + received - spent; all wallets sum to 0
+journals  number of journal lines; changes on every write
+earned, received, spent   running totals
+frozen    {by, at, reason} while spending is blocked; otherwise absent
 """
 
 from collections.abc import Iterable, Mapping
@@ -26,33 +26,33 @@ _EMPTY = asdict(Moved())
 
 
 class Wallets:
-    """Each method is one round trip."""
+    """Repository of wallets. Each method is one round trip."""
 
     def __init__(self, database: Db, chain: Chain) -> None:
         self._rows = database[COLLECTION]
         self._chain = chain
 
     def of(self, names: Iterable[str], session: ClientSession | None = None) -> dict[str, Document]:
-        """The wallets that exist of these, and the head of the chain."""
+        """Return the existing wallets and the chain head, by id."""
         keys = [*names, self._chain.key]
-        found = self._rows.find({"_id": {"$in": keys}}, batch_size=len(keys) + 1, session=session)
-        return {row["_id"]: row for row in found}
+        rows = self._rows.find({"_id": {"$in": keys}}, batch_size=len(keys) + 1, session=session)
+        return {row["_id"]: row for row in rows}
 
     def find(self, name: str, session: ClientSession | None = None) -> Document:
-        """One wallet; one that nothing ever moved is empty."""
+        """Return a wallet, or an empty one if it has never been used."""
         return self._rows.find_one({"_id": name}, session=session) or {"_id": name, **_EMPTY}
 
-    def filled(self, after: str, most: int) -> list[str]:
-        """The names of wallets of the kind of ``after`` that hold something, those that follow."""
+    def filled(self, after: str, limit: int) -> list[str]:
+        """Return the next ids of wallets with a positive balance, of the same kind as ``after``."""
         kind = after.partition(":")[0]
         query = {"_id": {"$gt": after, "$lt": f"{kind};"}, "minutes": {"$gt": 0}}
-        return [row["_id"] for row in self._rows.find(query, {"_id": 1}).sort("_id").limit(most)]
+        return [row["_id"] for row in self._rows.find(query, {"_id": 1}).sort("_id").limit(limit)]
 
-    def add(self, moved: Mapping[str, Moved], block: Block, session: ClientSession) -> None:
-        """Add up what was moved; a wallet that is not there yet begins with it."""
+    def add(self, deltas: Mapping[str, Moved], block: Block, session: ClientSession) -> None:
+        """Apply the changes, creating missing wallets, and advance the chain head to ``block``."""
         updates = [
             {"q": {"_id": name}, "u": {"$inc": asdict(change)}, "upsert": True}
-            for name, change in moved.items()
+            for name, change in deltas.items()
         ]
         updates.append(self._chain.turn(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
@@ -61,11 +61,10 @@ class Wallets:
     def freeze(
         self, name: str, *, by: str, at: datetime, reason: str, session: ClientSession
     ) -> None:
-        """Nothing may be drawn by donation, transfer or redemption; what comes in still does."""
+        """Block donations, transfers and redemptions from a wallet. It can still be credited."""
         frozen = {"by": by, "at": at, "reason": reason}
         write = {"$set": {"frozen": frozen}, "$setOnInsert": _EMPTY}
         self._rows.update_one({"_id": name}, write, upsert=True, session=session)
 
     def unfreeze(self, name: str, session: ClientSession) -> None:
-        """Minutes may be drawn again."""
         self._rows.update_one({"_id": name}, {"$unset": {"frozen": ""}}, session=session)

@@ -1,7 +1,7 @@
-"""Public notice, and the calendar it is counted by."""
+"""Storage for public notices, deadline reminders and the working-day calendar."""
 
 from services.hours.store.notice import batches, waiting
 from shared.storage.indexes import Indexes
 
 OUTBOXES = (waiting.COLLECTION,)
-INDEXES: Indexes = {one.COLLECTION: one.INDEXES for one in (batches, waiting)}
+INDEXES: Indexes = {module.COLLECTION: module.INDEXES for module in (batches, waiting)}

@@ -1,8 +1,8 @@
-"""The collections ``notices`` and ``followed``.
+"""Public notice batches, and the position reached in each ledger chain.
 
-notices   _id = "<block>:<organisation>": credits in public notice, domain/notice/batches.py; gone
-          when all its lines are final. ``waiting``: only lines under objection are left
-followed  _id = a chain of the record; ``block``: the last block whose credits are in notice
+notices   _id = "<block>:<organisation>": a batch (domain/notice/batches.py), deleted when all
+          its lines are final. ``waiting``: only lines with objections remain
+followed  _id = a chain of the hours ledger; ``page``: the last block processed
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -44,36 +44,35 @@ _SHOWN = dict.fromkeys(
 
 
 class Notices:
-    """Each method is one round trip, unless it says otherwise."""
+    """Repository of public notices. Each method is one round trip unless stated otherwise."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._followed = database["followed"]
         self._journals = database["journals"]
 
-    def blocks(self, chain: str, most: int) -> list[Block]:
-        """The next blocks of a chain that were not followed yet; two round trips."""
+    def blocks(self, chain: str, limit: int) -> list[Block]:
+        """Return a chain's next unprocessed blocks; two round trips."""
         row = self._followed.find_one({"_id": chain})
         after = row["page"] if row else 0
-        within = {"$gt": block_id(chain, after), "$lt": block_id(chain, 10**12 - 1)}
-        found = self._journals.find({"_id": within, "kind": BLOCK}, {"outbox": 0}, limit=most)
-        return list(found.sort("_id", ASCENDING))
+        id_range = {"$gt": block_id(chain, after), "$lt": block_id(chain, 10**12 - 1)}
+        rows = self._journals.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
+        return list(rows.sort("_id", ASCENDING))
 
     def follow(self, block: Block) -> None:
-        """Note that a block is done."""
-        mark = {"$max": {"page": block["number"]}}
-        self._followed.update_one({"_id": block["chain"]}, mark, upsert=True)
+        """Mark a block as processed."""
+        update = {"$max": {"page": block["number"]}}
+        self._followed.update_one({"_id": block["chain"]}, update, upsert=True)
 
     def journals(self, keys: Sequence[str], session: ClientSession | None = None) -> list[Journal]:
-        """What matters of these journals, those there are."""
+        """Return the journals that exist, with the fields needed to process notices."""
         return list(self._journals.find({"_id": {"$in": list(keys)}}, _READ, session=session))
 
     def on(self, block: Block) -> list[Journal]:
-        """The journals of a block."""
         return self.journals(names_of(block))
 
     def open(self, batches: Iterable[Batch]) -> None:
-        """Put batches in notice; one that is there already stays as it is."""
+        """Insert batches, ignoring any that already exist."""
         writes = [
             UpdateOne({"_id": batch["_id"]}, {"$setOnInsert": batch}, upsert=True)
             for batch in batches
@@ -82,7 +81,7 @@ class Notices:
             self._rows.bulk_write(writes, ordered=False)
 
     def strike(self, journal_id: str) -> None:
-        """Take a line out of its batch, if it is in one: its credit was reversed."""
+        """Remove a reversed credit from its batch, if it is in one."""
         line = {"journal_id": journal_id}
         self._rows.update_many({"lines.journal_id": journal_id}, {"$pull": {"lines": line}})
 
@@ -95,39 +94,41 @@ class Notices:
         writes = [UpdateOne({"_id": key}, {"$set": value}) for key, value in deadlines.items()]
         self._rows.bulk_write(writes, ordered=False)
 
-    def due(self, now: datetime, most: int) -> list[str]:
-        """The ids of batches whose notice is over, the longest first."""
+    def due(self, now: datetime, limit: int) -> list[str]:
+        """Return the ids of batches whose notice has ended, oldest first."""
         query = {"waiting": None, "due": {"$lte": now}}
-        return [row["_id"] for row in self._rows.find(query, {"_id": 1}, limit=most).sort("due", 1)]
+        return [
+            row["_id"] for row in self._rows.find(query, {"_id": 1}, limit=limit).sort("due", 1)
+        ]
 
-    def within(self, path: str, first: str | None, most: int) -> list[Batch]:
-        """Batches of the subtree under ``path``, the latest first, from the batch ``first`` on."""
+    def within(self, path: str, first: str | None, limit: int) -> list[Batch]:
+        """List batches under ``path``, newest first, starting at batch id ``first``."""
         query: Document = {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}
         if first:
             query["_id"] = {"$lte": first}
-        return list(self._rows.find(query, limit=most).sort("_id", DESCENDING))
+        return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))
 
     def holding(self, journal_ids: Sequence[str]) -> list[Batch]:
-        """The batches these journals stand in."""
+        """Return the batches that contain these journals."""
         return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}}))
 
     def shown(self, keys: Sequence[str]) -> list[Journal]:
-        """These journals, as people read them."""
+        """Return the journals with the fields displayed in a notice."""
         return list(self._journals.find({"_id": {"$in": list(keys)}}, _SHOWN))
 
     def find(self, batch_id: str, session: ClientSession) -> Batch | None:
         return self._rows.find_one({"_id": batch_id}, session=session)
 
     def close(self, batch: Batch, held: Sequence[Document], session: ClientSession) -> None:
-        """Let go of all lines but the held ones."""
+        """Remove all lines except ``held``, and delete the batch if none remain."""
         if not held:
             self._rows.delete_one({"_id": batch["_id"]}, session=session)
             return
-        rest = {"$set": {"lines": list(held), "waiting": True}}
-        self._rows.update_one({"_id": batch["_id"]}, rest, session=session)
+        update = {"$set": {"lines": list(held), "waiting": True}}
+        self._rows.update_one({"_id": batch["_id"]}, update, session=session)
 
     def hold(self, journal_id: str, by: int, session: ClientSession) -> Batch | None:
-        """One objection more (1) or less (-1) to a line; the batch, or None when it is in none."""
+        """Add ``by`` (1 or -1) to a line's objection count; return its batch, or None."""
         change: Document = {"$inc": {"lines.$.held": by}}
         if by < 0:
             change["$unset"] = {"waiting": ""}

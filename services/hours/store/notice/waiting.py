@@ -1,6 +1,6 @@
-"""What waits for people, read from where it stands; and the collection ``reminders``.
+"""Queries for tasks pending staff action, and the ``reminders`` collection.
 
-reminders  _id = "<kind>:<about>:<stage>": who was reminded of what, once each; ``outbox``
+A reminder has the _id "<kind>:<about>:<stage>", so it is sent only once, and an ``outbox``.
 """
 
 from collections.abc import Sequence
@@ -18,31 +18,31 @@ OPEN_ACTIVITIES = ("published", "ended")
 
 
 class Waiting:
-    """Each method is one round trip; the longest waiting first."""
+    """Pending tasks, listed oldest first. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._database = database
         self._reminders = database[COLLECTION]
 
-    def activities(self, paths: Sequence[str], now: datetime, most: int) -> list[Document]:
-        """Activities that ended and were not closed."""
+    def activities(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
+        """Return activities that have ended but are not closed."""
         query = {"status": {"$in": OPEN_ACTIVITIES}, "end": {"$lte": now}, **_within(paths)}
-        return self._first("activities", query, "end", most)
+        return self._first("activities", query, "end", limit)
 
-    def filed(self, name: str, status: str, paths: Sequence[str], most: int) -> list[Document]:
-        """Back-entries or corrections of a status."""
-        return self._first(name, {"status": status, **_within(paths)}, "filed_at", most)
+    def filed(self, name: str, status: str, paths: Sequence[str], limit: int) -> list[Document]:
+        """Return back-entries or corrections with the given status."""
+        return self._first(name, {"status": status, **_within(paths)}, "filed_at", limit)
 
-    def objections(self, paths: Sequence[str], most: int) -> list[Document]:
-        """Open objections."""
-        return self._first("objections", {"status": "open", **_within(paths)}, "at", most)
+    def objections(self, paths: Sequence[str], limit: int) -> list[Document]:
+        """Return open objections."""
+        return self._first("objections", {"status": "open", **_within(paths)}, "at", limit)
 
-    def long_days(self, paths: Sequence[str], most: int) -> list[Document]:
-        """Days over their limit that nobody has decided yet."""
-        return self._first("approvals", {"waiting": True, **_within(paths, "path")}, "date", most)
+    def long_days(self, paths: Sequence[str], limit: int) -> list[Document]:
+        """Return days with extra hours pending approval."""
+        return self._first("approvals", {"waiting": True, **_within(paths, "path")}, "date", limit)
 
     def remind(self, reminder: Document) -> bool:
-        """Keep a reminder with its event; False when it was given before."""
+        """Insert a reminder with its event; return False if it was already sent."""
         try:
             self._reminders.insert_one(reminder)
         except DuplicateKeyError:
@@ -50,16 +50,16 @@ class Waiting:
         return True
 
     def reminded(self, keys: Sequence[str]) -> set[str]:
-        """Which of these reminders were given."""
-        found = self._reminders.find({"_id": {"$in": list(keys)}}, {"_id": 1})
-        return {row["_id"] for row in found}
+        """Return those of the reminder ids that were already sent."""
+        rows = self._reminders.find({"_id": {"$in": list(keys)}}, {"_id": 1})
+        return {row["_id"] for row in rows}
 
-    def _first(self, name: str, query: Document, order: str, most: int) -> list[Document]:
-        found = self._database[name].find(query, {"outbox": 0}, limit=most)
-        return list(found.sort([(order, ASCENDING), ("_id", ASCENDING)]))
+    def _first(self, name: str, query: Document, order: str, limit: int) -> list[Document]:
+        rows = self._database[name].find(query, {"outbox": 0}, limit=limit)
+        return list(rows.sort([(order, ASCENDING), ("_id", ASCENDING)]))
 
 
 def _within(paths: Sequence[str], field: str = "organisation_path") -> Document:
-    # "0" follows "/": the range holds all that begins with the path.
+    # "0" sorts right after "/", so the range is a prefix match on the path.
     ranges = [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
     return {"$or": ranges} if ranges else {"_id": None}

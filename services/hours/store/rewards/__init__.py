@@ -1,4 +1,4 @@
-"""The shop, honours, trainings and evaluations."""
+"""Storage for rewards, honours, training records and evaluations."""
 
 from services.hours.store.rewards import people, records, shop
 from shared.storage.indexes import Indexes

@@ -1,8 +1,8 @@
-"""What exports and yearly figures read of our copy of people, and the collections of their own.
+"""Volunteer queries for exports and annual statistics, and the export audit log.
 
-registrations   _id = volunteer_id, at: when somebody registered
-exports         _id, by, at, organisation_id, from, to, format: who took records out of the system;
-                rows (written so far) and made (nothing more is written) while it is waited for
+registrations   _id = volunteer_id, at (time of registration)
+exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
+                far) and made (True once finished)
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -21,7 +21,7 @@ _BATCH = 2_000
 
 
 class People:
-    """Each method is one round trip, or a stream."""
+    """Queries on volunteers, registrations and exports, each one round trip or a stream."""
 
     def __init__(self, database: Db) -> None:
         self._people = database["people"]
@@ -29,26 +29,27 @@ class People:
         self._exports = database[EXPORTS]
 
     def keep_registrations(self, registered: Iterable[tuple[str, datetime]]) -> None:
-        """Keep when people registered; the first word stays."""
+        """Store registration times, keeping the earliest per volunteer."""
         writes = [
-            UpdateOne({"_id": who}, {"$min": {"at": at}}, upsert=True) for who, at in registered
+            UpdateOne({"_id": volunteer_id}, {"$min": {"at": at}}, upsert=True)
+            for volunteer_id, at in registered
         ]
         if writes:
             self._registrations.bulk_write(writes, ordered=False)
 
     def within(self, path: str) -> Iterator[Document]:
-        """The people of an organisation and all below it, by number."""
-        found = self._people.find(_below(path), batch_size=_BATCH)
-        yield from found.sort("number", ASCENDING)
+        """Yield the volunteers of an organisation and its descendants, sorted by number."""
+        rows = self._people.find(_below(path), batch_size=_BATCH)
+        yield from rows.sort("number", ASCENDING)
 
     def by_status(self, path: str) -> dict[str, int]:
-        """How many people there are of each status."""
-        steps = [{"$match": _below(path)}, {"$group": {"_id": "$status", "n": {"$sum": 1}}}]
-        return {row["_id"]: row["n"] for row in self._people.aggregate(steps)}
+        """Count the volunteers under ``path`` by status."""
+        pipeline = [{"$match": _below(path)}, {"$group": {"_id": "$status", "n": {"$sum": 1}}}]
+        return {row["_id"]: row["n"] for row in self._people.aggregate(pipeline)}
 
     def new(self, path: str, first: datetime, last: datetime) -> int:
-        """How many people of the subtree registered from ``first`` on and before ``last``."""
-        steps: list[Document] = [
+        """Count registrations under ``path`` from ``first`` until before ``last``."""
+        pipeline: list[Document] = [
             {"$match": {"at": {"$gte": first, "$lt": last}}},
             {
                 "$lookup": {
@@ -58,31 +59,31 @@ class People:
                     "as": "person",
                 }
             },
-            {"$match": {f"person.{name}": asked for name, asked in _below(path).items()}},
+            {"$match": {f"person.{name}": condition for name, condition in _below(path).items()}},
             {"$count": "n"},
         ]
-        return sum(row["n"] for row in self._registrations.aggregate(steps))
+        return sum(row["n"] for row in self._registrations.aggregate(pipeline))
 
     def note_export(self, row: Document) -> None:
         self._exports.insert_one(row)
 
     def export_written(self, key: str, rows: int) -> None:
-        """So many rows stand in it."""
+        """Record the number of rows exported so far."""
         self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
 
     def export_made(self, key: str) -> None:
         self._exports.update_one({"_id": key}, {"$set": {"made": True}})
 
     def last_export(self, by: str) -> Document | None:
-        """What she took out last."""
+        """Return the user's most recent export."""
         return self._exports.find_one({"by": by}, sort=[("at", DESCENDING), ("_id", DESCENDING)])
 
-    def exports(self, organisation_ids: Sequence[str], most: int) -> list[Document]:
-        """Who took the records of these organisations out, the latest first."""
+    def exports(self, organisation_ids: Sequence[str], limit: int) -> list[Document]:
+        """List the exports of these organisations' records, newest first."""
         query = {"organisation_id": {"$in": list(organisation_ids)}}
-        return list(self._exports.find(query, limit=most).sort("at", DESCENDING))
+        return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))
 
 
 def _below(path: str) -> Document:
-    # "0" follows "/": the range holds all that begins with the path.
+    # "0" sorts right after "/", so the range is a prefix match on the path.
     return {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}

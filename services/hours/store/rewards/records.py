@@ -1,16 +1,16 @@
-"""The collections ``honours``, ``trainings`` and ``evaluations``: a person's records beside her
-hours. Nothing of them is ever deleted; what was wrong is revoked.
+"""The ``honours``, ``trainings`` and ``evaluations`` collections.
 
-Of all: _id, volunteer_id, organisation_id, organisation_path (who recorded it), date
-("2026-11-21"), by, at, revoked: None | {by, at, reason}, commands
+Records are revoked, never deleted. Common fields: _id, volunteer_id, organisation_id and
+organisation_path (the recorder), date ("2026-11-21"), by, at, revoked: None | {by, at, reason},
+commands.
 
-honours      title, unit (who gives it), outbox
-trainings    title, content, minutes, unit (who held it), outbox, reinstated (as revoked),
+honours      title, unit (the awarding body), outbox
+trainings    title, content, minutes, unit (the provider), outbox, reinstated (as revoked),
              decision (counts revocations and reinstatements); from a course also revision and
              lapsed: None | {by: "", at, reason}, set while the attendance is too low to pass
-evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by (of those served),
+evaluations  activity_id, activity_title, kind ("organiser", "served"), said_by (the beneficiary),
              score (1 to 5), text, due ("2026-12-04": ten working days after the activity),
-             late (recorded after that), standing (while it is not revoked: one of a kind),
+             late (recorded after that), standing (uniqueness key, until revoked),
              voided (revoked with its activity)
 """
 
@@ -44,14 +44,14 @@ _MOST_SHOWN = 100
 
 
 class Records(Rows):
-    """One of the three. Each method is one round trip."""
+    """Repository of honours, training records or evaluations. Each method is one round trip."""
 
     def __init__(self, database: Db, name: str) -> None:
         super().__init__(database, name, NoSuchRecord)
         self.name = name
 
     def valid(self, volunteer_id: str) -> list[Document]:
-        """A person's that were not revoked, the latest hundred."""
+        """Return a volunteer's latest 100 unrevoked records."""
         return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MOST_SHOWN)
 
     def apply_voiding(
@@ -67,26 +67,26 @@ class Records(Rows):
         self._rows.update_many(query, {"$set": fields}, session=session)
 
     def between(self, organisation_ids: Sequence[str], first: str, last: str) -> Iterator[Document]:
-        """Those these organisations recorded of the days ``first`` to ``last``, not revoked."""
-        found = self._rows.find(_valid(organisation_ids, first, last), batch_size=2_000)
-        yield from found.sort([("date", ASCENDING), ("_id", ASCENDING)])
+        """Yield the organisations' unrevoked records dated ``first`` to ``last``."""
+        rows = self._rows.find(_valid(organisation_ids, first, last), batch_size=2_000)
+        yield from rows.sort([("date", ASCENDING), ("_id", ASCENDING)])
 
     def count(self, organisation_ids: Sequence[str], first: str, last: str) -> int:
         return self._rows.count_documents(_valid(organisation_ids, first, last))
 
     def scored(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
-        """{count, average} of evaluations; the average is None where there are none."""
-        found = self._group(
+        """Return the evaluations' {count, average}; the average is None if there are none."""
+        rows = self._group(
             _valid(organisation_ids, first, last),
             {"_id": None, "count": {"$sum": 1}, "sum": {"$sum": "$score"}},
         )
-        for row in found:
+        for row in rows:
             return {"count": row["count"], "average": round(row["sum"] / row["count"], 2)}
         return {"count": 0, "average": None}
 
     def trained(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
-        """{count, participants, minutes}: how many trainings, people in them and their minutes."""
-        found = self._group(
+        """Return the {count, participants, minutes} of training sessions."""
+        rows = self._group(
             _valid(organisation_ids, first, last),
             {
                 "_id": {name: f"${name}" for name in ("organisation_id", "title", "date", "unit")},
@@ -95,9 +95,9 @@ class Records(Rows):
             },
         )
         return {
-            "count": len(found),
-            "participants": sum(row["participants"] for row in found),
-            "minutes": sum(row["minutes"] for row in found),
+            "count": len(rows),
+            "participants": sum(row["participants"] for row in rows),
+            "minutes": sum(row["minutes"] for row in rows),
         }
 
     def _group(self, query: Document, by: Document) -> list[Document]:
@@ -105,7 +105,7 @@ class Records(Rows):
 
 
 def publish_revocations(database: Db, progress: Progress) -> None:
-    """Migration: announce course passes that the office revoked before an event said so."""
+    """Migration: publish events for course passes revoked before that event type existed."""
 
     def with_event(row: Document) -> Document:
         data = {"training_id": row["_id"], "decision": 1, "reason": row["revoked"]["reason"]}

@@ -1,14 +1,13 @@
-"""The collections ``offers`` and ``reservations``: what is offered for time currency, and who took
-it.
+"""The ``offers`` (rewards) and ``reservations`` collections.
 
-offers         _id, organisation_id, organisation_path, title, description, place (where it is
-               fetched), minutes (its price), stock (pieces left), keep_days (a reservation waits
-               so long), opens_at, closes_at | None, by, at, commands
+offers         _id, organisation_id, organisation_path, title, description, place (collection
+               point), minutes (price), stock (items left), keep_days (days to collect),
+               opens_at, closes_at | None, by, at, commands
 reservations   _id, offer_id, organisation_id, organisation_path, volunteer_id, title, place,
-               minutes (paid), code (what the volunteer shows), until, at,
+               minutes (paid), code (collection code), until, at,
                status: reserved | handed_over | given_back,
-               handed: None | {by, at}; back: None | {by (None: not fetched in time), at, reason},
-               outbox, commands
+               handed: None | {by, at}; back (the refund): None | {by (None if expired), at,
+               reason}, outbox, commands
 """
 
 from collections.abc import Sequence
@@ -38,32 +37,32 @@ INDEXES = {
 
 
 class Offers(Rows):
-    """Each method is one round trip."""
+    """Repository of rewards."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, OFFERS, NoSuchOffer)
 
-    def move(self, offer_id: str, pieces: int, session: ClientSession) -> bool:
-        """Add pieces to the stock, or take them away; False where there are not so many."""
-        enough = {"_id": offer_id, "stock": {"$gte": -pieces}}
-        moved = self._rows.update_one(enough, {"$inc": {"stock": pieces}}, session=session)
-        return moved.matched_count == 1
+    def move(self, offer_id: str, delta: int, session: ClientSession) -> bool:
+        """Add ``delta`` to the stock; return False if that would make it negative."""
+        enough = {"_id": offer_id, "stock": {"$gte": -delta}}
+        result = self._rows.update_one(enough, {"$inc": {"stock": delta}}, session=session)
+        return result.matched_count == 1
 
 
 class Reservations(Rows):
-    """Each method is one round trip."""
+    """Repository of reward reservations."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, RESERVATIONS, NoSuchReservation)
 
-    def bearing(self, code: str, most: int) -> list[Document]:
-        """Those that wait to be fetched under a code, the longest waiting first."""
+    def bearing(self, code: str, limit: int) -> list[Document]:
+        """Return uncollected reservations with this code, earliest deadline first."""
         query: Document = {"status": "reserved", "code": code}
-        found = self._rows.find(query, {"outbox": 0}, hint="waiting", limit=most)
-        return list(found.sort("until", ASCENDING))
+        rows = self._rows.find(query, {"outbox": 0}, hint="waiting", limit=limit)
+        return list(rows.sort("until", ASCENDING))
 
-    def overdue(self, now: datetime, most: int) -> Sequence[str]:
-        """Ids of reservations that nobody fetched in time."""
+    def overdue(self, now: datetime, limit: int) -> Sequence[str]:
+        """Return the ids of reservations that were not collected in time."""
         query: Document = {"status": "reserved", "until": {"$lte": now}}
-        found = self._rows.find(query, {"_id": 1}, hint="waiting").sort("until", ASCENDING)
-        return [row["_id"] for row in found.limit(most)]
+        rows = self._rows.find(query, {"_id": 1}, hint="waiting").sort("until", ASCENDING)
+        return [row["_id"] for row in rows.limit(limit)]

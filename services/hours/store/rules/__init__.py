@@ -1,1 +1,1 @@
-"""The collections of the rules: what organisations set, and since when."""
+"""Storage for hour rules, rule simulations and extra-hours approvals."""

@@ -1,15 +1,15 @@
-"""The collection ``approvals``: people's days over their limit, and what was decided of them.
+"""The ``approvals`` collection: days over a volunteer's daily limit and the decisions on them.
 
 _id               "<volunteer_id>:<date>"; ``volunteer_id``, ``date`` (local, "2026-05-04")
-minutes, held     what counts of the day and what waits, as the journals say
-stage, ceiling, path   what is needed next (domain/rules/levels.py), as the tree stood
+minutes, held     minutes credited and minutes held for approval
+stage, ceiling, path   the next approval required, by the organisation tree at that time
 claims            [{attendance_id, activity_title, organisation_id, organisation_path, minutes,
                   held}] of the day
-recorded_by       those who wrote an attendance of it down themselves: they do not approve it
-limit             minutes up to which somebody let the day count; 0: nobody
+recorded_by       staff who recorded one of the attendances and so may not approve
+limit             the approved daily total in minutes; 0 if none
 decisions         [{decision, stage, minutes, by, at, reason}]; minutes: the limit approved
-waiting           whether anybody is asked; false once it is declined or partly approved, until
-                  the day changes
+waiting           whether a decision is pending; false after a rejection or partial approval,
+                  until the day changes
 """
 
 from collections.abc import Iterable, Sequence
@@ -38,7 +38,7 @@ def day_key(volunteer_id: str, day: date) -> str:
 
 
 class Approvals:
-    """Each method is one round trip."""
+    """Repository of extra-hours approvals. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -46,20 +46,20 @@ class Approvals:
     def approved(
         self, days: Iterable[tuple[str, date]], session: ClientSession | None = None
     ) -> dict[str, dict[date, int]]:
-        """The limits that somebody approved, by person and day."""
+        """Return the approved limits by volunteer and date."""
         keys = [day_key(person, day) for person, day in days]
-        found: dict[str, dict[date, int]] = {}
+        limits: dict[str, dict[date, int]] = {}
         for row in self._rows.find(
             {"_id": {"$in": keys}, "limit": {"$gt": 0}},
             {"volunteer_id": 1, "date": 1, "limit": 1},
             session=session,
         ):
-            mine = found.setdefault(row["volunteer_id"], {})
-            mine[date.fromisoformat(row["date"])] = row["limit"]
-        return found
+            by_date = limits.setdefault(row["volunteer_id"], {})
+            by_date[date.fromisoformat(row["date"])] = row["limit"]
+        return limits
 
     def note(self, days: Iterable[Document], session: ClientSession) -> None:
-        """Keep what these days come to now; whoever must decide is asked again."""
+        """Upsert the days' totals, marking those with held minutes as pending again."""
         writes = [
             UpdateOne(
                 {"_id": f"{day['volunteer_id']}:{day['date']}"},
@@ -80,46 +80,48 @@ class Approvals:
     def decide(
         self, key: str, decision: Document, changes: Document, session: ClientSession
     ) -> None:
-        """Write a decision down, with what it changes."""
+        """Append a decision and apply its ``changes``."""
         write = {"$push": {"decisions": decision, **marking()}, "$set": changes}
         self._rows.update_one({"_id": key}, write, session=session)
 
     def settle(self, key: str, waiting: bool, session: ClientSession) -> Document:
-        """Say whether anybody is still asked, and return the day as it is now."""
-        found = self._rows.find_one_and_update(
+        """Set whether the day is still pending and return the updated document."""
+        row = self._rows.find_one_and_update(
             {"_id": key},
             {"$set": {"waiting": waiting}},
             return_document=ReturnDocument.AFTER,
             session=session,
         )
-        return found or {}
+        return row or {}
 
     def waiting(
-        self, paths: Sequence[str], but: str, after: Sequence[str] | None, most: int
+        self, paths: Sequence[str], approver_id: str, after: Sequence[str] | None, limit: int
     ) -> list[Document]:
-        """What waits for the coordinators under ``paths``, the oldest day first, without what the
-        person ``but`` did or recorded herself."""
-        # "0" follows "/": the range holds all that begins with the path.
-        within = [{"path": {"$gte": one, "$lt": one[:-1] + "0"}} for one in paths]
+        """List pending days under ``paths``, oldest first.
+
+        Omits days that ``approver_id`` volunteered on or recorded.
+        """
+        # "0" sorts right after "/", so the range is a prefix match on the path.
+        within = [{"path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
         conditions: list[dict[str, Any]] = [{"$or": within}]
         if after:
             day, key = after
             conditions.append({"$or": [{"date": {"$gt": day}}, {"date": day, "_id": {"$gt": key}}]})
         query = {
             "waiting": True,
-            "volunteer_id": {"$ne": but},
-            "recorded_by": {"$ne": but},
+            "volunteer_id": {"$ne": approver_id},
+            "recorded_by": {"$ne": approver_id},
             "$and": conditions,
         }
         return list(
-            self._rows.find(query, limit=most).sort([("date", ASCENDING), ("_id", ASCENDING)])
+            self._rows.find(query, limit=limit).sort([("date", ASCENDING), ("_id", ASCENDING)])
         )
 
     def of_volunteer(
-        self, volunteer_id: str, after: Sequence[str] | None, most: int
+        self, volunteer_id: str, after: Sequence[str] | None, limit: int
     ) -> list[Document]:
-        """A person's long days, the latest first; ``after``: the last day had."""
+        """List a volunteer's days over the limit, newest first, after the cursor ``after``."""
         query: Document = {"volunteer_id": volunteer_id}
         if after:
             query["date"] = {"$lt": after[0]}
-        return list(self._rows.find(query, limit=most).sort([("date", -1)]))
+        return list(self._rows.find(query, limit=limit).sort([("date", -1)]))

@@ -1,13 +1,13 @@
-"""The collection ``rules``: what organisations set, only ever added to.
+"""The ``rules`` collection: the history of organisations' rule changes, never deleted.
 
-_id               of the decision
-organisation_id, path   whose it is, and where it stood then
-from, to          local days, "2026-05-04"; ``to`` only in rows for a past period
-values            {key: value}, only what was set; None: what is above holds again
-by, at, reason    who decided it, when and, for a past period, why
-confirmed         {by, at} of the second person; None: it does not hold yet. Rows for a past period
-                  have none: they are a second person's decision by themselves
-taken_back        {by, at} of a row that never came into force
+_id               id of the change
+organisation_id, path   the organisation and its path at that time
+from, to          local dates, "2026-05-04"; only retroactive rows have ``to``
+values            {key: value} of the changed rules; None restores inheritance
+by, at, reason    author, time and, for a retroactive row, the reason
+confirmed         {by, at} of the second approver; None until confirmed. Absent in retroactive
+                  rows, which a second person has already applied
+taken_back        {by, at} if withdrawn before taking effect
 """
 
 from collections.abc import Mapping, Sequence
@@ -36,8 +36,7 @@ _HOLDING: Document = {
 
 
 class RuleRows:
-    """The rule book as of a few seconds ago, and the rows it is made of. What reads or writes
-    rows is one round trip."""
+    """Repository of rule changes, with a cached rule book."""
 
     def __init__(self, database: Db, defaults: Rules) -> None:
         self._rows = database[COLLECTION]
@@ -46,19 +45,21 @@ class RuleRows:
         self._read_at = float("-inf")
 
     def book(self, *, fresh: bool = False) -> RuleBook:
-        """All rules, kept for five seconds: a batch costs no round trip. A row comes into force a
-        day after it was written at the earliest, so nobody meets an old book."""
+        """Return the rule book, cached for five seconds to save a round trip per batch.
+
+        Caching is safe because a change takes effect the next day at the earliest.
+        """
         if fresh or monotonic() - self._read_at > KEPT_SECONDS:
             read_at = monotonic()
-            rows = [row_of(one) for one in self._rows.find(_HOLDING)]
+            rows = [row_of(document) for document in self._rows.find(_HOLDING)]
             if rows != list(self._book.rows):
                 self._book = RuleBook(rows, self._defaults)
             self._read_at = read_at
         return self._book
 
     def add(self, row: Document, session: ClientSession | None = None) -> Document:
-        """Write a row unless its id is there; returns what is there then."""
-        kept = self._rows.find_one_and_update(
+        """Insert the row unless its id exists, and return the stored row."""
+        stored = self._rows.find_one_and_update(
             {"_id": row["_id"]},
             {"$setOnInsert": row},
             upsert=True,
@@ -66,50 +67,51 @@ class RuleRows:
             session=session,
         )
         self._read_at = float("-inf")
-        return kept or row
+        return stored or row
 
     def find(self, row_id: str) -> Document | None:
         return self._rows.find_one({"_id": row_id})
 
-    def take_back(self, row_id: str, mark: Document) -> Document:
-        """Mark a row as taken back, ``mark`` says by whom and when; the first mark stays."""
-        self._rows.update_one({"_id": row_id, "taken_back": None}, {"$set": {"taken_back": mark}})
+    def take_back(self, row_id: str, withdrawal: Document) -> Document:
+        """Record a withdrawal ({by, at}) unless there already is one, and return the row."""
+        self._rows.update_one(
+            {"_id": row_id, "taken_back": None}, {"$set": {"taken_back": withdrawal}}
+        )
         self._read_at = float("-inf")
         return self._rows.find_one({"_id": row_id}) or {}
 
-    def confirm(self, row_id: str, mark: Document) -> Document:
-        """Mark a row as confirmed; the first mark stays."""
-        waiting = {"_id": row_id, "confirmed": None, "taken_back": None}
-        self._rows.update_one(waiting, {"$set": {"confirmed": mark}})
+    def confirm(self, row_id: str, confirmation: Document) -> Document:
+        """Record a confirmation ({by, at}) if the row is still pending, and return the row."""
+        pending = {"_id": row_id, "confirmed": None, "taken_back": None}
+        self._rows.update_one(pending, {"$set": {"confirmed": confirmation}})
         self._read_at = float("-inf")
         return self._rows.find_one({"_id": row_id}) or {}
 
-    def unconfirmed(self, paths: Sequence[str], today: str, most: int) -> list[Document]:
-        """Rows of organisations under ``paths`` that wait for a second person, the first day
-        first; ``today``: whose day has come cannot be confirmed any more."""
-        # "0" follows "/": the range holds all that begins with the path.
-        within = [{"path": {"$gte": one, "$lt": one[:-1] + "0"}} for one in paths]
+    def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:
+        """List unconfirmed changes under ``paths`` that start after ``today``, earliest first."""
+        # "0" sorts right after "/", so the range is a prefix match on the path.
+        within = [{"path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
         if not within:
             return []
-        waiting: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
-        query = {**waiting, "from": {"$gt": today}, "$or": within}
+        pending: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
+        query = {**pending, "from": {"$gt": today}, "$or": within}
         order = [("from", ASCENDING), ("_id", ASCENDING)]
-        return list(self._rows.find(query, limit=most).sort(order))
+        return list(self._rows.find(query, limit=limit).sort(order))
 
     def history(
-        self, organisation_id: str, after: Sequence[str] | None, most: int
+        self, organisation_id: str, after: Sequence[str] | None, limit: int
     ) -> list[Document]:
-        """An organisation's rows, the latest day first; ``after``: day and id of the last had."""
+        """List an organisation's changes, latest start first, after a (date, id) cursor."""
         query: Document = {"organisation_id": organisation_id}
         if after:
             day, row_id = after
             query["$or"] = [{"from": {"$lt": day}}, {"from": day, "_id": {"$lt": row_id}}]
         order = [("from", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, limit=most).sort(order))
+        return list(self._rows.find(query, limit=limit).sort(order))
 
 
 def row_of(document: Mapping[str, Any]) -> Row:
-    """The row as the rule book knows it. Lists come back from the database as tuples."""
+    """Convert a document to a rule book row, turning lists into tuples."""
     values: Document = {
         key: tuple(value) if isinstance(value, list) else value
         for key, value in document["values"].items()

@@ -1,4 +1,4 @@
-"""Reading what people have served, to count it again. Nothing is written here."""
+"""Read volunteers and their journals in batches, for recounting under changed rules."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -19,30 +19,32 @@ _MOST_PEOPLE = 200
 
 
 class Served:
-    """Each method is one round trip."""
+    """Read-only queries for recounts. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[RECORD.journals]
         self._accounts = database[RECORD.accounts]
 
     def count(self) -> int:
-        """How many people have an account."""
+        """Count the volunteers who have an account."""
         return self._accounts.count_documents({"_id": {"$gt": _PEOPLE, "$lt": _BEHIND}})
 
-    def people(self, after: str, most: int) -> list[str]:
-        """The next people who have an account, in the order of their ids: so many that they have
-        ``most`` journals together, at least one while there is one."""
-        found: list[str] = []
+    def people(self, after: str, journal_budget: int) -> list[str]:
+        """Return the next volunteer ids in order, covering at most ``journal_budget`` journals.
+
+        Always returns at least one id while any remain.
+        """
+        volunteer_ids: list[str] = []
         for row in self._accounts.find(
             {"_id": {"$gt": volunteer_account(after), "$lt": _BEHIND}},
             {"journals": 1},
             limit=_MOST_PEOPLE,
         ).sort("_id", ASCENDING):
-            most -= row["journals"]
-            if found and most < 0:
+            journal_budget -= row["journals"]
+            if volunteer_ids and journal_budget < 0:
                 break
-            found.append(row["_id"].removeprefix(_PEOPLE))
-        return found
+            volunteer_ids.append(row["_id"].removeprefix(_PEOPLE))
+        return volunteer_ids
 
     def between(
         self,
@@ -51,7 +53,7 @@ class Served:
         last: datetime,
         session: ClientSession | None = None,
     ) -> list[Journal]:
-        """All journals of these people about check-ins from ``first`` to before ``last``."""
+        """Return the volunteers' journals with a check-in from ``first`` until before ``last``."""
         volumes, moment = {volume_of(minute_of(last))}, first
         while moment < last:
             volumes.add(volume_of(minute_of(moment)))

@@ -1,22 +1,22 @@
-"""The collections ``trials`` and ``trial_lines``: rules tried dry on a past period, and applied.
+"""The ``trials`` and ``trial_lines`` collections: rule simulations and per-volunteer results.
 
 trials
-  _id, organisation_id, path, values, from, to   what is tried, as a row of rules (rows.py)
-  by, at            who tries it
+  _id, organisation_id, path, values, from, to   the simulated rule change (as in rows.py)
+  by, at            who started it and when
   state             counting | counted | applying | applied
-  cursor            the account of the last person counted, in whatever is done now
-  carried           minutes that whoever is next has more already, by steps that were not all
-  done, total       people looked at, and how many there are
-  people, gained, lost   whose minutes would change, and by how many
-  tries             steps begun since the last one that succeeded
+  cursor            id of the last volunteer completed in the current state
+  carried           net minutes already applied to a partly processed volunteer
+  done, total       volunteers processed, and in total
+  people, gained, lost   volunteers affected, and minutes gained and lost
+  tries             attempts since the last successful step
   applied           {by, at, reason, begins_at, people, gained, lost, journals}; begins_at: when
-                    every process knows the row
-  request_id        the request of the last step a person took, for the events
-  expires_at        when it goes if nobody applies it
+                    every process has loaded the new rules
+  request_id        id of the last user request, copied into events
+  expires_at        when it is deleted unless applied
 trial_lines
   _id               "<trial_id>:<volunteer_id>"
-  trial_id, volunteer_id, before, after, difference   minutes of the attendances that would change
-  attendances       how many those are
+  trial_id, volunteer_id, before, after, difference   minutes of the affected attendances
+  attendances       number of affected attendances
   expires_at
 """
 
@@ -51,34 +51,36 @@ INDEXES = {
 
 
 class Trials:
-    """Each method is one round trip."""
+    """Repository of rule simulations. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._lines = database[LINES]
 
     def start(self, trial: Document) -> Document:
-        """Put a trial in line unless its id is there; returns what is there then."""
-        found = self._rows.find_one_and_update(
+        """Queue a simulation unless its id exists, and return the stored document."""
+        row = self._rows.find_one_and_update(
             {"_id": trial["_id"]},
             {"$setOnInsert": trial},
             upsert=True,
             return_document=ReturnDocument.AFTER,
         )
-        return found or trial
+        return row or trial
 
     def find(self, key: str, session: ClientSession | None = None) -> Document | None:
         return self._rows.find_one({"_id": key}, session=session)
 
-    def of_organisation(self, organisation_id: str, after: str | None, most: int) -> list[Document]:
-        """An organisation's trials; ``after``: the last id had."""
+    def of_organisation(
+        self, organisation_id: str, after: str | None, limit: int
+    ) -> list[Document]:
+        """List an organisation's simulations by descending id, after the id ``after``."""
         query: Document = {"organisation_id": organisation_id}
         if after:
             query["_id"] = {"$lt": after}
-        return list(self._rows.find(query, limit=most).sort([("_id", DESCENDING)]))
+        return list(self._rows.find(query, limit=limit).sort([("_id", DESCENDING)]))
 
     def next(self, now: datetime) -> Document | None:
-        """A trial with work to do; one that failed just now stands behind the others."""
+        """Return the next simulation to work on, preferring those with fewer failed attempts."""
         return self._rows.find_one_and_update(
             {
                 "working": True,
@@ -96,7 +98,7 @@ class Trials:
         sums: Document,
         session: ClientSession | None = None,
     ) -> bool:
-        """Go on from where ``trial`` is; False where somebody else did that already."""
+        """Advance the simulation; return False if another worker already did."""
         return bool(
             self._rows.update_one(
                 {"_id": trial["_id"], "state": trial["state"], "cursor": trial["cursor"]},
@@ -106,30 +108,32 @@ class Trials:
         )
 
     def apply(self, key: str, changes: Document, session: ClientSession) -> Document:
-        """Begin to apply a trial; it does not expire any more."""
-        found = self._rows.find_one_and_update(
+        """Start applying a simulation and remove its expiry."""
+        row = self._rows.find_one_and_update(
             {"_id": key},
             {"$set": changes, "$unset": {"expires_at": ""}},
             return_document=ReturnDocument.AFTER,
             session=session,
         )
-        return found or {}
+        return row or {}
 
     def keep(self, lines: Iterable[Document]) -> None:
-        """Keep these lines, in the place of those of an earlier try."""
-        writes = [ReplaceOne({"_id": one["_id"]}, one, upsert=True) for one in lines]
+        """Store result lines, replacing those of an earlier attempt."""
+        writes = [ReplaceOne({"_id": line["_id"]}, line, upsert=True) for line in lines]
         if writes:
             self._lines.bulk_write(writes, ordered=False)
 
     def forget(self, trial_id: str, people: Iterable[str]) -> None:
-        """Forget the lines of these people, which somebody wrote who did not get to the end."""
-        self._lines.delete_many({"_id": {"$in": [f"{trial_id}:{one}" for one in people]}})
+        """Delete the volunteers' result lines left by an interrupted attempt."""
+        self._lines.delete_many(
+            {"_id": {"$in": [f"{trial_id}:{volunteer_id}" for volunteer_id in people]}}
+        )
 
     def line(self, trial_id: str, volunteer_id: str) -> Document | None:
         return self._lines.find_one({"_id": f"{trial_id}:{volunteer_id}"})
 
-    def lines(self, trial_id: str, after: Sequence[Any] | None, most: int = 0) -> list[Document]:
-        """Who would lose most stands first; ``after``: difference and id of the last had."""
+    def lines(self, trial_id: str, after: Sequence[Any] | None, limit: int = 0) -> list[Document]:
+        """List result lines, largest loss first, after a (difference, id) cursor."""
         query: Document = {"trial_id": trial_id}
         if after:
             difference, key = after
@@ -138,4 +142,4 @@ class Trials:
                 {"difference": difference, "_id": {"$gt": key}},
             ]
         order = [("difference", ASCENDING), ("_id", ASCENDING)]
-        return list(self._lines.find(query, limit=most).sort(order))
+        return list(self._lines.find(query, limit=limit).sort(order))
