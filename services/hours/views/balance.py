@@ -1,4 +1,4 @@
-"""What somebody's hours come to."""
+"""Read a volunteer's total hours and star rating."""
 
 from datetime import date
 from typing import Any
@@ -8,27 +8,24 @@ from services.hours.views.stars import star_by_rules
 
 
 def balance_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
-    """{volunteer_id, minutes, back_minutes, attendances, star, next_star, may_apply_for}.
+    """Return the volunteer's totals, which are zero if they have no hours yet.
 
-    ``back_minutes``: of the minutes those entered afterwards; ``next_star``: {star, minutes} still
-    to serve, or None at the highest; ``may_apply_for``: a star her minutes reach, where stars are
-    given on application, or None.
-
-    One round trip where all organisations have the office's stars (``stars.py``).
-    Whoever has no hours yet has none: 0.
+    ``back_minutes`` is the back-entered part. ``next_star`` is {star, minutes still needed}, or
+    None at the top rating. ``may_apply_for`` is a rating reached but not yet granted, or None.
+    Takes one round trip unless star rules are customised.
     """
     account = store.accounts.volunteer(volunteer_id) or {"minutes": 0, "attendances": 0}
     star = star_by_rules(volunteer_id, account, today, store=store)
-    further = None
+    next_star = None
     if star.reached < len(star.thresholds):
         missing = star.thresholds[star.reached] - account["minutes"]
-        further = {"star": star.reached + 1, "minutes": missing}
+        next_star = {"star": star.reached + 1, "minutes": missing}
     return {
         "volunteer_id": volunteer_id,
         "minutes": account["minutes"],
         "back_minutes": account.get("back_minutes", 0),
         "attendances": account["attendances"],
         "star": star.held,
-        "next_star": further,
+        "next_star": next_star,
         "may_apply_for": star.reached if star.reached > star.held else None,
     }

@@ -1,4 +1,4 @@
-"""Every step of one attendance in the ledger: how its minutes came, went and came anew."""
+"""Read the history of one attendance: its credits, reversals, objections and corrections."""
 
 from typing import Any
 
@@ -13,12 +13,11 @@ from shared.auth import Identity
 
 
 def chain_of(journal_id: str, by: Identity, *, context: Context, language: str) -> dict[str, Any]:
-    """{volunteer_id, steps, stands, minutes, organisation, objections, corrections} for herself and
-    the coordinators of her organisation.
+    """Return the history for the volunteer or one of their coordinators.
 
-    ``steps``: the lines of a statement, the first credit first; ``stands``: the last of them where
-    it is a credit, else None; ``minutes``: what counts now; ``organisation``: the name of who
-    recorded it; ``objections``: without who raised them. Raises NoSuchJournal, OutOfScope.
+    ``steps`` are statement entries, oldest first; ``stands`` is the active credit or None;
+    ``minutes`` is the current total; ``organisation`` is the recorder's name. Callers must not
+    reveal who raised the ``objections``. Raises NoSuchJournal, OutOfScope.
     """
     attendance, _, entry = journal_id.rpartition("-")
     rows = context.store.journals.chains([attendance]) if attendance and entry.isdigit() else []
@@ -27,10 +26,10 @@ def chain_of(journal_id: str, by: Identity, *, context: Context, language: str) 
         raise NoSuchJournal
     volunteer_id = chain[0]["volunteer_id"]
     authorise_read(volunteer_id, by, context=context)
-    far = progress_of(chain, context=context)
-    steps = [line_of(row, context.zone, language, far.get(row["_id"])) for row in chain]
+    notice_states = progress_of(chain, context=context)
+    steps = [line_of(row, context.zone, language, notice_states.get(row["_id"])) for row in chain]
     last = steps[-1]
-    against = context.store.cases.against([row["_id"] for row in chain])
+    objections = context.store.cases.against([row["_id"] for row in chain])
     organisation = context.store.copies.organisation(last["organisation_id"]) or {}
     return {
         "volunteer_id": volunteer_id,
@@ -38,6 +37,6 @@ def chain_of(journal_id: str, by: Identity, *, context: Context, language: str) 
         "stands": last if last["kind"] == "credit" else None,
         "minutes": sum(step["minutes"] for step in steps),
         "organisation": organisation.get("name", ""),
-        "objections": against,
+        "objections": objections,
         "corrections": context.store.corrections.about(volunteer_id, attendance),
     }

@@ -1,4 +1,4 @@
-"""A person's hours by month, for the picture in her pass book."""
+"""Read a volunteer's hours by month, for the chart on their statement."""
 
 from datetime import datetime, tzinfo
 from typing import Any, NamedTuple
@@ -10,7 +10,7 @@ _EARLIEST, _LATEST = 1990, 2200
 
 
 class Month(NamedTuple):
-    """A month of the calendar; ``number``: 1 to 12."""
+    """A calendar month; ``number`` is 1 to 12."""
 
     year: int
     number: int
@@ -21,18 +21,20 @@ class Month(NamedTuple):
 
     @classmethod
     def read(cls, text: str) -> "Month | None":
-        """From "2026-05"; None where it says no month of our time."""
+        """Parse "2026-05"; return None if it is malformed or out of range."""
         year, _, number = text.partition("-")
         if not (year.isascii() and year.isdigit() and number.isascii() and number.isdigit()):
             return None
-        good = len(year) == 4 and len(number) == 2 and 1 <= int(number) <= _MONTHS_A_YEAR
-        return cls(int(year), int(number)) if good and _EARLIEST <= int(year) < _LATEST else None
+        is_valid = len(year) == 4 and len(number) == 2 and 1 <= int(number) <= _MONTHS_A_YEAR
+        return (
+            cls(int(year), int(number)) if is_valid and _EARLIEST <= int(year) < _LATEST else None
+        )
 
     def __str__(self) -> str:
         return f"{self.year}-{self.number:02d}"
 
     def plus(self, months: int) -> "Month":
-        """So many months later, or earlier below zero."""
+        """Add a number of months, which may be negative."""
         year, number = divmod(self.year * _MONTHS_A_YEAR + self.number - 1 + months, _MONTHS_A_YEAR)
         return Month(year, number + 1)
 
@@ -43,20 +45,22 @@ class Month(NamedTuple):
 def months_of(
     volunteer_id: str, last: Month, count: int, *, context: Context
 ) -> list[dict[str, Any]]:
-    """[{month, minutes, back_minutes}]: ``count`` months up to ``last``, also those without
-    service. ``back_minutes``: of these entered afterwards."""
+    """Return [{month, minutes, back_minutes}] for ``count`` months up to ``last``.
+
+    Months without hours are included. ``back_minutes`` is the back-entered part.
+    """
     first = last.plus(1 - count)
     span = (first.begins(context.zone), last.plus(1).begins(context.zone))
-    found = {
+    totals = {
         row["_id"]: row
         for row in context.store.served_by.months(volunteer_id, *span, context.zone.key)
     }
-    wanted = [first.plus(step) for step in range(count)]
+    months = [first.plus(step) for step in range(count)]
     return [
         {
             "month": month,
-            "minutes": found.get(str(month), {}).get("minutes", 0),
-            "back_minutes": found.get(str(month), {}).get("back_minutes", 0),
+            "minutes": totals.get(str(month), {}).get("minutes", 0),
+            "back_minutes": totals.get(str(month), {}).get("back_minutes", 0),
         }
-        for month in wanted
+        for month in months
     ]

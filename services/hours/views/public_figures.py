@@ -1,6 +1,6 @@
-"""What the public may know: sums, and which honours were given, by whom and to how many.
+"""Public statistics: total hours, volunteers, teams and honours awarded.
 
-Nobody is named: that asks for her consent (order 685, article 20), and there is no record of one.
+No individual is named, because that needs consent (order 685, article 20), which is not recorded.
 """
 
 from datetime import datetime, timedelta
@@ -13,24 +13,22 @@ _MONTHS, _MOST_HONOURS, _MOST_TEAMS, _YEAR = 12, 20, 50, timedelta(days=365)
 
 
 def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
-    """{month, months, minutes_served, back_minutes, attendances, volunteers, teams, first_teams,
-    organisations, honours}.
+    """Return the public statistics at the local time ``now``.
 
-    ``now`` is local; ``months``: [{month, minutes, back_minutes, attendances}] of the last twelve;
-    ``minutes_served``, ``back_minutes`` (of these entered afterwards), ``attendances``: of this
-    month; ``first_teams``: [{name, organisation}] by name; ``honours``: [{title, unit, people}] of
-    the last year.
+    ``months`` has the totals of the last twelve months. ``minutes_served``, ``back_minutes`` (the
+    back-entered part) and ``attendances`` are for the current month. ``first_teams`` is sorted by
+    name, and ``honours`` ([{title, unit, people}]) covers the last year.
     """
     this_month = Month.of(now)
-    wanted = [this_month.plus(step) for step in range(1 - _MONTHS, 1)]
+    period = [this_month.plus(step) for step in range(1 - _MONTHS, 1)]
     organisations = store.copies.within(["/"])
-    ids = [one["_id"] for one in organisations]
-    rows = store.accounts.issued(ids, str(wanted[0]), str(wanted[-1]), "month")
-    found = {row["_id"]: row for row in rows}
-    months = [{"month": str(one), **_sums(found.get(str(one), {}))} for one in wanted]
-    current = _sums(found.get(str(this_month), {}))
+    ids = [organisation["_id"] for organisation in organisations]
+    rows = store.accounts.issued(ids, str(period[0]), str(period[-1]), "month")
+    totals = {row["_id"]: row for row in rows}
+    months = [{"month": str(month), **_sums(totals.get(str(month), {}))} for month in period]
+    current = _sums(totals.get(str(this_month), {}))
     days = ((now - _YEAR).date().isoformat(), now.date().isoformat())
-    names = {one["_id"]: one["name"] for one in organisations}
+    names = {organisation["_id"]: organisation["name"] for organisation in organisations}
     honours = store.figures.honours(ids, *days, _MOST_HONOURS)
     return {
         "month": this_month,
@@ -41,10 +39,10 @@ def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:
         "volunteers": store.figures.volunteers(),
         "teams": store.figures.teams(),
         "first_teams": [
-            {"name": one["name"], "organisation": names.get(one["organisation_id"], "")}
-            for one in store.figures.first_teams(_MOST_TEAMS)
+            {"name": team["name"], "organisation": names.get(team["organisation_id"], "")}
+            for team in store.figures.first_teams(_MOST_TEAMS)
         ],
-        "organisations": sum(one["status"] == "active" for one in organisations),
+        "organisations": sum(organisation["status"] == "active" for organisation in organisations),
         "honours": [{**row["_id"], "people": row["people"]} for row in honours],
     }
 

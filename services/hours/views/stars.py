@@ -1,4 +1,4 @@
-"""Which star somebody has by the rules of her organisation."""
+"""Determine a volunteer's star rating under their organisation's rules."""
 
 from datetime import date
 from typing import NamedTuple
@@ -9,7 +9,7 @@ from shared.storage.mongo import Document
 
 
 class Star(NamedTuple):
-    """``reached``: by her minutes; ``held``: what she has, less where stars are applied for."""
+    """The rating ``reached`` by hours and the rating ``held``, lower if it must be applied for."""
 
     held: int
     reached: int
@@ -17,7 +17,7 @@ class Star(NamedTuple):
 
 
 def star_by_rules(volunteer_id: str, account: Document, today: date, *, store: Store) -> Star:
-    """No round trip more where all organisations have the office's stars."""
+    """Return the rating, querying the database only if star rules are customised."""
     book = store.rules.book()
     if not may_differ(book):
         reached = star_of(account["minutes"], book.defaults.stars)
@@ -25,6 +25,8 @@ def star_by_rules(volunteer_id: str, account: Document, today: date, *, store: S
     person = store.copies.person(volunteer_id) or {"organisation_path": "/"}
     rules = book.rules_for(person["organisation_path"], today)
     reached = star_of(account["minutes"], rules.stars)
-    asked = rules.stars_on_application
-    granted = store.cases.star(volunteer_id) if asked else 0
-    return Star(held(account, reached, granted, on_application=asked), reached, rules.stars)
+    on_application = rules.stars_on_application
+    granted = store.cases.star(volunteer_id) if on_application else 0
+    return Star(
+        held(account, reached, granted, on_application=on_application), reached, rules.stars
+    )

@@ -1,4 +1,4 @@
-"""A person's journals, one line each, with why so many minutes count."""
+"""Build a volunteer's hours statement: one entry per journal, each with an explanation."""
 
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
@@ -22,25 +22,27 @@ _YEARS = range(1990, 2200)
 def statement_of(
     volunteer_id: str, cursor: str | None, limit: int, *, context: Context, language: str
 ) -> dict[str, Any]:
-    """{items, next_cursor}: the latest service first; a credit stands right below its reversal.
+    """Return a page of entries, latest check-in first, each credit right after its reversal.
 
     Raises CursorInvalid.
     """
     rows = context.store.journals.statement(volunteer_id, _after(cursor), limit + 1)
     page = rows[:limit]
-    further = None
+    next_cursor = None
     if len(rows) > limit:
-        further = paging.encode([page[-1]["check_in_at"], page[-1]["_id"]])
-    far = progress_of(page, context=context)
-    lines = [line_of(row, context.zone, language, far.get(row["_id"])) for row in page]
-    return {"items": lines, "next_cursor": further}
+        next_cursor = paging.encode([page[-1]["check_in_at"], page[-1]["_id"]])
+    notice_states = progress_of(page, context=context)
+    lines = [line_of(row, context.zone, language, notice_states.get(row["_id"])) for row in page]
+    return {"items": lines, "next_cursor": next_cursor}
 
 
 def line_of(
     journal: Mapping[str, Any], zone: tzinfo, language: str, progress: Progress | None = None
 ) -> dict[str, Any]:
-    """One journal as its reader sees it; ``minutes`` are negative where it takes back.
-    ``progress``: how far public notice has come, where there is one."""
+    """Serialise a journal as a statement entry; ``minutes`` is negative for a reversal.
+
+    ``progress`` is its public notice state, if it has one.
+    """
     state, until = progress or Progress(FINAL)
     return {
         "journal_id": journal["_id"],

@@ -15,58 +15,60 @@ _SUMS = ("minutes", "back_minutes", "attendances")
 def totals_by_month(
     organisation_id: str | None, period: Period, by: Identity, *, store: Store
 ) -> dict[str, Any]:
-    """A line for each month with hours: the organisation and all below it; None: all she reaches.
+    """Return one row per month with hours, for a subtree or (None) the caller's whole scope.
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    below = store.copies.within(_roots(organisation_id, by, store))
-    rows = store.accounts.issued(_ids(below), period.first, period.last, "month")
+    organisations = store.copies.within(_roots(organisation_id, by, store))
+    rows = store.accounts.issued(_ids(organisations), period.first, period.last, "month")
     return _answer({"month": row["_id"], **_sums([row])} for row in rows)
 
 
 def totals_by_organisation(
     organisation_id: str | None, period: Period, by: Identity, *, store: Store
 ) -> dict[str, Any]:
-    """A line for the organisation itself and one for each right below it with its whole subtree;
-    where she reaches several subtrees and names none, a line for each.
+    """Return one row for the organisation itself and one for each child's subtree.
 
-    Raises NoSuchOrganisation, OutOfScope.
+    If none is given and the caller's scope has several subtrees, return one row for each. Raises
+    NoSuchOrganisation, OutOfScope.
     """
     roots = _roots(organisation_id, by, store)
-    below = store.copies.within(roots)
-    rows = store.accounts.issued(_ids(below), period.first, period.last, "organisation_id")
+    organisations = store.copies.within(roots)
+    rows = store.accounts.issued(_ids(organisations), period.first, period.last, "organisation_id")
     own = {row["_id"]: row for row in rows}
     lines: dict[str, list[Document]] = {}
-    for one in below:
-        lines.setdefault(_line(one["path"], roots), []).append(own.get(one["_id"], {}))
-    named = {one["path"]: one for one in below}
-    return _answer({**_head(path, named), **_sums(inside)} for path, inside in lines.items())
+    for organisation in organisations:
+        lines.setdefault(_line(organisation["path"], roots), []).append(
+            own.get(organisation["_id"], {})
+        )
+    by_path = {organisation["path"]: organisation for organisation in organisations}
+    return _answer({**_head(path, by_path), **_sums(inside)} for path, inside in lines.items())
 
 
 def _line(path: str, roots: list[str]) -> str:
-    """The path of the line an organisation counts in."""
-    root = next(one for one in roots if path.startswith(one))
+    """Return the path of the row that an organisation counts towards."""
+    root = next(candidate for candidate in roots if path.startswith(candidate))
     if len(roots) > 1 or path == root:
         return root
     return root + path.removeprefix(root).split("/", 1)[0] + "/"
 
 
-def _head(path: str, named: dict[str, Document]) -> dict[str, Any]:
-    """Whose line it is; the name is None while our copy of it has not arrived."""
-    found = named.get(path, {})
+def _head(path: str, by_path: dict[str, Document]) -> dict[str, Any]:
+    """Return a row's organisation fields; the name is None until it has been replicated."""
+    organisation = by_path.get(path, {})
     return {
         "organisation_id": path.rstrip("/").rpartition("/")[2],
-        "name": found.get("name"),
-        "level": found.get("level"),
+        "name": organisation.get("name"),
+        "level": organisation.get("level"),
         "path": path,
     }
 
 
 def _roots(organisation_id: str | None, by: Identity, store: Store) -> list[str]:
-    """The tops of the subtrees asked for, none within another."""
+    """Return the root paths of the requested subtrees, without nested ones."""
     if organisation_id is None:
-        mine = by.paths(READER)
-        return sorted({one for one in mine if not any(_inside(one, other) for other in mine)})
+        scope = by.paths(READER)
+        return sorted({path for path in scope if not any(_inside(path, other) for other in scope)})
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach(READER, organisation["path"])
     return [organisation["path"]]
@@ -77,15 +79,15 @@ def _inside(path: str, other: str) -> bool:
 
 
 def _ids(organisations: Iterable[Document]) -> list[str]:
-    return [one["_id"] for one in organisations]
+    return [organisation["_id"] for organisation in organisations]
 
 
 def _sums(rows: Iterable[Document]) -> dict[str, int]:
-    found = list(rows)
-    return {name: sum(row.get(name, 0) for row in found) for name in _SUMS}
+    all_rows = list(rows)
+    return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS}
 
 
 def _answer(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
-    """{items, total}: the total is the sum of what is shown, always."""
+    """Return {items, total}, where the total is always the sum of the items."""
     items = list(lines)
     return {"items": items, "total": _sums(items)}

@@ -1,4 +1,4 @@
-"""What a volunteer can have certified of a period: her activities, to choose among."""
+"""List the activities that a volunteer can choose to include in a certificate."""
 
 from datetime import date
 from typing import Any
@@ -13,21 +13,21 @@ from services.hours.domain.times import local
 def activities_to_certify(
     volunteer_id: str, days: Days, today: date, *, context: Context
 ) -> list[dict[str, Any]]:
-    """[{activity_id, title, day, minutes, back_entry}], the latest first; ``day``: of the last
-    service there, ``back_entry``: whether any of it was entered afterwards.
+    """Return [{activity_id, title, day, minutes, back_entry}], newest first.
 
-    Raises CertificatePeriodInvalid.
+    ``day`` is the last date attended; ``back_entry`` is whether any time was back-entered. Raises
+    CertificatePeriodInvalid.
     """
     days.must_be_certifiable(today)
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
-    found: dict[str, dict[str, Any]] = {}
-    for one in standing_credits(journals, days, context.zone):
-        key = one["activity_id"]
-        line = found.setdefault(
+    activities: dict[str, dict[str, Any]] = {}
+    for credit in standing_credits(journals, days, context.zone):
+        key = credit["activity_id"]
+        line = activities.setdefault(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
         )
-        line["title"] = one["activity_title"]
-        line["day"] = max(line["day"], local(one["day"], context.zone)[0])
-        line["minutes"] += minutes_of(one)
-        line["back_entry"] |= one["checked_in_by"] == BACK_ENTRY
-    return sorted(found.values(), key=lambda line: line["day"], reverse=True)
+        line["title"] = credit["activity_title"]
+        line["day"] = max(line["day"], local(credit["day"], context.zone)[0])
+        line["minutes"] += minutes_of(credit)
+        line["back_entry"] |= credit["checked_in_by"] == BACK_ENTRY
+    return sorted(activities.values(), key=lambda line: line["day"], reverse=True)

@@ -1,4 +1,4 @@
-"""Drawing papers: one at a time in a process, so that others' requests are answered meanwhile."""
+"""Render certificate PDFs one at a time per process, so that other requests are still served."""
 
 from threading import Lock
 
@@ -11,15 +11,15 @@ _DRAWING = Lock()
 
 
 def drawn(certificate: Certificate, signer: Signer, *, context: Context) -> bytes:
-    """The PDF of a certificate, sealed with its issuer's key."""
-    # Fonts and drawing take 45 MB: only a process that draws has them.
+    """Return the certificate's PDF, signed with its issuer's key."""
+    # Import lazily: the fonts and PDF library take 45 MB.
     from services.hours.views.certificates.paper import paper_of
 
-    whose = letterhead(context.store.database, certificate["language"])
+    branding = letterhead(context.store.database, certificate["language"])
     with _DRAWING:
         return paper_of(
             certificate,
-            whose=whose,
+            whose=branding,
             url=context.url,
             zone=context.zone,
             key_id=signer.key_id,

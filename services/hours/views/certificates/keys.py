@@ -1,4 +1,4 @@
-"""The organisations' public keys, for everybody."""
+"""Look up the public keys that verify organisations' certificates."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from services.hours.views.certificates.offline import pem_of
 
 
 def key_of(key_id: str, *, store: Store) -> dict[str, Any]:
-    """{key_id, organisation_id, name, pem}. Raises NoSuchKey."""
+    """Return {key_id, organisation_id, name, pem}. Raises NoSuchKey."""
     key, owner = store.keys.public(key_id), store.keys.owner(key_id)
     if key is None or owner is None:
         raise NoSuchKey

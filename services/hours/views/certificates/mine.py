@@ -1,4 +1,4 @@
-"""A volunteer's own certificates."""
+"""List a volunteer's own certificates."""
 
 from typing import Any
 
@@ -16,20 +16,17 @@ _PLAIN = (
 def certificates_of(
     volunteer_id: str, cursor: str | None, limit: int, *, context: Context
 ) -> dict[str, Any]:
-    """{items, next_cursor}, the newest first; ``url`` is the address of the site.
-
-    Raises CursorInvalid.
-    """
+    """Return a page of the volunteer's certificates, newest first. Raises CursorInvalid."""
     rows = context.store.certificates.issued.of(
         volunteer_id, paging.moment_and_key(cursor), limit + 1
     )
     page = rows[:limit]
-    further = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
-    return {"items": [summary(row, context.url) for row in page], "next_cursor": further}
+    next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
+    return {"items": [summary(row, context.url) for row in page], "next_cursor": next_cursor}
 
 
 def summary(certificate: Certificate, url: str) -> dict[str, Any]:
-    """One certificate as its holder sees it in a list."""
+    """Serialise a certificate for its holder's list; ``url`` is the site's base URL."""
     revoked = certificate["revoked"]
     return {
         "number": certificate["_id"],
@@ -43,5 +40,5 @@ def summary(certificate: Certificate, url: str) -> dict[str, Any]:
 
 
 def check_url(certificate: Certificate, url: str) -> str:
-    """The address in the QR code: who has it may look."""
+    """Return the verification URL for the QR code. Anyone who has it can view the certificate."""
     return f"{url.rstrip('/')}/certificates/{certificate['_id']}?c={certificate['code']}"

@@ -1,4 +1,4 @@
-"""Check a certificate without any network: the signature, and only with the organisation's key."""
+"""Sign certificate PDFs, and verify certificates offline with the issuer's public key."""
 
 import re
 
@@ -18,47 +18,52 @@ _TEXT = re.compile(rb"/Keywords \(kindhours:([A-Za-z0-9_-]+)\)")
 
 
 class Forged(ValueError):
-    """Raised when a certificate was changed, or was signed by somebody else."""
+    """Raised when a certificate was altered or signed with a different key."""
 
 
 def verify_text(text: str, key: Ed25519PublicKey) -> str:
-    """The text, when ``key`` has signed it as it stands. Raises NotSigned, Forged."""
+    """Return the text if its signature is valid for ``key``. Raises NotSigned, Forged."""
     _verify(read(text), key)
     return text
 
 
-def verify_file(paper: bytes, key: Ed25519PublicKey) -> str:
-    """The text of a certificate's PDF, when not a byte of the file was changed since it was drawn.
+def verify_file(pdf: bytes, key: Ed25519PublicKey) -> str:
+    """Verify the signature over a whole PDF and return its embedded certificate text.
 
     Raises NotSigned, Forged.
     """
-    found = _SEAL.fullmatch(paper)
-    carried = _TEXT.search(paper)
-    if found is None or carried is None:
-        raise NotSigned("this is no certificate's file, or it is not whole")
-    _verify(Signed(found[1], found[2].decode(), decode(found[3].decode())), key)
-    return decode(carried[1].decode()).decode()
+    signature_match = _SEAL.fullmatch(pdf)
+    text_match = _TEXT.search(pdf)
+    if signature_match is None or text_match is None:
+        raise NotSigned("this is not a certificate file, or it is incomplete")
+    _verify(
+        Signed(
+            signature_match[1], signature_match[2].decode(), decode(signature_match[3].decode())
+        ),
+        key,
+    )
+    return decode(text_match[1].decode()).decode()
 
 
-def seal_file(paper: bytes, key_id: str, key: Ed25519PrivateKey) -> bytes:
-    """The PDF with a last line, a comment to its readers, that signs all before it."""
-    message = paper + f"%Kindhours {key_id} ".encode()
+def seal_file(pdf: bytes, key_id: str, key: Ed25519PrivateKey) -> bytes:
+    """Append a PDF comment line with a signature over all preceding bytes."""
+    message = pdf + f"%Kindhours {key_id} ".encode()
     return message + encode(key.sign(message)).encode() + b"\n"
 
 
 def keyword_of(text: str) -> str:
-    """The signed text as a PDF carries it among its keywords."""
+    """Encode the signed text for the PDF's Keywords field."""
     return f"kindhours:{encode(text.encode())}"
 
 
 def read_key(pem: bytes) -> Ed25519PublicKey:
-    """A public key from its PEM. Raises NotSigned when it is no Ed25519 key."""
+    """Load a public key from PEM. Raises NotSigned unless it is an Ed25519 key."""
     try:
         key = load_pem_public_key(pem)
     except ValueError:
-        raise NotSigned("this is no public key in PEM") from None
+        raise NotSigned("this is not a PEM public key") from None
     if not isinstance(key, Ed25519PublicKey):
-        raise NotSigned("this is no Ed25519 key")
+        raise NotSigned("this is not an Ed25519 key")
     return key
 
 
@@ -69,8 +74,8 @@ def pem_of(key: Ed25519PublicKey) -> str:
 def _verify(signed: Signed, key: Ed25519PublicKey) -> None:
     own = key_id_of(key.public_bytes_raw())
     if signed.key_id != own:
-        raise Forged(f"it names key {signed.key_id}, and this one is {own}")
+        raise Forged(f"the certificate names key {signed.key_id}, but the given key is {own}")
     try:
         key.verify(signed.signature, signed.message)
     except InvalidSignature:
-        raise Forged("the signature does not fit: something was changed") from None
+        raise Forged("the signature does not match: the certificate was changed") from None

@@ -1,4 +1,4 @@
-"""The table of services: wraps its cells, goes on over pages and repeats its head there."""
+"""Draw a certificate's table of services, wrapping cells and repeating the header on each page."""
 
 from collections.abc import Sequence
 from datetime import tzinfo
@@ -11,21 +11,21 @@ from shared.tables.paper import GREY, MARGIN, WIDTH, Sheet
 _COLUMNS = (("date", 27.0), ("activity", 54.0), ("role", 24.0), ("place", 35.0),
             ("in_charge", 16.0), ("time", 22.0))  # fmt: skip
 _SIZE, _STEP, _PAD = 8.5, 4.3, 1.4
-Cell = tuple[list[str], list[str]]  # lines, and lines in grey below them
+Cell = tuple[list[str], list[str]]  # main text lines, and secondary lines in grey
 
 
 class Table:
-    """Draws lists of services one below the other; ``top`` and ``bottom`` bound further pages."""
+    """A renderer for service tables; ``top`` and ``bottom`` are the vertical page bounds."""
 
     def __init__(
         self, sheet: Sheet, language: str, zone: tzinfo, *, top: float, bottom: float
     ) -> None:
         self._sheet, self._language, self._zone = sheet, language, zone
         self._top, self._bottom = top, bottom
-        self._words = WORDS[language]
+        self._labels = WORDS[language]
 
     def draw(self, heading: str, lines: Sequence[Line], y: float) -> float:
-        """The heading, the services and their sum from ``y`` on; returns where they end."""
+        """Draw the heading, rows and subtotal from ``y``; return the y position below them."""
         if y + 30 > self._bottom:
             y = self._next_page()
         self._sheet.write_at(MARGIN, y, heading, 11)
@@ -41,8 +41,8 @@ class Table:
         if y + 2 * _STEP > self._bottom:
             y = self._next_page()
         total = length(sum(line["minutes"] for line in lines), self._language)
-        said = f"{self._words['sum']} {total}"
-        self._sheet.write_at(MARGIN, y + _PAD, said, 9.5, width=WIDTH, align="R")
+        subtotal = f"{self._labels['sum']} {total}"
+        self._sheet.write_at(MARGIN, y + _PAD, subtotal, 9.5, width=WIDTH, align="R")
         return y + 2 * _PAD + _STEP
 
     def _next_page(self) -> float:
@@ -54,7 +54,7 @@ class Table:
         x = MARGIN
         for name, width in _COLUMNS:
             align = "R" if name == "time" else "L"
-            text = self._words[name]
+            text = self._labels[name]
             self._sheet.write_at(x, y + _PAD, text, 8, width=width, align=align, colour=GREY)
             x += width
         y += 2 * _PAD + _STEP
@@ -76,7 +76,7 @@ class Table:
             x += width
 
     def _cells(self, line: Line) -> list[Cell]:
-        shown: dict[str, tuple[str, list[str]]] = {
+        texts: dict[str, tuple[str, list[str]]] = {
             "date": (line["date"], clock_times(line["spans"], self._zone, self._language)),
             "activity": (line["title"], [line["unit"], *self._marks(line)]),
             "role": (line["role"], []),
@@ -84,12 +84,12 @@ class Table:
             "in_charge": (line["in_charge"] or "—", []),
             "time": (length(line["minutes"], self._language), []),
         }
-        return [self._wrapped(*shown[name], width - 2) for name, width in _COLUMNS]
+        return [self._wrapped(*texts[name], width - 2) for name, width in _COLUMNS]
 
     def _marks(self, line: Line) -> list[str]:
-        return [self._words["in_notice"]] if line["in_notice"] else []
+        return [self._labels["in_notice"]] if line["in_notice"] else []
 
     def _wrapped(self, main: str, small: Sequence[str], width: float) -> Cell:
         wrap = self._sheet.wrap
-        below = [part for one in small for part in wrap(one, _SIZE - 1, width)]
+        below = [part for text in small for part in wrap(text, _SIZE - 1, width)]
         return wrap(main, _SIZE, width), below

@@ -1,1 +1,1 @@
-"""What coordinators read of the findings."""
+"""Read models of anomalies (findings) for coordinators."""

@@ -1,4 +1,4 @@
-"""The findings within a coordinator's organisations, with the credits they rest on."""
+"""List and read the anomalies in a coordinator's organisations, with their evidence."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
@@ -15,16 +15,17 @@ from shared.storage.mongo import Document
 
 def findings_in_scope(
     organisation_id: str | None,
-    wanted: Wanted,
+    filters: Wanted,
     cursor: str | None,
     limit: int,
     *,
     by: Identity,
     store: Store,
 ) -> dict[str, Any]:
-    """{items, next_cursor, looked_at}: the latest first. ``wanted`` without its paths.
+    """Return a page of findings, newest first, and the last scan time as ``looked_at``.
 
-    Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
+    The filter's paths are replaced by the caller's scope. Raises NoSuchOrganisation, OutOfScope,
+    CursorInvalid.
     """
     paths = by.paths("coordinator")
     if organisation_id:
@@ -32,37 +33,41 @@ def findings_in_scope(
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
     rows = store.findings.list(
-        wanted._replace(paths=paths), paging.moment_and_key(cursor), limit + 1
+        filters._replace(paths=paths), paging.moment_and_key(cursor), limit + 1
     )
-    page, further = rows[:limit], None
+    page, next_cursor = rows[:limit], None
     if len(rows) > limit:
-        further = paging.encode([page[-1]["found_at"], page[-1]["_id"]])
+        next_cursor = paging.encode([page[-1]["found_at"], page[-1]["_id"]])
     items = list(_named(page, store))
-    return {"items": items, "next_cursor": further, "looked_at": store.findings.look().get("at")}
+    return {
+        "items": items,
+        "next_cursor": next_cursor,
+        "looked_at": store.findings.look().get("at"),
+    }
 
 
 def one_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
-    """A finding with the credits it rests on. Raises NoSuchFinding, OutOfScope."""
+    """Return a finding with the credits behind it. Raises NoSuchFinding, OutOfScope."""
     store = context.store
     finding = store.findings.get(key)
     by.must_reach("coordinator", store.copies.path_of(finding))
     log_read(finding["people"], by, context=context)
     services = store.journals.services(finding["evidence"])
     journals = [
-        {"journal_id": one, **_service(services[one])}
-        for one in finding["evidence"]
-        if one in services
+        {"journal_id": journal_id, **_service(services[journal_id])}
+        for journal_id in finding["evidence"]
+        if journal_id in services
     ]
     return {**shown(finding, store=store), "journals": journals}
 
 
 def shown(finding: Document, *, store: Store) -> dict[str, Any]:
-    """A finding as coordinators read it."""
+    """Serialise a finding with its description and people's names."""
     return next(_named([finding], store))
 
 
 def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
-    ids = {who for row in rows for who in (*row["people"], *row["recorders"])}
+    ids = {person_id for row in rows for person_id in (*row["people"], *row["recorders"])}
     people = store.copies.people(ids) if ids else {}
     for row in rows:
         decision = row["decision"] or {}
@@ -80,9 +85,13 @@ def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
 
 
 def _persons(ids: Iterable[str], people: dict[str, Document]) -> Iterator[dict[str, Any]]:
-    for who in ids:
-        known = people.get(who, {})
-        yield {"volunteer_id": who, "name": known.get("name"), "number": known.get("number")}
+    for person_id in ids:
+        person = people.get(person_id, {})
+        yield {
+            "volunteer_id": person_id,
+            "name": person.get("name"),
+            "number": person.get("number"),
+        }
 
 
 def _service(journal: Document) -> dict[str, Any]:

@@ -1,1 +1,1 @@
-"""What was filed about hours that come late, as those in scope read it."""
+"""Read models of back-entries and correction requests."""

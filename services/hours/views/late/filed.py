@@ -1,4 +1,4 @@
-"""Back-entries and requests for correction, with the names of those who took part."""
+"""List and read back-entries and correction requests, and download their proofs."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -17,7 +17,7 @@ READER = "organiser"
 
 
 class Wanted(NamedTuple):
-    """Which of them: of the subtree of one organisation, in one state, that wait for the reader."""
+    """A filter on organisation subtree, status and whether the caller can decide the request."""
 
     organisation_id: str | None = None
     status: str | None = None
@@ -25,7 +25,7 @@ class Wanted(NamedTuple):
 
 
 class Download(NamedTuple):
-    """A proof on its way out."""
+    """A proof file to stream: its chunks, media type and file name."""
 
     parts: Iterable[bytes]
     kind: str
@@ -33,27 +33,27 @@ class Download(NamedTuple):
 
 
 def filed_in_scope(
-    wanted: Wanted, cursor: str | None, limit: int, *, by: Identity, among: Filed, store: Store
+    filters: Wanted, cursor: str | None, limit: int, *, by: Identity, among: Filed, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: the latest first, of all the reader reaches as organiser.
+    """Return a page of the requests in the caller's scope as organiser, newest first.
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
-    query = _of(wanted, by, store)
-    if wanted.status:
-        query = {"$and": [query, {"status": wanted.status}]}
+    query = _of(filters, by, store)
+    if filters.status:
+        query = {"$and": [query, {"status": filters.status}]}
     return _page(query, cursor, limit, among, store)
 
 
 def filed_by_herself(
     cursor: str | None, limit: int, *, by: Identity, among: Filed, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: her own, the latest first. Raises CursorInvalid."""
+    """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
     return _page({"volunteer_id": by.volunteer_id}, cursor, limit, among, store)
 
 
 def one_filed(key: str, *, by: Identity, among: Filed, context: Context) -> dict[str, Any]:
-    """One of them: for whose hours it is about, and for organisers in scope.
+    """Return one request, for its volunteer or an organiser in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
     """
@@ -66,7 +66,7 @@ def one_filed(key: str, *, by: Identity, among: Filed, context: Context) -> dict
 
 
 def proof_of(key: str, *, by: Identity, among: Filed, store: Store) -> Download:
-    """The proof, for whoever filed it and organisers in scope.
+    """Return the proof, for its submitter or an organiser in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
     """
@@ -83,22 +83,22 @@ def proof_of(key: str, *, by: Identity, among: Filed, store: Store) -> Download:
 
 
 def shown(record: Document, *, store: Store) -> dict[str, Any]:
-    """One record as its readers see it."""
+    """Return the record with the names of the people involved."""
     return next(_named([record], store))
 
 
-def _of(wanted: Wanted, by: Identity, store: Store) -> Document:
-    role = "coordinator" if wanted.waiting else READER
+def _of(filters: Wanted, by: Identity, store: Store) -> Document:
+    role = "coordinator" if filters.waiting else READER
     paths = by.paths(role)
-    if wanted.organisation_id:
-        organisation = store.copies.known_organisation(wanted.organisation_id)
+    if filters.organisation_id:
+        organisation = store.copies.known_organisation(filters.organisation_id)
         by.must_reach(role, organisation["path"])
         paths = [organisation["path"]]
     query = within(paths)
-    if not wanted.waiting:
+    if not filters.waiting:
         return query
-    hers = ("filed_by", "volunteer_id", "check.by")
-    return {"$and": [query, *({name: {"$ne": by.volunteer_id}} for name in hers)]}
+    involved_fields = ("filed_by", "volunteer_id", "check.by")
+    return {"$and": [query, *({name: {"$ne": by.volunteer_id}} for name in involved_fields)]}
 
 
 def _page(
@@ -106,17 +106,17 @@ def _page(
 ) -> dict[str, Any]:
     rows = among.list(query, paging.moment_and_key(cursor), limit + 1)
     page = rows[:limit]
-    further = None
+    next_cursor = None
     if len(rows) > limit:
-        further = paging.encode([page[-1]["filed_at"], page[-1]["_id"]])
-    return {"items": list(_named(page, store)), "next_cursor": further}
+        next_cursor = paging.encode([page[-1]["filed_at"], page[-1]["_id"]])
+    return {"items": list(_named(page, store)), "next_cursor": next_cursor}
 
 
 def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
-    people = store.copies.people({who for row in rows for who in _people(row)})
+    people = store.copies.people({person_id for row in rows for person_id in _people(row)})
     for row in rows:
-        named = {who: people.get(who, {}).get("name") for who in _people(row)}
-        yield {**row, "names": named}
+        names = {person_id: people.get(person_id, {}).get("name") for person_id in _people(row)}
+        yield {**row, "names": names}
 
 
 def _people(row: Document) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""What a request for correction would be about, and what stands there now."""
+"""Load the entry or shift that a new correction request refers to, to prefill its form."""
 
 from services.hours.domain.late.refusals import EitherLineOrShift, NoSuchShift
 from services.hours.domain.refusals import NoSuchJournal
@@ -8,10 +8,9 @@ from shared.storage.mongo import Document
 
 
 def subject_of(journal_id: str, shift_id: str, *, by: Identity, store: Store) -> Document:
-    """{journal_id, shift_id, activity_title, shift_start, shift_end, check_in_at, check_out_at}: a
-    line of hers, or a shift where nothing stands; one of the two ids is "".
+    """Return the title and times of the caller's entry, or of a shift with a missing entry.
 
-    Raises EitherLineOrShift, NoSuchJournal, NoSuchShift.
+    Exactly one of the ids must be "". Raises EitherLineOrShift, NoSuchJournal, NoSuchShift.
     """
     if bool(journal_id) == bool(shift_id):
         raise EitherLineOrShift
@@ -23,7 +22,7 @@ def subject_of(journal_id: str, shift_id: str, *, by: Identity, store: Store) ->
     activity = store.copies.activity_of(shift_id)
     if activity is None:
         raise NoSuchShift
-    times = next(one for one in activity["shifts"] if one["shift_id"] == shift_id)
+    times = next(shift for shift in activity["shifts"] if shift["shift_id"] == shift_id)
     return {
         "journal_id": None,
         "shift_id": shift_id,

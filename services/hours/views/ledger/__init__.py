@@ -1,1 +1,1 @@
-"""What wallets hold and how it came about."""
+"""Read models of time-credit wallets: balances, statements and recipients."""

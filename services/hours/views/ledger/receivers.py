@@ -1,4 +1,4 @@
-"""Who would be given time currency: shown before anything moves."""
+"""Look up the recipient of a transfer or donation, for the sender to confirm."""
 
 from typing import NamedTuple
 
@@ -11,25 +11,28 @@ _HIDDEN = "＊＊"
 
 
 class Receiver(NamedTuple):
-    """``name``: as the giver may see it; ``number``: of a volunteer, "" of others."""
+    """A recipient's display name and, for a volunteer, their number."""
 
     name: str
     number: str = ""
 
 
 def receiver_by_number(number: str, by: Identity, *, store: Store) -> Receiver:
-    """A volunteer, with the first character of her name alone: enough to notice a wrong number,
-    and nobody is made known by it (order 685, article 20). Raises NoSuchReceiver, ToOneself."""
-    found = store.copies.numbered(number)
-    if found is None or found["status"] != "active":
+    """Return the volunteer with all but the first character of their name masked.
+
+    That reveals a mistyped number without identifying anyone (order 685, article 20). Raises
+    NoSuchReceiver, ToOneself.
+    """
+    volunteer = store.copies.numbered(number)
+    if volunteer is None or volunteer["status"] != "active":
         raise NoSuchReceiver(field="number")
-    if found["_id"] == by.volunteer_id:
+    if volunteer["_id"] == by.volunteer_id:
         raise ToOneself(field="number")
-    return Receiver(f"{found['name'][:1]}{_HIDDEN}", found["number"])
+    return Receiver(f"{volunteer['name'][:1]}{_HIDDEN}", volunteer["number"])
 
 
 def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> Receiver:
-    """A team of hers, else the pool of her organisation. Raises NotYet, NoSuchTeam, NotAMember."""
+    """Return the caller's team or organisation. Raises NotYet, NoSuchTeam, NotAMember."""
     person = store.copies.person(by.volunteer_id)
     if person is None:
         raise NotYet

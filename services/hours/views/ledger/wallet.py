@@ -1,4 +1,4 @@
-"""What a wallet of the time currency holds."""
+"""Read the time-credit balances of volunteers, teams and organisations."""
 
 from datetime import date
 from operator import itemgetter
@@ -21,11 +21,10 @@ _SUMS = ("minutes", "earned", "received", "spent")
 
 
 def wallet_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
-    """{volunteer_id, minutes, earned, received, spent, frozen, cap_minutes, redeem_from, teams}.
+    """Return a volunteer's wallet, the rules that apply to it and their teams' wallets.
 
-    ``minutes`` = earned + received - spent; below zero where hours were taken back that had been
-    spent. ``frozen``: why, or None. ``cap_minutes``: None where there is no cap. ``teams``: the
-    wallets of her teams.
+    ``minutes`` = earned + received - spent, and is negative if spent earnings were reversed.
+    ``frozen`` is the reason for a freeze, or None. ``cap_minutes`` is None if there is no cap.
     """
     person = store.copies.person(volunteer_id) or {"organisation_path": "/", "team_ids": []}
     rules = store.rules.book().rules_for(person["organisation_path"], today)
@@ -39,7 +38,7 @@ def wallet_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]
 
 
 def team_wallet_of(team_id: str, by: Identity, *, store: Store) -> dict[str, Any]:
-    """{team_id, name, leads, minutes, …} for its members and its organisation's coordinators.
+    """Return a team's wallet, for its members and its organisation's coordinators.
 
     Raises NoSuchTeam, NotAMember.
     """
@@ -48,7 +47,7 @@ def team_wallet_of(team_id: str, by: Identity, *, store: Store) -> dict[str, Any
 
 
 def must_reach_team(team_id: str, by: Identity, *, store: Store) -> Document:
-    """Raises NoSuchTeam, NotAMember."""
+    """Return the team if the caller is a member or coordinator. Raises NoSuchTeam, NotAMember."""
     team = store.copies.team(team_id)
     if team is None:
         raise NoSuchTeam
@@ -61,8 +60,10 @@ def must_reach_team(team_id: str, by: Identity, *, store: Store) -> Document:
 
 
 def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) -> dict[str, Any]:
-    """{organisation_id, pool, shop, expired}: minutes donated to it, paid in its shop and not used
-    in time. Raises NoSuchOrganisation, OutOfScope."""
+    """Return the minutes donated (pool), paid for rewards (shop) and expired.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
     organisation = store.copies.organisation(organisation_id)
     if organisation is None:
         raise NoSuchOrganisation
@@ -73,8 +74,8 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
         "expired": expired_wallet(organisation_id),
     }
     wallets = store.wallets.of(names.values())
-    found = {key: wallets.get(name, {}).get("minutes", 0) for key, name in names.items()}
-    return {"organisation_id": organisation_id, **found}
+    balances = {key: wallets.get(name, {}).get("minutes", 0) for key, name in names.items()}
+    return {"organisation_id": organisation_id, **balances}
 
 
 def _teams(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:

@@ -1,4 +1,4 @@
-"""How far the lines of a statement have come: in public notice, held by an objection, or final."""
+"""Determine whether credits are on public notice, held by an objection, or final."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -11,32 +11,36 @@ NOTICE, HELD, FINAL = "notice", "held", "final"
 
 
 class Progress(NamedTuple):
-    """``until``: when the notice ends; None while a credit of this moment is being listed."""
+    """A credit's notice state. ``until`` is the notice's end; None until the notice is opened."""
 
     state: str
     until: datetime | None = None
 
 
 def progress_of(journals: Sequence[Mapping[str, Any]], *, context: Context) -> dict[str, Progress]:
-    """The state of each of these credits; two round trips. What counts nothing, or earns nothing,
-    is final as it is."""
+    """Return the notice state of each credit by journal id; two round trips.
+
+    Journals that earn no time credits are omitted, because they are final at once.
+    """
     book = context.store.rules.book()
-    asked = [
-        one["_id"]
-        for one in journals
-        if one["kind"] == "credit" and earns(one, book, context.zone) > 0
+    credit_ids = [
+        journal["_id"]
+        for journal in journals
+        if journal["kind"] == "credit" and earns(journal, book, context.zone) > 0
     ]
-    if not asked:
+    if not credit_ids:
         return {}
-    found = {}
-    for batch in context.store.notices.holding(asked):
+    states = {}
+    for batch in context.store.notices.holding(credit_ids):
         for line in batch["lines"]:
             state = HELD if line["held"] else NOTICE
-            found[line["journal_id"]] = Progress(state, batch["due"])
-    rest = [key for key in asked if key not in found]
+            states[line["journal_id"]] = Progress(state, batch["due"])
+    unlisted = [key for key in credit_ids if key not in states]
     earned = (
-        context.store.currency_journals.known([f"earn:{key}" for key in rest]) if rest else set()
+        context.store.currency_journals.known([f"earn:{key}" for key in unlisted])
+        if unlisted
+        else set()
     )
-    for key in rest:
-        found[key] = Progress(FINAL if f"earn:{key}" in earned else NOTICE)
-    return found
+    for key in unlisted:
+        states[key] = Progress(FINAL if f"earn:{key}" in earned else NOTICE)
+    return states

@@ -1,4 +1,4 @@
-"""The calendar of a year, as far as it differs from plain weekdays."""
+"""List a year's holidays, make-up working days and overrides."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -9,7 +9,7 @@ from services.hours.store import Store
 _NO_SCHEDULE = {
     "zh": (
         "本系统没有{years}年的节假日安排，期限暂按周一至周五及已录入的调整计算。"
-        "国务院公布后，请升级系统，或由管理员在“工作日历”中录入放假和调休日期；"
+        "国务院公布后，请升级系统，或由系统管理员在“工作日历”中录入放假和调休日期；"
         "未办结事项的期限会自动重算。"
     ),
     "en": (
@@ -28,18 +28,20 @@ def missing_schedule_warning(years: Sequence[int], language: str) -> str:
 
 
 def year_of(year: int, *, store: Store, language: str) -> dict[str, Any]:
-    """{year, announced, warning, days: [{day, working, reason}]}; reason: of an office's word."""
+    """Return the year's exceptions to Monday to Friday; only overrides have a ``reason``."""
     days = store.calendar.days()
-    said = {date.fromisoformat(row["_id"]): row for row in store.calendar.overrides(year)}
+    overrides = {date.fromisoformat(row["_id"]): row for row in store.calendar.overrides(year)}
     announced = year in days.years
-    known = {day for day in (*days.free, *days.worked) if day.year == year} if announced else set()
-    weekends_off = {day for day in known if day.weekday() >= 5 and not days.works(day)}
+    scheduled = (
+        {day for day in (*days.free, *days.worked) if day.year == year} if announced else set()
+    )
+    weekends_off = {day for day in scheduled if day.weekday() >= 5 and not days.works(day)}
     return {
         "year": year,
         "announced": announced,
         "warning": None if announced else missing_schedule_warning([year], language),
         "days": [
-            {"day": day, "working": days.works(day), "reason": said.get(day, {}).get("reason")}
-            for day in sorted((known - weekends_off) | set(said))
+            {"day": day, "working": days.works(day), "reason": overrides.get(day, {}).get("reason")}
+            for day in sorted((scheduled - weekends_off) | set(overrides))
         ],
     }

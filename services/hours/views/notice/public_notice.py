@@ -1,4 +1,4 @@
-"""What stands in public notice: who is credited what, until when anybody may object."""
+"""List the credits on public notice, with their objection deadlines."""
 
 from collections.abc import Mapping
 from datetime import tzinfo
@@ -15,26 +15,26 @@ from shared.auth import Identity
 def public_notice(
     organisation_id: str | None, cursor: str | None, limit: int, *, by: Identity, context: Context
 ) -> dict[str, Any]:
-    """{items, next_cursor}: the lines of an organisation and those below it, the latest first.
+    """Return a page of entries for an organisation and its descendants, newest first.
 
-    Without ``organisation_id``: of her own. Members see it, and whoever works there. Raises
-    NoSuchOrganisation, NotOfTheOrganisation, CursorInvalid.
+    Defaults to the caller's organisation. Open to members and staff. Raises NoSuchOrganisation,
+    NotOfTheOrganisation, CursorInvalid.
     """
     path = _path(organisation_id, by, context.store)
     before, skip = _place(cursor)
     items: list[dict[str, Any]] = []
     for batch in context.store.notices.within(path, before, limit + 1):
         lines = batch["lines"][skip if batch["_id"] == before else 0 :]
-        for place, line in enumerate(lines, len(batch["lines"]) - len(lines)):
+        for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
             if len(items) == limit:
                 rows = _filled(items, context)
-                return {"items": rows, "next_cursor": paging.encode([batch["_id"], place])}
+                return {"items": rows, "next_cursor": paging.encode([batch["_id"], offset])}
             items.append({**line, "batch": batch})
     return {"items": _filled(items, context), "next_cursor": None}
 
 
 def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> dict[str, Any]:
-    """One line, for those who may object to it. Raises NotInNotice, NotOfTheOrganisation."""
+    """Return one entry if the caller may see it. Raises NotInNotice, NotOfTheOrganisation."""
     batches = context.store.notices.holding([journal_id])
     items = [
         {**line, "batch": batch}
@@ -42,11 +42,11 @@ def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> dict[s
         for line in batch["lines"]
         if line["journal_id"] == journal_id
     ]
-    found = _filled(items[:1], context)
-    if not found:
+    entries = _filled(items[:1], context)
+    if not entries:
         raise NotInNotice
-    _path(found[0]["organisation_id"], by, context.store)
-    return found[0]
+    _path(entries[0]["organisation_id"], by, context.store)
+    return entries[0]
 
 
 def _path(organisation_id: str | None, by: Identity, store: Store) -> str:
@@ -69,16 +69,16 @@ def _path(organisation_id: str | None, by: Identity, store: Store) -> str:
 def _place(cursor: str | None) -> tuple[str | None, int]:
     if cursor is None:
         return None, 0
-    batch, place = paging.decode(cursor, 2)
-    if not isinstance(batch, str) or not isinstance(place, int):
+    batch, offset = paging.decode(cursor, 2)
+    if not isinstance(batch, str) or not isinstance(offset, int):
         raise paging.CursorInvalid(field="cursor")
-    return batch, max(0, place)
+    return batch, max(0, offset)
 
 
 def _filled(items: list[dict[str, Any]], context: Context) -> list[dict[str, Any]]:
-    """The lines with what their journals and people say; two round trips."""
+    """Add journal and volunteer details to notice lines; two round trips."""
     keys = [item["journal_id"] for item in items]
-    journals = {one["_id"]: one for one in context.store.notices.shown(keys)}
+    journals = {journal["_id"]: journal for journal in context.store.notices.shown(keys)}
     people = context.store.copies.people({item["volunteer_id"] for item in items})
     return [
         _line(

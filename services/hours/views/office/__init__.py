@@ -1,1 +1,1 @@
-"""What a coordinator has before her: what waits, whom it is about, and figures of the year."""
+"""Read models for the staff pages: pending decisions, record details and annual statistics."""

@@ -12,8 +12,10 @@ from shared.auth import Identity
 def figures_of(
     organisation_id: str | None, year: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
-    """{total, by_month, by_organisation}: of an organisation and all below it; None: of all she
-    reaches. Raises NoSuchOrganisation, OutOfScope."""
+    """Return {total, by_month, by_organisation} for a subtree, or the caller's whole scope.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
     period = Period(f"{year}-01", f"{year}-12")
     months = totals_by_month(organisation_id, period, by, store=store)
     units = totals_by_organisation(organisation_id, period, by, store=store)
@@ -25,16 +27,20 @@ def figures_of(
 
 
 def kinds_of(paths: Sequence[str], year: int, *, store: Store) -> list[dict[str, Any]]:
-    """{kind, minutes, attendances}: what the ledger says of the subtrees under ``paths``. It reads
-    all journals of the year: seconds, where there are many."""
-    ids = [one["_id"] for one in store.copies.within(paths)]
-    found = store.services.kinds(year, ids)
-    return [{"kind": one.pop("_id"), **one} for one in found]
+    """Return {kind, minutes, attendances} per activity kind under ``paths``.
+
+    Scans all of the year's journals, which can take seconds.
+    """
+    ids = [row["_id"] for row in store.copies.within(paths)]
+    rows = store.services.kinds(year, ids)
+    return [{"kind": row.pop("_id"), **row} for row in rows]
 
 
 def paths_of(organisation_id: str | None, *, by: Identity, store: Store) -> list[str]:
-    """The subtree of an organisation; None: all she reaches. Raises NoSuchOrganisation,
-    OutOfScope."""
+    """Return the organisation's path or, for None, all paths in the caller's scope.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
     if organisation_id is None:
         return sorted(by.paths(READER))
     organisation = store.copies.known_organisation(organisation_id)

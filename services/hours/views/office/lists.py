@@ -1,4 +1,4 @@
-"""Lists over all the organisations somebody works for, with the names of whom they are about."""
+"""List rule changes awaiting confirmation, and add volunteer and organisation names to rows."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -10,25 +10,29 @@ from shared.storage.mongo import Document
 COORDINATOR = "coordinator"
 
 
-def rules_to_confirm(by: Identity, today: date, most: int, *, store: Store) -> list[Document]:
-    """Rules that others have set and that wait for a second person, the first day first."""
-    rows = store.rules.unconfirmed(by.paths(COORDINATOR), today.isoformat(), most)
-    others = [one for one in rows if one["by"] != by.volunteer_id]
+def rules_to_confirm(by: Identity, today: date, limit: int, *, store: Store) -> list[Document]:
+    """Return other people's rule changes that the caller can confirm, earliest start first."""
+    rows = store.rules.unconfirmed(by.paths(COORDINATOR), today.isoformat(), limit)
+    others = [row for row in rows if row["by"] != by.volunteer_id]
     return with_units(with_people(others, "by", store=store), "organisation_id", store=store)
 
 
 def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Document]:
-    """The rows with ``people``: {id: {name, number}} of those the fields name."""
-    wanted = fields or ("volunteer_id",)
-    ids = {row[name] for row in rows for name in wanted if row.get(name)}
-    found = store.copies.people(ids) if ids else {}
-    named = {key: {"name": one["name"], "number": one["number"]} for key, one in found.items()}
-    return [{**row, "people": named} for row in rows]
+    """Add ``people`` ({id: {name, number}}) to each row, for the ids in ``fields``."""
+    id_fields = fields or ("volunteer_id",)
+    ids = {row[name] for row in rows for name in id_fields if row.get(name)}
+    people = store.copies.people(ids) if ids else {}
+    names = {
+        key: {"name": person["name"], "number": person["number"]} for key, person in people.items()
+    }
+    return [{**row, "people": names} for row in rows]
 
 
 def with_units(rows: Iterable[Document], *fields: str, store: Store) -> list[Document]:
-    """The rows with ``units``: {id: name} of the organisations the fields name."""
-    found = list(rows)
-    ids = {row[name] for row in found for name in fields if row.get(name)}
-    named = {key: one["name"] for key, one in store.copies.organisations(ids).items()}
-    return [{**row, "units": named} for row in found]
+    """Add ``units`` ({id: name}) to each row, for the organisation ids in ``fields``."""
+    all_rows = list(rows)
+    ids = {row[name] for row in all_rows for name in fields if row.get(name)}
+    names = {
+        key: organisation["name"] for key, organisation in store.copies.organisations(ids).items()
+    }
+    return [{**row, "units": names} for row in all_rows]

@@ -1,4 +1,4 @@
-"""The counter of the shop: what waits under a code, and one offer or reservation."""
+"""Look up reservations and rewards for staff at the collection counter."""
 
 from typing import Any
 
@@ -12,17 +12,17 @@ READER = "organiser"
 
 
 def waiting_under(code: str, *, by: Identity, store: Store) -> list[Document]:
-    """What waits under a code at her organisations; two may bear the same."""
-    found = [
-        one
-        for one in store.reservations.bearing(code, _MOST)
-        if by.reaches(READER, store.copies.path_of(one))
+    """Return uncollected reservations with this code in the caller's scope. Codes can repeat."""
+    reservations = [
+        reservation
+        for reservation in store.reservations.bearing(code, _MOST)
+        if by.reaches(READER, store.copies.path_of(reservation))
     ]
-    return with_units(with_people(found, store=store), "organisation_id", store=store)
+    return with_units(with_people(reservations, store=store), "organisation_id", store=store)
 
 
 def one_reservation(key: str, *, by: Identity, store: Store) -> dict[str, Any]:
-    """A reservation without its code, which only its volunteer shows.
+    """Return a reservation without its code, which only the volunteer may see.
 
     Raises NoSuchReservation, OutOfScope.
     """
@@ -32,7 +32,7 @@ def one_reservation(key: str, *, by: Identity, store: Store) -> dict[str, Any]:
 
 
 def one_offer(key: str, *, by: Identity, store: Store) -> Document:
-    """An offer. Raises NoSuchOffer, OutOfScope."""
+    """Return a reward. Raises NoSuchOffer, OutOfScope."""
     row = store.offers.get(key)
     by.must_reach(READER, store.copies.path_of(row))
     return with_units([row], "organisation_id", store=store)[0]

@@ -1,1 +1,1 @@
-"""What is offered and recorded beside the hours, as people read it."""
+"""Read models for rewards, annual statistics and the record export."""

@@ -1,4 +1,4 @@
-"""All five kinds of record of an organisation and a period, for the national system."""
+"""Export an organisation's five record types as Excel or CSV, for the national system."""
 
 import io
 import zipfile
@@ -38,8 +38,10 @@ Row = Sequence[object]
 
 @dataclass(frozen=True)
 class Export:
-    """Reads what is asked for, kind by kind; ``path``: the subtree, ``language``: zh or en;
-    ``tell`` hears after each row how many there are of all kinds."""
+    """A source of export rows for the subtree ``path``, in ``language`` (zh or en).
+
+    ``tell`` is a progress callback that receives the running row count across all kinds.
+    """
 
     path: str
     days: Days
@@ -49,8 +51,8 @@ class Export:
     tell: Callable[[int], None] | None = None
 
     def rows(self, kind: str) -> Iterator[Row]:
-        """The rows of one kind. Raises TooManyRows."""
-        found: Mapping[str, Any] = {
+        """Yield the rows of one record type. Raises TooManyRows."""
+        producers: Mapping[str, Any] = {
             PERSON: self._persons,
             SERVICE: self._services,
             TRAINING: lambda: self._records(
@@ -59,10 +61,16 @@ class Export:
             AWARD: lambda: self._records(self.store.honours, "title", "unit", "date"),
             EVALUATION: lambda: self._records(
                 self.store.evaluations,
-                "activity_title", "kind", "said_by", "score", "text", "date", "late",
+                "activity_title",
+                "kind",
+                "said_by",
+                "score",
+                "text",
+                "date",
+                "late",
             ),
-        }  # fmt: skip
-        for row in found[kind]():
+        }
+        for row in producers[kind]():
             if self.tell:
                 self.tell(next(self._taken))
             yield row
@@ -73,67 +81,79 @@ class Export:
 
     @cached_property
     def units(self) -> dict[str, str]:
-        """Names of the organisations by id."""
-        return {one["_id"]: one["name"] for one in self.store.copies.within([self.path])}
+        """Return organisation names by id."""
+        return {
+            organisation["_id"]: organisation["name"]
+            for organisation in self.store.copies.within([self.path])
+        }
 
     def _persons(self) -> Iterator[Row]:
-        for one in self.store.people.within(self.path):
+        for person in self.store.people.within(self.path):
             yield (
-                one["number"], one["name"], word(one["sex"], self.language), one["birth_date"],
-                (one["phone"] or "").removeprefix("+86"),
-                self.units.get(one["organisation_id"], ""), word(one["status"], self.language),
-            )  # fmt: skip
+                person["number"],
+                person["name"],
+                word(person["sex"], self.language),
+                person["birth_date"],
+                (person["phone"] or "").removeprefix("+86"),
+                self.units.get(person["organisation_id"], ""),
+                word(person["status"], self.language),
+            )
 
     def _services(self) -> Iterator[Row]:
-        found = self._turnouts()
-        for taken in count(0, _BATCH):
-            if not (batch := list(islice(found, _BATCH))):
+        attendances = self._turnouts()
+        for offset in count(0, _BATCH):
+            if not (batch := list(islice(attendances, _BATCH))):
                 return
-            if taken + len(batch) > MOST_ROWS:
+            if offset + len(batch) > MOST_ROWS:
                 raise TooManyRows(most=f"{MOST_ROWS:,}")
             yield from self._named(batch, self._service)
 
     def _turnouts(self) -> Iterator[Document]:
-        """One for each attendance that the totals count."""
-        together = Turnouts()
+        """Yield one merged record per attendance, matching how totals count them."""
+        merger = Turnouts()
         for volume in volumes(*self.days.around(self.zone)):
             month = self.store.services.month(volume, list(self.units))
             for batch in _by_people(month):
-                yield from together.of(volume, standing_credits(batch, self.days, self.zone))
-        yield from together.rest()
+                yield from merger.of(volume, standing_credits(batch, self.days, self.zone))
+        yield from merger.rest()
 
-    def _service(self, one: Document) -> Row:
+    def _service(self, attendance: Document) -> Row:
         return (
-            local(one["day"], self.zone)[0].isoformat(), one["activity_title"],
-            one["activity_kind"], one["role"], self.units[one["organisation_id"]],
-            self._clock(one["check_in_at"]), self._clock(one["check_out_at"]),
-            one["minutes"] - one["back_minutes"], one["back_minutes"],
-        )  # fmt: skip
+            local(attendance["day"], self.zone)[0].isoformat(),
+            attendance["activity_title"],
+            attendance["activity_kind"],
+            attendance["role"],
+            self.units[attendance["organisation_id"]],
+            self._clock(attendance["check_in_at"]),
+            self._clock(attendance["check_out_at"]),
+            attendance["minutes"] - attendance["back_minutes"],
+            attendance["back_minutes"],
+        )
 
-    def _records(self, among: Records, *fields: str) -> Iterator[Row]:
+    def _records(self, repository: Records, *fields: str) -> Iterator[Row]:
         first, last = self.days.first.isoformat(), self.days.last.isoformat()
-        found = among.between(list(self.units), first, last)
-        while batch := list(islice(found, _BATCH)):
+        records = repository.between(list(self.units), first, last)
+        while batch := list(islice(records, _BATCH)):
             yield from self._named(
                 batch,
-                lambda one: [
-                    word(one[name], self.language) if name in ("kind", "late") else one[name]
+                lambda record: [
+                    word(record[name], self.language) if name in ("kind", "late") else record[name]
                     for name in fields
                 ],
             )
 
-    def _named(self, batch: Sequence[Document], shown: Any) -> Iterator[Row]:
-        people = self.store.copies.people({one["volunteer_id"] for one in batch})
-        for one in batch:
-            person = people.get(one["volunteer_id"], {})
-            yield (person.get("number"), person.get("name"), *shown(one))
+    def _named(self, batch: Sequence[Document], to_cells: Any) -> Iterator[Row]:
+        people = self.store.copies.people({record["volunteer_id"] for record in batch})
+        for record in batch:
+            person = people.get(record["volunteer_id"], {})
+            yield (person.get("number"), person.get("name"), *to_cells(record))
 
     def _clock(self, moment: datetime) -> str:
         return f"{moment.astimezone(self.zone):%Y-%m-%d %H:%M}"
 
 
 def as_xlsx(export: Export) -> bytes:
-    """A workbook of five sheets. Raises TooManyRows."""
+    """Return a workbook with five sheets. Raises TooManyRows."""
     out = io.BytesIO()
     with workbook(out) as book:
         for kind in KINDS:
@@ -143,22 +163,22 @@ def as_xlsx(export: Export) -> bytes:
 
 
 def as_csv(export: Export) -> bytes:
-    """A zip of five tables. Raises TooManyRows."""
+    """Return a ZIP archive of five CSV files. Raises TooManyRows."""
     out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as packed:
-        for place, kind in enumerate(KINDS, 1):
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
+        for index, kind in enumerate(KINDS, 1):
             table = write_csv(columns_of(kind, export.language), export.rows(kind))
-            packed.writestr(f"{place}-{title_of(kind, export.language)}.csv", table)
+            archive.writestr(f"{index}-{title_of(kind, export.language)}.csv", table)
     return out.getvalue()
 
 
 def _by_people(journals: Iterable[Document]) -> Iterator[list[Document]]:
-    """Batches of about _BATCH journals, never parting those of one person."""
+    """Yield batches of journals without splitting one volunteer's across batches."""
     batch: list[Document] = []
-    for one in journals:
-        if len(batch) >= _BATCH and one["volunteer_id"] != batch[-1]["volunteer_id"]:
+    for journal in journals:
+        if len(batch) >= _BATCH and journal["volunteer_id"] != batch[-1]["volunteer_id"]:
             yield batch
             batch = []
-        batch.append(one)
+        batch.append(journal)
     if batch:
         yield batch

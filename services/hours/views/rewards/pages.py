@@ -1,4 +1,4 @@
-"""Whose records somebody may read."""
+"""Authorise access to an organisation's records."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -10,8 +10,10 @@ from shared.auth import Identity
 def of_organisation(
     organisation_id: str, role: str, by: Identity, *, store: Store
 ) -> Mapping[str, Any]:
-    """The organisation, where somebody may read as ``role``. Raises NoSuchOrganisation,
-    OutOfScope."""
+    """Return the organisation if the caller has ``role`` there.
+
+    Raises NoSuchOrganisation, OutOfScope.
+    """
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach(role, organisation["path"])
     return organisation

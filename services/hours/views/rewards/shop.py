@@ -1,4 +1,4 @@
-"""What is on offer, and what was reserved."""
+"""List rewards (offers) and reservations."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from shared.auth import Identity
 
 
 def offers_for(by: Identity, cursor: str | None, limit: int, *, context: Context) -> dict[str, Any]:
-    """{items, next_cursor}: what she can have now, of her organisation and those above."""
+    """Return a page of the rewards available from the caller's organisation and its ancestors."""
     person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
     now = context.clock()
     query = {
@@ -24,8 +24,7 @@ def offers_for(by: Identity, cursor: str | None, limit: int, *, context: Context
 def offers_of(
     organisation_id: str, by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: all an organisation ever offered. Raises NoSuchOrganisation,
-    OutOfScope."""
+    """Return a page of all of an organisation's rewards. Raises NoSuchOrganisation, OutOfScope."""
     of_organisation(organisation_id, "organiser", by, store=store)
     return store.offers.page({"organisation_id": organisation_id}, cursor, limit)
 
@@ -33,7 +32,7 @@ def offers_of(
 def reservations_by(
     by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: her own, with the codes to show."""
+    """Return a page of the caller's reservations, with their collection codes."""
     return store.reservations.page({"volunteer_id": by.volunteer_id}, cursor, limit)
 
 
@@ -46,20 +45,20 @@ def reservations_at(
     *,
     store: Store,
 ) -> dict[str, Any]:
-    """{items, next_cursor}: those of an organisation, with who took what and without codes.
+    """Return a page of an organisation's reservations, with volunteers' names.
 
-    Raises NoSuchOrganisation, OutOfScope.
+    Callers must not reveal the collection codes. Raises NoSuchOrganisation, OutOfScope.
     """
     of_organisation(organisation_id, "organiser", by, store=store)
     query = {"organisation_id": organisation_id} | ({"status": status} if status else {})
-    found = store.reservations.page(query, cursor, limit)
-    people = store.copies.people({row["volunteer_id"] for row in found["items"]})
-    found["items"] = [
+    page = store.reservations.page(query, cursor, limit)
+    people = store.copies.people({row["volunteer_id"] for row in page["items"]})
+    page["items"] = [
         {
             **row,
             "name": people.get(row["volunteer_id"], {}).get("name"),
             "number": people.get(row["volunteer_id"], {}).get("number"),
         }
-        for row in found["items"]
+        for row in page["items"]
     ]
-    return found
+    return page

@@ -1,4 +1,4 @@
-"""The figures of a year that order 67, article 18, asks organisations for."""
+"""Compute the annual statistics required by order 67, article 18."""
 
 from collections import defaultdict
 from datetime import datetime
@@ -15,18 +15,20 @@ READER = "organiser"
 
 
 def year_of(organisation_id: str, year: int, by: Identity, *, context: Context) -> dict[str, Any]:
-    """An organisation's figures and those of all below it.
+    """Return the year's statistics for an organisation and its descendants.
 
-    Minutes and attendances are those of the totals, by the month a shift began in; those by kind
-    are counted from the ledger and come to the same sum. Raises NoSuchOrganisation, OutOfScope.
+    Minutes and attendances come from the monthly totals, by the month a shift began. The breakdown
+    by kind comes from the journals and has the same sum. Raises NoSuchOrganisation, OutOfScope.
     """
     organisation = of_organisation(organisation_id, READER, by, store=context.store)
     period = Period(f"{year}-01", f"{year}-12")
     totals = totals_by_month(organisation_id, period, by, store=context.store)
-    ids = [one["_id"] for one in context.store.copies.within([organisation["path"]])]
+    ids = [descendant["_id"] for descendant in context.store.copies.within([organisation["path"]])]
     kinds, active, activities = _from_the_ledger(ids, year, context.store)
     people = context.store.people.by_status(organisation["path"])
-    begin, end = (datetime(one, 1, 1, tzinfo=context.zone) for one in (year, year + 1))
+    begin, end = (
+        datetime(boundary_year, 1, 1, tzinfo=context.zone) for boundary_year in (year, year + 1)
+    )
     days = (f"{year}-01-01", f"{year}-12-31")
     return {
         "organisation_id": organisation_id,
@@ -48,8 +50,7 @@ def year_of(organisation_id: str, year: int, by: Identity, *, context: Context) 
 def _from_the_ledger(
     ids: list[str], year: int, store: Store
 ) -> tuple[list[dict[str, Any]], int, int]:
-    """By kind of activity: {kind, activities, minutes, back_minutes}; how many people have minutes
-    of that year, and how many activities."""
+    """Return totals by activity kind and the numbers of volunteers and activities with hours."""
     people: defaultdict[str, int] = defaultdict(int)
     activities: defaultdict[tuple[str, str], int] = defaultdict(int)
     kinds: dict[str, dict[str, Any]] = {}
@@ -62,8 +63,8 @@ def _from_the_ledger(
         )
         line["minutes"] += row["minutes"]
         line["back_minutes"] += row["back_minutes"]
-    held = [kind for (kind, _), minutes in activities.items() if minutes > 0]
-    for kind in held:
+    credited_kinds = [kind for (kind, _), minutes in activities.items() if minutes > 0]
+    for kind in credited_kinds:
         kinds[kind]["activities"] += 1
     active = sum(minutes > 0 for minutes in people.values())
-    return [kinds[kind] for kind in sorted(kinds)], active, len(held)
+    return [kinds[kind] for kind in sorted(kinds)], active, len(credited_kinds)

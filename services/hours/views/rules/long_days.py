@@ -1,4 +1,4 @@
-"""Long days: what waits for somebody's approval, and what became of one's own."""
+"""List days over the daily limit, for approvers and for the volunteer."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -10,39 +10,41 @@ from shared.storage.mongo import Document
 
 
 def waiting_for(by: Identity, cursor: str | None, limit: int, *, store: Store) -> dict[str, Any]:
-    """{items, next_cursor}: the oldest first. Where she gave one approval of a day already, the
-    other is not hers to give. Raises CursorInvalid."""
+    """Return a page of days that the caller can approve, oldest first.
+
+    Omits days on which the caller approved another stage. Raises CursorInvalid.
+    """
     paths = by.paths("coordinator")
     rows = store.approvals.waiting(paths, by.volunteer_id, _after(cursor, 2), limit + 1)
     page = rows[:limit]
-    further = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
+    next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
         row | {"name": people.get(row["volunteer_id"], {}).get("name")}
         for row in page
         if not _gave_the_other(row, by)
     ]
-    return {"items": items, "next_cursor": further}
+    return {"items": items, "next_cursor": next_cursor}
 
 
 def long_days_of(
     volunteer_id: str, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: the latest first, with what was decided and why."""
+    """Return a page of a volunteer's days over the limit, with decisions, newest first."""
     rows = store.approvals.of_volunteer(volunteer_id, _after(cursor, 1), limit + 1)
     page = rows[:limit]
-    further = paging.encode([page[-1]["date"]]) if len(rows) > limit else None
-    return {"items": page, "next_cursor": further}
+    next_cursor = paging.encode([page[-1]["date"]]) if len(rows) > limit else None
+    return {"items": page, "next_cursor": next_cursor}
 
 
 def _after(cursor: str | None, length: int) -> Sequence[str] | None:
-    return [str(one) for one in paging.decode(cursor, length)] if cursor else None
+    return [str(part) for part in paging.decode(cursor, length)] if cursor else None
 
 
 def _gave_the_other(row: Document, by: Identity) -> bool:
     return any(
-        one["by"] == by.volunteer_id
-        and one["decision"] == "approved"
-        and one["stage"] != row["stage"]
-        for one in row["decisions"]
+        decision["by"] == by.volunteer_id
+        and decision["decision"] == "approved"
+        and decision["stage"] != row["stage"]
+        for decision in row["decisions"]
     )

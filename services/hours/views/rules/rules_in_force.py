@@ -1,4 +1,4 @@
-"""Which rules hold for an organisation on a day, and what it has set over time."""
+"""Read an organisation's effective hour rules and its history of rule changes."""
 
 from datetime import date
 from typing import Any
@@ -11,10 +11,10 @@ from shared.auth import Identity
 
 
 def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str, Any]:
-    """{organisation_id, date, version, items: [{key, value, source}]}; ``source`` says which
-    organisation set it and since when, None where the office's default holds.
+    """Return {organisation_id, date, version, items: [{key, value, source}]}.
 
-    Raises NoSuchOrganisation.
+    ``source`` is the organisation that set the value and since when, or None for a default. Raises
+    NoSuchOrganisation.
     """
     organisation = store.copies.known_organisation(organisation_id)
     path, book = organisation["path"], store.rules.book(fresh=True)
@@ -46,14 +46,14 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
 def rules_history(
     organisation_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: all rows it ever set, the latest day first, with who set them.
+    """Return a page of the organisation's rule changes, latest start date first.
 
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    after = [str(one) for one in paging.decode(cursor, 2)] if cursor else None
+    after = [str(part) for part in paging.decode(cursor, 2)] if cursor else None
     rows = store.rules.history(organisation_id, after, limit + 1)
     page = rows[:limit]
-    further = paging.encode([page[-1]["from"], page[-1]["_id"]]) if len(rows) > limit else None
-    return {"items": page, "next_cursor": further}
+    next_cursor = paging.encode([page[-1]["from"], page[-1]["_id"]]) if len(rows) > limit else None
+    return {"items": page, "next_cursor": next_cursor}

@@ -1,4 +1,4 @@
-"""What a trial of rules says: its progress, its figures, and who would gain or lose what."""
+"""Read and export rule simulations (trials) and their per-volunteer results."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -19,7 +19,7 @@ _AT_ONCE = 1_000
 
 
 def trial_of(trial_id: str, *, by: Identity, store: Store) -> Document:
-    """A trial. Raises NoSuchTrial, OutOfScope."""
+    """Return a simulation. Raises NoSuchTrial, OutOfScope."""
     trial = store.trials.find(trial_id)
     if trial is None:
         raise NoSuchTrial
@@ -31,21 +31,21 @@ def trial_of(trial_id: str, *, by: Identity, store: Store) -> Document:
 def trials_of(
     organisation_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}. Raises NoSuchOrganisation, OutOfScope, CursorInvalid."""
+    """Return a page of simulations. Raises NoSuchOrganisation, OutOfScope, CursorInvalid."""
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     after = str(paging.decode(cursor, 1)[0]) if cursor else None
     rows = store.trials.of_organisation(organisation_id, after, limit + 1)
-    further = paging.encode([rows[limit - 1]["_id"]]) if len(rows) > limit else None
-    return {"items": rows[:limit], "next_cursor": further}
+    next_cursor = paging.encode([rows[limit - 1]["_id"]]) if len(rows) > limit else None
+    return {"items": rows[:limit], "next_cursor": next_cursor}
 
 
 def lines_of(
     trial_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
-    """{items, next_cursor}: whoever would lose most first; those nothing is added to or taken from
-    have a line where their attendances would be explained otherwise.
+    """Return a page of results, largest loss first.
 
+    Volunteers with no net change are included if the calculation of an attendance would change.
     Raises NoSuchTrial, OutOfScope, CursorInvalid.
     """
     trial_of(trial_id, by=by, store=store)
@@ -59,11 +59,11 @@ def lines_of(
 
 
 def table_of(trial_id: str, kind: str, language: str, *, by: Identity, store: Store) -> bytes:
-    """All lines as a table; ``kind``: "csv" or "xlsx". Raises NoSuchTrial, OutOfScope."""
+    """Export all results; ``kind`` is "csv" or "xlsx". Raises NoSuchTrial, OutOfScope."""
     trial_of(trial_id, by=by, store=store)
     rows = [
-        (one["number"], one["name"], *(one[key] for key in _FIGURES))
-        for one in _named(store.trials.lines(trial_id, None), store)
+        (line["number"], line["name"], *(line[key] for key in _FIGURES))
+        for line in _named(store.trials.lines(trial_id, None), store)
     ]
     if kind == "csv":
         return write_csv(_COLUMNS[language], rows)
@@ -74,14 +74,14 @@ _FIGURES = ("attendances", "before", "after", "difference")
 
 
 def _named(lines: Iterable[Document], store: Store) -> Iterator[Document]:
-    """The lines with the names we know, asked for many at a time."""
+    """Add volunteers' names and numbers to the lines, looking them up in batches."""
     rows = list(lines)
     for start in range(0, len(rows), _AT_ONCE):
-        some = rows[start : start + _AT_ONCE]
-        people = store.copies.people({one["volunteer_id"] for one in some})
-        for one in some:
-            person = people.get(one["volunteer_id"], {})
-            yield one | {"name": person.get("name"), "number": person.get("number")}
+        batch = rows[start : start + _AT_ONCE]
+        people = store.copies.people({line["volunteer_id"] for line in batch})
+        for line in batch:
+            person = people.get(line["volunteer_id"], {})
+            yield line | {"name": person.get("name"), "number": person.get("number")}
 
 
 def _after(cursor: str | None) -> list[Any] | None:
