@@ -1,4 +1,4 @@
-"""Who may register at which age, and with whom: settings with the defaults of good practice."""
+"""Age rules for registration: minimum age, guardian consent and adult accompaniment."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,8 +11,9 @@ from shared.refusal import Invalid
 
 @dataclass(frozen=True, slots=True)
 class Ages:
-    """Full years. Below ``minimum`` nobody registers; below ``guardian`` a guardian consents;
-    below ``accompanied`` an adult is with the child."""
+    """Age limits in full years. Children under ``minimum`` cannot register, those under
+    ``guardian`` need a guardian's consent, and those under ``accompanied`` need an adult with them.
+    """
 
     minimum: int = 6
     accompanied: int = 10
@@ -20,30 +21,36 @@ class Ages:
 
 
 class TooYoung(Invalid):
-    """Raised when a child is below the least age."""
+    """Raised when a child is under the minimum age."""
 
-    zh = "未满{minimum}周岁不能登记为志愿者。"
+    zh = "未满{minimum}周岁不能注册为志愿者。"
     en = "Children under {minimum} cannot register as volunteers."
 
 
 class GuardianNeeded(Invalid):
-    """Raised when a child comes without a guardian's consent."""
+    """Raised when a child registers without a guardian's consent."""
 
     zh = "未满{below}周岁须经监护人同意：请填写监护人姓名、关系和电话。"
-    en = "Under {below} a guardian consents: give the guardian's name, relation and phone."
+    en = (
+        "Children under {below} need a guardian's consent. Enter the guardian's name, "
+        "relationship and phone number."
+    )
 
 
 class CompanionNeeded(Invalid):
-    """Raised when nobody says that a small child will be accompanied."""
+    """Raised when the guardian has not confirmed that a young child will be accompanied."""
 
     zh = "未满{below}周岁参加活动须由成年人陪同，请确认陪同。"
-    en = "Under {below} an adult comes along. Please confirm that one will."
+    en = "Children under {below} must be accompanied. Confirm that an adult will attend with them."
 
 
 def check_age(
     birth_date: date, today: date, guardian: Mapping[str, Any] | None, ages: Ages
 ) -> None:
-    """Raises DayInFuture, TooYoung, GuardianNeeded or CompanionNeeded."""
+    """Validate a birth date and guardian against the age limits.
+
+    Raises DayInFuture, TooYoung, GuardianNeeded or CompanionNeeded.
+    """
     if birth_date > today:
         raise DayInFuture(field="birth_date")
     age = age_on(birth_date, today)
@@ -56,5 +63,5 @@ def check_age(
 
 
 def must_be_accompanied(birth_date: date, today: date, ages: Ages) -> bool:
-    """Whether an adult has to come along today."""
+    """Return whether the volunteer is young enough to need an accompanying adult."""
     return age_on(birth_date, today) < ages.accompanied

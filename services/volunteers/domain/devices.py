@@ -1,6 +1,6 @@
-"""What a browser says it is, in words its owner knows it by."""
+"""Derive a readable device name from a User-Agent header."""
 
-# The first that is found: later ones stand in the names of earlier ones too.
+# The first match wins: user agents of earlier entries also contain the later tokens.
 _PROGRAMS = {
     "MicroMessenger": "WeChat", "DingTalk": "DingTalk", "HuaweiBrowser": "Huawei", "Edg": "Edge",
     "Firefox": "Firefox", "Chrome": "Chrome", "Safari": "Safari",
@@ -11,10 +11,10 @@ _SYSTEMS = {
 }  # fmt: skip
 
 
-def device_name(said: str) -> str:
-    """As "Chrome · Android"; a program that is no browser says its own name."""
-    found = [
-        next((name for mark, name in names.items() if mark in said), None)
+def device_name(user_agent: str) -> str:
+    """Return a name such as "Chrome · Android", or the start of an unrecognised user agent."""
+    parts = [
+        next((name for token, name in names.items() if token in user_agent), None)
         for names in (_PROGRAMS, _SYSTEMS)
     ]
-    return " · ".join(one for one in found if one) or said[:40]
+    return " · ".join(part for part in parts if part) or user_agent[:40]

@@ -1,8 +1,8 @@
-"""Identity documents: the form each kind has, and what its number says of its holder.
+"""Validate ID documents and extract the birth date and sex from their numbers.
 
-The number of a resident identity card is 17 digits and a check character (GB 11643-1999, ISO 7064
-MOD 11-2): six digits of a district, the birth date, a sequence that is odd for men. Districts are
-not looked up: a code abolished long ago stays on the card, so checksum and date decide.
+A resident ID number has 17 digits and a check character (GB 11643-1999, ISO 7064 MOD 11-2): a
+six-digit district code, the birth date and a sequence number that is odd for men. Only the checksum
+and date are validated, because abolished district codes remain on cards.
 """
 
 import re
@@ -37,8 +37,8 @@ KINDS = (
     RESIDENCE_PERMIT,
     FOREIGNER_CARD,
 )
-# One space of 18-character numbers, told apart by how they begin (GB 11643; the notice of the
-# National Immigration Administration on the card of 2023, which begins with 9).
+# These documents share one range of 18-character numbers and differ by prefix (GB 11643; National
+# Immigration Administration notice on the 2023 card, which begins with 9).
 _BEGINS = {
     RESIDENT_CARD: re.compile(r"[1-7]"),
     RESIDENCE_PERMIT: re.compile(r"8[123]"),
@@ -47,44 +47,47 @@ _BEGINS = {
 
 
 class UnknownDocumentKind(Invalid):
-    """Raised when the kind of document is none of KINDS."""
+    """Raised when the document type is not in KINDS."""
 
-    zh = "证件类型不对，请选择：{kinds}。"
-    en = "This is no kind of document we know. Choose one of: {kinds}."
+    zh = "证件类型不正确，请选择：{kinds}。"
+    en = "Select one of these document types: {kinds}."
 
 
 class DocumentMisspelt(Invalid):
-    """Raised when a number has not the form of its kind."""
+    """Raised when an ID number has the wrong format for its document type."""
 
     zh = "证件号码的格式与所选证件不符：{expected_zh}。请对照证件重新输入。"
-    en = "The number does not have the form of this document: {expected_en}. Compare it again."
+    en = (
+        "The ID number does not match the format for this document: {expected_en}. Check it "
+        "and try again."
+    )
 
 
 class DocumentMistyped(Invalid):
-    """Raised when the check character says that a digit is wrong."""
+    """Raised when an ID number's check character or embedded birth date is invalid."""
 
     zh = "证件号码校验不通过，可能有一位输错了，请对照证件重新输入。"
-    en = "One digit of the number is wrong. Please compare it with the document again."
+    en = "This ID number is not valid. Check each digit against the document."
 
 
 class BirthDateDiffers(Invalid):
-    """Raised when the document tells another birth date than the one typed."""
+    """Raised when the entered birth date does not match the ID number."""
 
     zh = "出生日期与证件号码不一致，请检查两者。"
-    en = "The birth date is not the one in the document's number. Please check both."
+    en = "The date of birth does not match the ID number. Check both."
 
 
 class SexDiffers(Invalid):
-    """Raised when the document tells another sex than the one typed."""
+    """Raised when the entered sex does not match the ID number."""
 
     zh = "性别与证件号码不一致，请检查两者。"
-    en = "The sex is not the one in the document's number. Please check both."
+    en = "The gender does not match the ID number. Check both."
 
 
 _EXPECTED = {
     RESIDENT_CARD: ("18位，最后一位可以是X", "18 characters, the last may be X"),
     PASSPORT: ("5至9位字母或数字", "5 to 9 letters or digits"),
-    HK_MACAU_PERMIT: ("H或M加8位或10位数字", "H or M and 8 or 10 digits"),
+    HK_MACAU_PERMIT: ("H或M加8位或10位数字", "H or M followed by 8 or 10 digits"),
     TAIWAN_PERMIT: ("8位数字", "8 digits"),
     RESIDENCE_PERMIT: ("18位，以81、82或83开头", "18 characters that begin with 81, 82 or 83"),
     FOREIGNER_CARD: (
@@ -96,16 +99,16 @@ _EXPECTED = {
 
 @dataclass(frozen=True, slots=True)
 class IdentityDocument:
-    """A document whose form is right. ``number`` is kept out of every repr, so out of logs."""
+    """A validated ID document. ``number`` is excluded from the repr to keep it out of logs."""
 
     kind: str
     country: str
     number: str = field(repr=False)
 
     def key(self) -> str:
-        """What makes the document one and the same however it was typed and whatever its kind.
+        """Return the canonical key used to detect duplicate documents.
 
-        The last two digits of a Hong Kong or Macau permit count renewals: they are left out.
+        The last two digits of a Hong Kong or Macau permit count renewals and are omitted.
         """
         if _EIGHTEEN.fullmatch(self.number):
             return f"cn18|{self.number}"
@@ -114,36 +117,36 @@ class IdentityDocument:
         return f"{self.kind}|{self.country}|{self.number}"
 
     def birth_date(self) -> date | None:
-        """The birth date the number tells, or None where it tells none."""
+        """Return the birth date encoded in the number, if any."""
         return read_day(self.number[6:14]) if _EIGHTEEN.fullmatch(self.number) else None
 
     def sex(self) -> str | None:
-        """The sex the number tells. The rule is only sure for cards and permits of GB 11643."""
+        """Return the sex encoded in a GB 11643 number, or None for other documents."""
         if not _EIGHTEEN.fullmatch(self.number) or self.kind == FOREIGNER_CARD:
             return None
         return "male" if int(self.number[16]) % 2 else "female"
 
 
 def read_document(kind: str, number: str, country: str = "") -> IdentityDocument:
-    """The document as typed: full-width digits, a small x, blanks and hyphens are put right.
+    """Validate a document, normalising full-width digits, case, spaces and hyphens.
 
-    ``country`` (three letters of ICAO 9303) matters for passports alone; CHN when not given.
+    ``country`` (a three-letter ICAO 9303 code) applies only to passports and defaults to CHN.
     Raises UnknownDocumentKind, DocumentMisspelt, DocumentMistyped.
     """
     if kind not in KINDS:
         raise UnknownDocumentKind(field="identity.kind", kinds=", ".join(KINDS))
-    plain = re.sub(r"[\s\-‐-―()]", "", unicodedata.normalize("NFKC", number)).upper()
-    begins = _BEGINS.get(kind)
-    if begins and begins.match(plain) and _EIGHTEEN.fullmatch(plain):
-        _check(plain)
-    elif kind not in _FORMS or not _FORMS[kind].fullmatch(plain):
+    normalised = re.sub(r"[\s\-‐-―()]", "", unicodedata.normalize("NFKC", number)).upper()
+    prefix = _BEGINS.get(kind)
+    if prefix and prefix.match(normalised) and _EIGHTEEN.fullmatch(normalised):
+        _check(normalised)
+    elif kind not in _FORMS or not _FORMS[kind].fullmatch(normalised):
         zh, en = _EXPECTED[kind]
         raise DocumentMisspelt(field="identity.number", expected_zh=zh, expected_en=en)
-    return IdentityDocument(kind, _country(kind, country), plain)
+    return IdentityDocument(kind, _country(kind, country), normalised)
 
 
 def compare(document: IdentityDocument, birth_date: date, sex: str) -> None:
-    """Hold what was typed against what the number tells. Raises BirthDateDiffers, SexDiffers."""
+    """Check the birth date and sex against the ID number. Raises BirthDateDiffers, SexDiffers."""
     if document.birth_date() not in (None, birth_date):
         raise BirthDateDiffers(field="birth_date")
     if document.sex() not in (None, sex):
@@ -162,11 +165,11 @@ def _check(number: str) -> None:
 def _country(kind: str, country: str) -> str:
     if kind != PASSPORT:
         return ""
-    plain = unicodedata.normalize("NFKC", country).strip().upper() or _CHINA
-    if not re.fullmatch(r"[A-Z]{3}", plain):
+    normalised = unicodedata.normalize("NFKC", country).strip().upper() or _CHINA
+    if not re.fullmatch(r"[A-Z]{3}", normalised):
         raise DocumentMisspelt(
             field="identity.country",
             expected_zh="签发国为3个字母的代码，如CHN",
-            expected_en="the issuing country is a code of three letters, as CHN",
+            expected_en="the issuing country must be a three-letter code, such as CHN",
         )
-    return plain
+    return normalised

@@ -1,4 +1,4 @@
-"""Real names: how they are written, and by which pieces they are found again."""
+"""Normalise personal names and build their search terms."""
 
 import re
 import unicodedata
@@ -7,7 +7,7 @@ from shared.refusal import Invalid
 
 LONGEST = 50
 _ALIKE = {"·": "•‧・･∙⋅．", "'": "’‘ʼ＇`´", "-": "‐‑‒–−"}
-"""Signs of names, and others that keyboards have for them."""
+"""Punctuation used in names, mapped to its lookalike characters."""
 _SIGNS = {ord(other): sign for sign, others in _ALIKE.items() for other in others}
 _SEPARATORS = "·-' ."
 _MOST_PIECES = 12
@@ -15,42 +15,45 @@ _HAN = ((0x3400, 0x4DBF), (0x4E00, 0x9FFF), (0x20000, 0x3FFFF))
 
 
 class NameUnreadable(Invalid):
-    """Raised when a text cannot be somebody's real name."""
+    """Raised when the input is not a valid personal name."""
 
     zh = "请填写证件上的真实姓名：1至50个字，只含文字、间隔号、空格或连字符。"
-    en = "Write the real name as on the document: 1 to 50 letters, spaces, dots or hyphens."
+    en = (
+        "Enter the name as it appears on the ID document, using up to 50 letters, spaces, "
+        "dots or hyphens."
+    )
 
 
 def read_name(text: str, *, field: str = "name") -> str:
-    """The name in one spelling: composed characters, one kind of middle dot, single blanks.
+    """Validate a name and normalise its Unicode form, middle dots and spaces.
 
-    Chinese names lose the blanks typed between characters (王 芳 is 王芳); others keep them.
+    Spaces are removed from Chinese names (王 芳 becomes 王芳).
     """
-    plain = _composed(text)
-    plain = re.sub(r"\s*·\s*", "·", re.sub(r"\s+", " ", plain).strip())
-    if is_chinese(plain):
-        plain = plain.replace(" ", "").replace(".", "·")
-    letters = sum(character not in _SEPARATORS for character in plain)
-    if not letters or len(plain) > LONGEST or not all(map(_belongs, plain)):
+    normalised = _composed(text)
+    normalised = re.sub(r"\s*·\s*", "·", re.sub(r"\s+", " ", normalised).strip())
+    if is_chinese(normalised):
+        normalised = normalised.replace(" ", "").replace(".", "·")
+    letters = sum(character not in _SEPARATORS for character in normalised)
+    if not letters or len(normalised) > LONGEST or not all(map(_belongs, normalised)):
         raise NameUnreadable(field=field)
-    return plain
+    return normalised
 
 
 def is_chinese(text: str) -> bool:
-    """Whether every letter of the text is a Chinese character."""
+    """Return whether every letter in the text is a Chinese character."""
     letters = [character for character in text if character not in _SEPARATORS]
     return bool(letters) and all(is_han(character) for character in letters)
 
 
 def is_han(character: str) -> bool:
-    """Whether this is a Chinese character; the planes of rare names are newer than Python's."""
+    """Return whether this is a Han character, including rare ones newer than Python's tables."""
     return character == "〇" or any(first <= ord(character) <= last for first, last in _HAN)
 
 
 def pieces(name: str) -> list[str]:
-    """All endings of a name, so that 小芳 finds 王小芳 by an index on beginnings.
+    """Return a name's suffixes, so that a prefix search for 小芳 matches 王小芳.
 
-    Of a name in other letters: its endings from each word on, in lower case.
+    Suffixes of non-Chinese names are lower case and start at word boundaries.
     """
     if is_chinese(name):
         return [name[start:] for start in range(min(len(name), _MOST_PIECES))]
@@ -59,7 +62,7 @@ def pieces(name: str) -> list[str]:
 
 
 def _composed(text: str) -> str:
-    """Composed characters, and one kind of each sign."""
+    """Apply NFKC normalisation and replace lookalike punctuation."""
     return unicodedata.normalize("NFKC", text.translate(_SIGNS)).translate(_SIGNS)
 
 
@@ -69,7 +72,11 @@ def _belongs(character: str) -> bool:
 
 
 def read_search(text: str) -> str:
-    """The letters of what somebody types to find a name, as names are kept; else nothing."""
-    plain = _composed(text).casefold()
-    plain = re.sub(r"\s+", " ", "".join(filter(_belongs, plain))).strip()
-    return plain.replace(" ", "").replace(".", "·") if any(map(is_han, plain)) else plain
+    """Normalise a search query like a stored name, dropping characters that names cannot have."""
+    normalised = _composed(text).casefold()
+    normalised = re.sub(r"\s+", " ", "".join(filter(_belongs, normalised))).strip()
+    return (
+        normalised.replace(" ", "").replace(".", "·")
+        if any(map(is_han, normalised))
+        else normalised
+    )

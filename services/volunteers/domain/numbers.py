@@ -1,27 +1,27 @@
-"""The volunteer number people see instead of a name's identity number."""
+"""Generate and validate volunteer numbers, which are displayed instead of ID numbers."""
 
 from collections.abc import Callable
 
 DIGITS = 12
 
 
-def new_number(draw: Callable[[int], int]) -> str:
-    """Eleven random digits, the first not 0, and a check digit (ISO 7064 MOD 11,10).
+def new_number(random_below: Callable[[int], int]) -> str:
+    """Generate eleven random digits (no leading zero) and a check digit.
 
-    ``draw(n)`` gives a random whole number from 0 to n - 1. Random, so that a number tells
-    nothing of when or where its holder registered, and cannot be guessed from another.
+    ``random_below(n)`` returns a random integer from 0 to n - 1. Random numbers cannot be guessed
+    and reveal nothing about when or where a volunteer registered.
     """
-    body = str(10**10 + draw(9 * 10**10))
+    body = str(10**10 + random_below(9 * 10**10))
     return body + check_digit(body)
 
 
 def check_digit(digits: str) -> str:
-    """ISO 7064 MOD 11,10: finds every single wrong digit and nearly every swap of neighbours."""
+    """Return the ISO 7064 MOD 11,10 digit, which detects single errors and most transpositions."""
     return str((1 - (_run(digits) or 10) * 2 % 11) % 10)
 
 
 def is_number(text: str) -> bool:
-    """Whether this is a volunteer number typed without a slip."""
+    """Return whether the text is a volunteer number with a valid check digit."""
     return (
         len(text) == DIGITS
         and text.isascii()

@@ -1,4 +1,4 @@
-"""The organisation tree: city, county, town, village, grid, and units beside them."""
+"""Rules for the organisation tree: cities, counties, towns, villages, grids and units."""
 
 import re
 import unicodedata
@@ -21,34 +21,34 @@ _AREA = re.compile(r"\d{6}|\d{9}|\d{12}")
 
 
 class LevelMisplaced(Invalid):
-    """Raised when a level cannot stand under its parent."""
+    """Raised when a level is not allowed under the chosen parent."""
 
     zh = "该层级不能设在所选上级之下：顺序为 市、区县、镇街、村社区、网格；单位之下只能是单位。"
     en = (
-        "This level cannot stand under that parent: the order is city, county, town, village, "
-        "grid; under a unit there are only units."
+        "This level is not allowed under the selected parent. The order is city, "
+        "county, town, village, grid. A unit can only contain other units."
     )
 
 
 class CodeUnknown(Invalid):
-    """Raised when a GB/T 2260 code is misspelt or begins with no known district."""
+    """Raised when a GB/T 2260 code is malformed or its district is unknown."""
 
-    zh = "区划代码不对：市6位、区县6位、镇街9位、村社区12位，且前6位须是现行行政区划代码。"
+    zh = "区划代码不正确：市6位、区县6位、镇街9位、村社区12位，且前6位须是现行行政区划代码。"
     en = (
-        "No such area code: 6 digits for a city or county, 9 for a town, 12 for a village, "
-        "and the first six a district of GB/T 2260."
+        "Enter a valid area code: 6 digits for a city or county, 9 for a town or 12 for "
+        "a village. The first 6 must be a current GB/T 2260 code."
     )
 
 
 class AreaMissing(Invalid):
-    """Raised when nothing says where somebody lives who registers with a document."""
+    """Raised when a registration with an ID document has no area of residence."""
 
     zh = "请填写居住地的区划代码：区县6位、镇街9位或村社区12位。"
-    en = "Write the area code of where she lives: 6, 9 or 12 digits."
+    en = "Enter the area code of the place of residence: 6, 9 or 12 digits."
 
 
 class OrganisationClosed(Conflict):
-    """Raised when something new would begin in a closed organisation."""
+    """Raised on an attempt to add something to a closed organisation."""
 
     zh = "该组织已停用，请选择其他组织。"
     en = "This organisation is closed. Choose another."
@@ -58,71 +58,78 @@ class ParentClosed(Conflict):
     """Raised when an organisation would be opened under a closed one."""
 
     zh = "上级组织已停用，请先启用上级组织。"
-    en = "The organisation above is closed. Open that one first."
+    en = "The parent organisation is closed. Reopen it first."
 
 
 class MovedUnderItself(Invalid):
     """Raised when a node would become its own ancestor."""
 
     zh = "不能把组织移到它自己或它的下级之下。"
-    en = "An organisation cannot be moved under itself or under one below it."
+    en = "You cannot move an organisation under itself or one of its sub-organisations."
 
 
 class TreeTooDeep(Invalid):
-    """Raised when units are nested beyond reason."""
+    """Raised when the tree would exceed its maximum depth."""
 
     zh = "组织层级过深，最多{deepest}级。"
-    en = "The tree is too deep: at most {deepest} levels."
+    en = "Organisations can be nested up to {deepest} levels deep."
 
 
 class TooManyBelow(Conflict):
-    """Raised when more would move or close together than can at one moment."""
+    """Raised when a subtree is too large to move or close atomically."""
 
     zh = "该组织之下超过{most}个组织，不能一次全部移动或停用。请先逐个处理它的直属下级。"
     en = (
-        "More than {most} organisations stand below this one, too many to move or close at once. "
-        "Begin with those right below it, one after the other."
+        "This organisation has more than {most} sub-organisations, too many to move or "
+        "close at once. Move or close its direct sub-organisations first."
     )
 
 
 class OrganisationExists(Conflict):
-    """Raised when the parent has one of this name, or another has this code."""
+    """Raised when a sibling has the same name or the area code is already in use."""
 
     zh = "同一上级下已有同名组织，或该区划代码已被使用。"
-    en = "The parent already has an organisation of this name, or the code is in use."
+    en = (
+        "An organisation with this name already exists under this parent, or the area code "
+        "is already in use."
+    )
 
 
 def path_of(organisation_id: str, parent: Mapping[str, Any] | None) -> str:
-    """ "/id/id/…/" from the root, with a slash at the end."""
+    """Return the materialised path "/id/id/…/" from the root to the organisation."""
     return (parent["path"] if parent else "/") + organisation_id + "/"
 
 
 def ids_of(path: str) -> list[str]:
-    """The ids on a path, the root first."""
+    """Return the organisation IDs in a path, root first."""
     return path.strip("/").split("/")
 
 
 def check_place(level: str, parent: Mapping[str, Any] | None) -> None:
-    """Raises LevelMisplaced, ParentClosed, TreeTooDeep."""
+    """Check that ``level`` is allowed under ``parent``.
+
+    Raises LevelMisplaced, ParentClosed, TreeTooDeep.
+    """
     if parent is None:
         return
     if parent["status"] != "active":
         raise ParentClosed(field="parent_id")
     if len(ids_of(parent["path"])) >= DEEPEST:
         raise TreeTooDeep(field="parent_id", deepest=DEEPEST)
-    above = parent["level"]
+    parent_level = parent["level"]
     if level == "unit":
-        fits = above != "grid"
+        allowed = parent_level != "grid"
     else:
-        fits = above != "unit" and LEVELS.index(above) < LEVELS.index(level)
-    if not fits:
+        allowed = parent_level != "unit" and LEVELS.index(parent_level) < LEVELS.index(level)
+    if not allowed:
         raise LevelMisplaced(field="level")
 
 
 def check_move(node: Mapping[str, Any], parent: Mapping[str, Any], deepest_below: int) -> None:
-    """Raises MovedUnderItself, or what ``check_place`` raises.
+    """Check that ``node`` can move under ``parent``.
 
-    ``deepest_below`` is the number of levels below the node.
+    ``deepest_below`` is the number of levels below the node. Raises MovedUnderItself,
+    LevelMisplaced, ParentClosed, TreeTooDeep.
     """
     if parent["path"].startswith(node["path"]):
         raise MovedUnderItself(field="parent_id")
@@ -131,35 +138,37 @@ def check_move(node: Mapping[str, Any], parent: Mapping[str, Any], deepest_below
         raise TreeTooDeep(field="parent_id", deepest=DEEPEST)
 
 
-def read_code(level: str, text: str | None, known: Callable[[str], bool]) -> str | None:
-    """The code as digits, a city's with its two zeros; None stays None. Raises CodeUnknown."""
+def read_code(level: str, text: str | None, is_known_district: Callable[[str], bool]) -> str | None:
+    """Validate an optional area code, padding a city's to six digits. Raises CodeUnknown."""
     if text is None:
         return None
-    plain = _digits(text)
-    form = _DIGITS.get(level)
-    if form is None or not form.fullmatch(plain):
+    digits = _digits(text)
+    pattern = _DIGITS.get(level)
+    if pattern is None or not pattern.fullmatch(digits):
         raise CodeUnknown(field="code")
-    full = plain.ljust(6, "0")
-    if not known(full[:6]):
+    padded = digits.ljust(6, "0")
+    if not is_known_district(padded[:6]):
         raise CodeUnknown(field="code")
-    return full
+    return padded
 
 
-def read_area(text: str, known: Callable[[str], bool], *, field: str = "residence_code") -> str:
-    """The code of an area somebody lives in: district, town or village.
+def read_area(
+    text: str, is_known_district: Callable[[str], bool], *, field: str = "residence_code"
+) -> str:
+    """Validate the code of a district, town or village of residence.
 
     Raises AreaMissing, CodeUnknown.
     """
-    plain = _digits(text)
-    if not plain:
+    digits = _digits(text)
+    if not digits:
         raise AreaMissing(field=field)
-    if not _AREA.fullmatch(plain) or not known(plain[:6]):
+    if not _AREA.fullmatch(digits) or not is_known_district(digits[:6]):
         raise CodeUnknown(field=field)
-    return plain
+    return digits
 
 
 def state_of(node: Mapping[str, Any]) -> dict[str, Any]:
-    """What the others are told: the data of organisation_changed."""
+    """Build the payload of the organisation_changed event."""
     return {
         "organisation_id": node["_id"],
         **{key: node[key] for key in ("name", "level", "code", "parent_id", "path")},

@@ -1,4 +1,4 @@
-"""A list of organisations as an office types it: one to a line, those below it further in.
+"""Parse a pasted list of organisations: one per line, with children indented.
 
 青禾镇妇联
   青禾村妇联，330603100200
@@ -33,8 +33,8 @@ _ENDINGS = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格",
 
 
 class TooManyLines(Invalid):
-    zh = "一次最多{most}行，请分几次添加。"
-    en = "At most {most} lines at once. Add them in parts."
+    zh = "一次最多{most}行，请分批添加。"
+    en = "You can add up to {most} lines at a time. Split the list and try again."
 
 
 class LineRefused(Invalid):
@@ -46,17 +46,23 @@ class LineRefused(Invalid):
 
 class NameUnclear(Invalid):
     zh = "每行请写一个名称（最多100字），后面只能跟一个区划代码或“单位”。"
-    en = "Write one name per line (up to 100 characters), then only an area code or “unit”."
+    en = "Enter one name per line (up to 100 characters), followed only by an area code or “unit”."
 
 
 class LevelUnclear(Invalid):
     zh = "名称与所在层级不符。请检查缩进；如确实如此，请单独添加并选择层级。"
-    en = "The name suggests another level. Check the indent, or add it singly and choose its level."
+    en = (
+        "The name suggests a different level. Check the indent, or add it separately and "
+        "select its level."
+    )
 
 
 class CodeDiffers(Invalid):
     zh = "已有同名组织，但区划代码与此不同。请去掉代码，或到该组织的页面修改。"
-    en = "It already exists without this area code. Remove the code, or change it on its own page."
+    en = (
+        "This organisation already exists without this area code. Remove the code, or edit "
+        "it on the organisation's page."
+    )
 
 
 class Line(NamedTuple):
@@ -92,14 +98,14 @@ def read_outline(text: str) -> list[Line]:
 
 
 def refusal_at(number: int, text: str, reason: Refusal) -> LineRefused:
-    """Attach the line to a refusal."""
+    """Wrap an error with the number and text of the line that caused it."""
     return LineRefused(
         field="rows", number=number, text=text[:60], zh=reason.text("zh"), en=reason.text("en")
     )
 
 
 def level_below(level: str, unit: bool) -> str:
-    """What usually stands below; ``check_place`` says whether it may."""
+    """Return the default level for a child. The caller must still validate its placement."""
     return "unit" if unit or level == "unit" else LEVELS[LEVELS.index(level) + 1]
 
 
@@ -130,7 +136,7 @@ def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
             lines[column] = Line(0, part, None, False, row.number)
         else:
             raise NameUnclear
-    # A further column may as well hold a contact or a remark: its name must show what it is.
+    # Extra columns may hold contacts or remarks, so each must be recognisable as an organisation.
     children = list(lines.values())[1:]
     if not lines or not all(line.unit or line.code or _level_in(line.name) for line in children):
         raise NameUnclear
@@ -138,7 +144,7 @@ def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
 
 
 def _parts(row: PastedRow) -> Iterator[tuple[int, str]]:
-    """Yield names, codes and marks with their column, without list and row numbers."""
+    """Yield names, codes and unit flags with their column, without list and row numbers."""
     first, *others = dropwhile(lambda cell: not cell, row.cells)
     first = strip_list_marker(re.sub(r"^\d{1,3}(?:\.\d{1,3})*(?:\s+|$)", "", first))
     for column, cell in enumerate([first, *others] if first else others):

@@ -1,6 +1,6 @@
-"""What a password must be (OWASP ASVS 5, 6.2): long enough, and none of the commonest.
+"""Password policy (OWASP ASVS 5, 6.2): length limits and a list of common passwords.
 
-Nothing is asked about kinds of characters, and nothing is cut or changed.
+There are no character-class rules, and passwords are never truncated or normalised.
 """
 
 from shared.refusal import Invalid
@@ -8,7 +8,7 @@ from shared.refusal import Invalid
 SHORTEST = 8
 LONGEST = 128
 
-# The commonest in China, and here: a dictionary of the world's does not have them all.
+# Passwords common in China or specific to this product, which global dictionaries may lack.
 _WORDS = """
     12345678 123456789 1234567890 87654321 987654321 0123456789 11111111 00000000 88888888
     66666666 99999999 12341234 11223344 12121212 123123123 123321123 147258369 147852369
@@ -25,35 +25,35 @@ COMMONEST = tuple(_WORDS.split())
 
 
 class PasswordTooShort(Invalid):
-    """Raised below eight characters."""
+    """Raised when a password has fewer than eight characters."""
 
     zh = "密码至少{shortest}个字符。"
-    en = "A password has at least {shortest} characters."
+    en = "Your password must be at least {shortest} characters."
 
 
 class PasswordTooLong(Invalid):
-    """Raised above the length we hash."""
+    """Raised when a password exceeds the maximum length."""
 
     zh = "密码最多{longest}个字符。"
-    en = "A password has at most {longest} characters."
+    en = "Your password must be {longest} characters or fewer."
 
 
 class PasswordTooCommon(Invalid):
     """Raised for a password that is common or built from its owner's data."""
 
-    zh = "这个密码太常见，或用了本人的姓名、生日、手机号、证件号、志愿者编号，请换一个。"
+    zh = "密码过于常见，或包含本人的姓名、生日、手机号、证件号码、志愿者编号，请更换。"
     en = (
-        "This password is too common, or is built from your name, date of birth, phone, identity "
-        "or volunteer number. Please choose another."
+        "This password is too common, or is based on your name, date of birth, phone "
+        "number, ID number or volunteer number. Choose a different password."
     )
 
 
 def check_password(password: str, *, field: str = "password") -> None:
-    """Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon."""
+    """Validate a password. Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon."""
     if len(password) < SHORTEST:
         raise PasswordTooShort(field=field, shortest=SHORTEST)
     if len(password) > LONGEST:
         raise PasswordTooLong(field=field, longest=LONGEST)
-    plain = password.casefold()
-    if plain in COMMONEST or len(set(plain)) == 1:
+    folded = password.casefold()
+    if folded in COMMONEST or len(set(folded)) == 1:
         raise PasswordTooCommon(field=field)

@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from datetime import date
 
 _LOOKALIKES = str.maketrans("@4310$5", "aaeioss")
-# Shorter matches also occur by chance, so they only do not count towards a password's strength.
+# Shorter matches can occur by chance: they are allowed but add nothing to a password's strength.
 _CERTAIN_LETTERS, _CERTAIN_DIGITS = 6, 8
 _MIN_PART = 4
 
 
 @dataclass(frozen=True, slots=True)
 class PersonalData:
-    """Facts that an acquaintance knows.
+    """Personal details that an acquaintance could use to guess a password.
 
     ``spellings`` holds the name as written and each pinyin reading, split into syllables or words.
     ``numbers`` are the phone, volunteer and identity numbers.

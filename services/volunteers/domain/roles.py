@@ -1,4 +1,4 @@
-"""Who may give which role where. A role holds in one subtree of the organisation tree."""
+"""Rules for granting and revoking roles. Each role applies to one organisation subtree."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
@@ -13,118 +13,133 @@ _MAY_GIVE = {
     "administrator": frozenset(ROLES),
 }
 
-_AROUND = 8  # of a role's quotes and brackets
+_AROUND = 8  # quotes and brackets per serialised role
 _MOST_LETTERS = 5_100
-"""All roles stand in the access token: no server takes a header of more than 8,190 bytes, and no
-browser need keep a cookie of more than 4,096. It is room for 42 villages."""
+"""The size budget for roles in an access token, enough for 42 villages. Servers limit headers to
+8,190 bytes and browsers may limit cookies to 4,096.
+"""
 
 _A_WHILE = timedelta(days=14)
 Held = Mapping[str, Any]  # {"role": …, "organisation_id": …, "organisation_path": "/a/b/"}
 
 
 class RoleNotYours(Forbidden):
-    """Raised when somebody would give or take a role she has no power over there."""
+    """Raised when the caller may not grant or revoke this role in this organisation."""
 
-    zh = "您无权在该组织授予或收回此角色。"
-    en = "You cannot give or take this role in this organisation."
+    zh = "您无权在该组织授予或撤销此角色。"
+    en = "You do not have permission to assign or remove this role in this organisation."
 
 
 class OwnRole(Forbidden):
-    """Raised when somebody would give a role to herself."""
+    """Raised when the caller tries to grant themselves a role."""
 
     zh = "不能给自己授予角色，请由其他管理员操作。"
-    en = "Nobody gives a role to herself. Ask another administrator."
+    en = "You cannot assign a role to yourself. Ask another administrator."
 
 
 class RanksAbove(Forbidden):
-    """Raised when somebody would change the account of a person with more power."""
+    """Raised when the target account has a role that the caller could not revoke."""
 
     zh = "对方的权限不低于您，您不能操作此账号。"
-    en = "This person's roles are not below yours: you cannot change this account."
+    en = "You cannot edit this account because it has roles that you cannot manage."
 
 
 class LastAdministrator(Conflict):
-    """Raised when nobody would be left to administer the whole tree."""
+    """Raised when the root organisation would be left without an administrator."""
 
-    zh = "这是最后一位全系统管理员，请先任命接任者。"
-    en = "This is the last administrator of the whole tree. Appoint another one first."
+    zh = "这是最高层级的最后一位系统管理员，请先任命接任者。"
+    en = "This is the only top-level administrator. Appoint another one first."
 
 
 class TooManyRoles(Conflict):
-    """Raised when somebody could not sign in any more with one role more."""
+    """Raised when another role would make the access token too large."""
 
-    zh = "此人的角色已太多，再多就无法登录。请在这些组织共同的上级授予一个角色。"
+    zh = "该用户的角色数量已达上限。请在这些组织共同的上级授予一个角色。"
     en = (
-        "With one more of so many roles this person could not sign in. Give one for the "
-        "organisation above them instead."
+        "This person has reached the limit on roles. Assign a single role in the parent "
+        "organisation instead."
     )
 
 
-def may_give(held: Iterable[Held], role: str, path: str) -> bool:
-    """Whether somebody who holds these roles may give or take ``role`` at ``path``."""
+def may_give(grants: Iterable[Held], role: str, path: str) -> bool:
+    """Return whether ``grants`` allow granting or revoking ``role`` at ``path``."""
     return any(
-        path.startswith(one["organisation_path"]) and role in _MAY_GIVE[one["role"]] for one in held
+        path.startswith(grant["organisation_path"]) and role in _MAY_GIVE[grant["role"]]
+        for grant in grants
     )
 
 
-def check_giving(held: Iterable[Held], role: str, path: str) -> None:
-    """Raises RoleNotYours."""
-    if not may_give(held, role, path):
+def check_giving(grants: Iterable[Held], role: str, path: str) -> None:
+    """Raise RoleNotYours unless ``grants`` allow managing ``role`` at ``path``."""
+    if not may_give(grants, role, path):
         raise RoleNotYours(field="role")
 
 
 def check_rank(actor: Mapping[str, Any], other: Mapping[str, Any]) -> None:
-    """An account with roles is changed only by who could take each of them. Raises RanksAbove.
+    """Raise RanksAbove unless the actor owns the account or could revoke all its roles.
 
-    Without this a coordinator would suspend her administrator, or sign in as her by a new code.
+    This stops a coordinator from suspending an administrator or taking over their account with a
+    sign-in code.
     """
     if actor["_id"] == other["_id"]:
         return
-    for one in other["grants"]:
-        if not may_give(actor["grants"], one["role"], one["organisation_path"]):
+    for grant in other["grants"]:
+        if not may_give(actor["grants"], grant["role"], grant["organisation_path"]):
             raise RanksAbove()
 
 
 def step(name: str, role: Held, *, by: str | None, at: datetime) -> dict[str, Any]:
-    """A line of somebody's history of roles: one was "given" or "taken"."""
-    told = {key: role[key] for key in ("role", "organisation_id")}
-    return {"step": name, **told, "by": by, "at": at}
+    """Build a role history entry. ``name`` is "given" or "taken"."""
+    role_fields = {key: role[key] for key in ("role", "organisation_id")}
+    return {"step": name, **role_fields, "by": by, "at": at}
 
 
 def history(person: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """What became of her roles, the oldest first; it is only added to. Those that she had before
-    it was kept stand among her roles alone."""
-    kept = person.get("role_history", [])
-    noted = {(one["role"], one["organisation_id"]) for one in kept}
+    """Return the append-only role history, oldest first.
+
+    Entries are synthesised for current roles that predate the history.
+    """
+    entries = person.get("role_history", [])
+    recorded = {(entry["role"], entry["organisation_id"]) for entry in entries}
     older = [
-        step("given", one, by=one["by"], at=one["at"])
-        for one in person["grants"]
-        if (one["role"], one["organisation_id"]) not in noted
+        step("given", grant, by=grant["by"], at=grant["at"])
+        for grant in person["grants"]
+        if (grant["role"], grant["organisation_id"]) not in recorded
     ]
-    return sorted([*older, *kept], key=lambda one: one["at"])
+    return sorted([*older, *entries], key=lambda entry: entry["at"])
 
 
-def taken(person: Mapping[str, Any], left: list[Held], *, by: str, at: datetime) -> dict[str, Any]:
-    """The fields that change when only the roles ``left`` remain to her."""
-    gone = [step("taken", one, by=by, at=at) for one in person["grants"] if one not in left]
-    return {"grants": left, "role_history": [*history(person), *gone]}
+def taken(
+    person: Mapping[str, Any], remaining: list[Held], *, by: str, at: datetime
+) -> dict[str, Any]:
+    """Return the field updates that revoke all roles except ``remaining``."""
+    revoked = [
+        step("taken", grant, by=by, at=at) for grant in person["grants"] if grant not in remaining
+    ]
+    return {"grants": remaining, "role_history": [*history(person), *revoked]}
 
 
 def by_password_alone(person: Mapping[str, Any], at: datetime) -> bool:
-    """Whether somebody has had power over others' data for a while, and no second factor yet."""
-    since = [one["at"] for one in person["grants"] if one["role"] != "organiser"]
-    return bool(since) and at - min(since) > _A_WHILE and not person.get("second_factor")
+    """Return whether a coordinator or administrator lacks 2FA after the grace period."""
+    grant_times = [grant["at"] for grant in person["grants"] if grant["role"] != "organiser"]
+    return (
+        bool(grant_times) and at - min(grant_times) > _A_WHILE and not person.get("second_factor")
+    )
 
 
-def with_role(held: list[Held], given: Held) -> list[Held]:
-    """The roles after one more was given; given twice it stands once. Raises TooManyRoles."""
-    after = [*without_role(held, given["role"], given["organisation_id"]), given]
-    letters = sum(len(one["role"] + one["organisation_path"]) + _AROUND for one in after)
-    if len(after) > len(held) and letters > _MOST_LETTERS:
+def with_role(grants: list[Held], new_grant: Held) -> list[Held]:
+    """Return the grants with ``new_grant`` added, replacing any duplicate. Raises TooManyRoles."""
+    updated = [*without_role(grants, new_grant["role"], new_grant["organisation_id"]), new_grant]
+    size = sum(len(grant["role"] + grant["organisation_path"]) + _AROUND for grant in updated)
+    if len(updated) > len(grants) and size > _MOST_LETTERS:
         raise TooManyRoles(field="organisation_id")
-    return after
+    return updated
 
 
-def without_role(held: Iterable[Held], role: str, organisation_id: str) -> list[Held]:
-    """The roles without this one."""
-    return [one for one in held if (one["role"], one["organisation_id"]) != (role, organisation_id)]
+def without_role(grants: Iterable[Held], role: str, organisation_id: str) -> list[Held]:
+    """Return the grants with this role removed."""
+    return [
+        grant
+        for grant in grants
+        if (grant["role"], grant["organisation_id"]) != (role, organisation_id)
+    ]

@@ -1,4 +1,4 @@
-"""Refusals of the initial set-up."""
+"""Errors raised during initial set-up."""
 
 from shared.refusal import Conflict, Forbidden, Invalid
 
@@ -28,4 +28,4 @@ class RequiredWithoutIdentity(Invalid):
     """Raised when birth date or sex is missing and no identity number supplies it."""
 
     zh = "未填写身份证号时，请填写出生日期和性别。"
-    en = "Without an identity number, enter your date of birth and gender."
+    en = "Enter your date of birth and gender, or your ID number."

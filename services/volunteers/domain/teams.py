@@ -1,4 +1,4 @@
-"""Teams of volunteers: who may lead one and who may belong to it."""
+"""Rules for team membership and leadership."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -10,31 +10,31 @@ MOST_TEAMS = 20
 
 
 class TeamDissolved(Conflict):
-    """Raised when something new would begin in a dissolved team."""
+    """Raised on an attempt to join or edit a dissolved team."""
 
-    zh = "该队伍已解散。"
-    en = "This team was dissolved."
+    zh = "该服务队已解散。"
+    en = "This team has been dissolved."
 
 
 class TeamExists(Conflict):
     """Raised when the organisation has a team of this name."""
 
-    zh = "该组织已有同名队伍。"
-    en = "This organisation already has a team of this name."
+    zh = "该组织已有同名服务队。"
+    en = "This organisation already has a team with this name."
 
 
 class NotActive(Conflict):
-    """Raised when somebody who is suspended or left would join or lead."""
+    """Raised when a suspended or former volunteer would join or lead a team."""
 
-    zh = "{name}的志愿者状态不是“正常”，不能加入或带领队伍。"
+    zh = "{name}的志愿者状态不是“正常”，不能加入服务队或担任队长。"
     en = "{name} is not an active volunteer and cannot join or lead a team."
 
 
 class Outsider(Conflict):
-    """Raised when somebody of another organisation would join."""
+    """Raised when a volunteer from another organisation would join the team."""
 
     zh = "该志愿者不属于本队所在的组织，您也无权管理该志愿者。"
-    en = "This volunteer belongs to another organisation, and you are not in charge there."
+    en = "This volunteer belongs to an organisation that you do not manage."
 
 
 class LeaderStays(Conflict):
@@ -45,21 +45,21 @@ class LeaderStays(Conflict):
 
 
 class TooManyLeaders(Invalid):
-    """Raised beyond a number nobody needs."""
+    """Raised when a team would exceed the maximum number of leaders."""
 
     zh = "队长最多{most}人。"
-    en = "A team has at most {most} leaders."
+    en = "A team can have up to {most} leaders."
 
 
 class TooManyTeams(Conflict):
-    """Raised when somebody would belong to more teams than anybody can serve."""
+    """Raised when a volunteer would exceed the maximum number of teams."""
 
-    zh = "一名志愿者最多加入{most}支队伍。"
-    en = "A volunteer belongs to at most {most} teams."
+    zh = "一名志愿者最多加入{most}支服务队。"
+    en = "A volunteer can join up to {most} teams."
 
 
 def check_leaders(leader_ids: Sequence[str]) -> list[str]:
-    """The leaders, each once, in the order given. Raises TooManyLeaders."""
+    """Return the leader IDs in order, without duplicates. Raises TooManyLeaders."""
     unique = list(dict.fromkeys(leader_ids))
     if len(unique) > MOST_LEADERS:
         raise TooManyLeaders(field="leader_ids", most=MOST_LEADERS)
@@ -67,16 +67,16 @@ def check_leaders(leader_ids: Sequence[str]) -> list[str]:
 
 
 def check_belongs(team: Mapping[str, Any], person: Mapping[str, Any], in_charge: bool) -> None:
-    """A member is of the team's organisation or below, unless who asks is in charge of both.
+    """Raise Outsider if the volunteer is outside the team's organisation subtree.
 
-    Raises Outsider.
+    The check is skipped if the caller manages both (``in_charge``).
     """
     if not in_charge and not person["organisation_path"].startswith(team["organisation_path"]):
         raise Outsider()
 
 
 def join(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
-    """The person's teams after joining. Raises TeamDissolved, NotActive, TooManyTeams."""
+    """Return the team IDs after joining. Raises TeamDissolved, NotActive, TooManyTeams."""
     if team["status"] != "active":
         raise TeamDissolved()
     if person["status"] != "active":
@@ -88,13 +88,13 @@ def join(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
 
 
 def leave(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
-    """The person's teams after leaving. Raises LeaderStays."""
+    """Return the team IDs after leaving. Raises LeaderStays."""
     if team["status"] == "active" and person["_id"] in team["leader_ids"]:
         raise LeaderStays()
-    return [one for one in person["team_ids"] if one != team["_id"]]
+    return [team_id for team_id in person["team_ids"] if team_id != team["_id"]]
 
 
 def state_of(team: Mapping[str, Any]) -> dict[str, Any]:
-    """What the others are told: the data of team_changed."""
+    """Build the payload of the team_changed event."""
     keys = ("name", "organisation_id", "organisation_path", "leader_ids", "status", "revision")
     return {"team_id": team["_id"], **{key: team[key] for key in keys}}

@@ -1,8 +1,8 @@
-"""A volunteer's record: how it begins, what may change in it, and what others are told of it.
+"""Validation, status transitions and event payloads for volunteer profiles.
 
-The record holds what article 5 of the Measures for the Recording of Voluntary Services and the
-Issuance of Certificates (Ministry of Civil Affairs order 67) asks for: name, sex, birth date,
-identity document, area of residence, contact, skills, kinds of service.
+A profile holds the fields required by article 5 of the Measures for the Recording of Voluntary
+Services and the Issuance of Certificates (Ministry of Civil Affairs Order 67): name, sex, birth
+date, ID document, area of residence, contact details, skills and service types.
 """
 
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,7 @@ STATUSES = ("active", "suspended", "left")
 RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
 MOST_WORDS = 20
 
-# What others are told. Everything else of the record stays in this service.
+# Core profile fields published to other services.
 _TOLD = (
     "number", "name", "pinyin", "sex", "birth_date", "phone", "email", "wants_email", "language",
     "status", "organisation_id", "organisation_path", "team_ids", "qualifications", "revision",
@@ -28,104 +28,106 @@ _TOLD = (
 
 
 class AlreadyRegistered(Conflict):
-    """Raised for a second registration of one document, without a word on whose it is."""
+    """Raised when an ID document is already registered. The message does not reveal to whom."""
 
-    zh = "无法完成登记。如您曾经登记过，请直接登录或联系所在村（社区）妇联。"
+    zh = "无法完成注册。如您曾经注册过，请直接登录或联系所在村（社区）妇联。"
     en = (
-        "This registration cannot be accepted. If you registered before, sign in, or ask the "
-        "women's federation of your community."
+        "We could not complete this registration. If you have registered before, sign "
+        "in or contact your local women's federation."
     )
 
 
 class PhoneOverused(Conflict):
-    """Raised when more accounts share a phone than a family has."""
+    """Raised when too many accounts share a phone number."""
 
-    zh = "使用这个手机号登记的人数已达上限{most}人，请换一个号码。"
-    en = "This phone number already serves {most} volunteers. Please give another."
+    zh = "使用该手机号注册的人数已达上限{most}人，请更换号码。"
+    en = "This phone number has reached the limit on accounts ({most}). Enter a different number."
 
 
 class ConsentMissing(Invalid):
-    """Raised when the person did not agree to the wording in force (Regulations, article 20)."""
+    """Raised when the current privacy notice has not been accepted (Regulations, article 20)."""
 
     zh = "请先阅读并同意现行的个人信息处理说明（版本 {version}）。"
-    en = "Please read and accept the present statement on personal data (version {version})."
+    en = "Read and accept the current privacy notice (version {version})."
 
 
 class EmailMissing(Invalid):
-    """Raised when mail is wanted but there is no address."""
+    """Raised when email notifications are enabled without an email address."""
 
     zh = "要接收邮件，请先填写邮箱地址。"
-    en = "Give an e-mail address to be told by e-mail."
+    en = "Enter an email address to receive email notifications."
 
 
 class TooManyWords(Invalid):
     """Raised when a list of skills, kinds or qualifications is too long."""
 
     zh = "最多填写{most}项。"
-    en = "At most {most} entries."
+    en = "Enter no more than {most} items."
 
 
 class StandingUnfit(Conflict):
-    """Raised when the present standing does not allow the step."""
+    """Raised when the volunteer's current status does not allow the transition."""
 
     zh = "该志愿者当前状态不能执行此操作。"
-    en = "This volunteer's present standing does not allow that."
+    en = "This action is not available for the volunteer's current status."
 
 
 class OwnQualification(Forbidden):
-    """Raised when a coordinator attests a qualification to herself."""
+    """Raised when a coordinator tries to verify their own qualification."""
 
     zh = "不能为自己认定资格，请由另一位管理员操作。"
-    en = "Nobody attests her own qualification. Ask another coordinator."
+    en = "You cannot verify your own qualification. Ask another coordinator."
 
 
-def check_consent(given: str | None, version: str) -> None:
-    """Raises ConsentMissing unless the wording in force was agreed to."""
-    if given != version:
+def check_consent(accepted_version: str | None, version: str) -> None:
+    """Raise ConsentMissing unless the accepted version is the current one."""
+    if accepted_version != version:
         raise ConsentMissing(field="consent_version", version=version)
 
 
 def has_agreed(person: Mapping[str, Any], version: str) -> bool:
-    """Whether the last wording the person agreed to is this one."""
+    """Return whether the volunteer's latest consent is for this version."""
     consents = person["consents"]
     return bool(consents) and consents[-1]["version"] == version
 
 
 def check_mail(email: str | None, wants_email: bool) -> None:
-    """Raises EmailMissing."""
+    """Raise EmailMissing if email notifications are enabled without an address."""
     if wants_email and not email:
         raise EmailMissing(field="email")
 
 
-def words(given: Sequence[str], *, field: str) -> list[str]:
-    """Short words, each once, in the order given. Raises TooManyWords."""
-    unique = list(dict.fromkeys(word for word in given if word))
+def words(tags: Sequence[str], *, field: str) -> list[str]:
+    """Remove blanks and duplicates, preserving order. Raises TooManyWords."""
+    unique = list(dict.fromkeys(tag for tag in tags if tag))
     if len(unique) > MOST_WORDS:
         raise TooManyWords(field=field, most=MOST_WORDS)
     return unique
 
 
 def told(given: Mapping[str, Any]) -> dict[str, Any]:
-    """What she says of herself, as far as it is ``given``. Raises TooManyWords."""
+    """Extract and clean the profile fields present in ``given``. Raises TooManyWords."""
     return {
-        one.name: words(given[one.name], field=one.name) if one.kind == "texts" else given[one.name]
-        for one in FIELDS
-        if one.name in given
+        field.name: words(given[field.name], field=field.name)
+        if field.kind == "texts"
+        else given[field.name]
+        for field in FIELDS
+        if field.name in given
     }
 
 
 def standing(
     person: Mapping[str, Any], step: str, *, by: str, reason: str | None, at: datetime
 ) -> dict[str, Any]:
-    """The fields that change when a volunteer is "suspended", has "left" or "returned".
+    """Return the field updates for the transition "suspended", "left" or "returned".
 
-    Who leaves keeps the record (10 years, GB/T 40143-2021) but loses roles and sign-in. Raises
-    StandingUnfit.
+    A volunteer who leaves loses their roles, teams and password, but the record is retained (10
+    years, GB/T 40143-2021). Raises StandingUnfit.
     """
-    fits = {"suspended": ("active",), "left": ("active", "suspended")}.get(
+    allowed_from = {"suspended": ("active",), "left": ("active", "suspended")}.get(
         step, ("suspended", "left")
     )
-    if person["status"] not in fits:
+    if person["status"] not in allowed_from:
         raise StandingUnfit()
     status = "active" if step == "returned" else step
     entry = {"step": step, "by": by, "reason": reason, "at": at}
@@ -136,13 +138,13 @@ def standing(
 
 
 def reason_of(changes: Mapping[str, Any]) -> dict[str, str]:
-    """{reason}: why these changes alter her status, where somebody said so."""
-    why = changes["standings"][-1]["reason"] if "standings" in changes else None
-    return {"reason": why} if why else {}
+    """Return {"reason": …} if the changes include a status change with a reason, else {}."""
+    reason = changes["standings"][-1]["reason"] if "standings" in changes else None
+    return {"reason": reason} if reason else {}
 
 
 def state_of(person: Mapping[str, Any]) -> dict[str, Any]:
-    """What the others are told: the data of volunteer_registered and volunteer_changed."""
+    """Build the payload of the volunteer_registered and volunteer_changed events."""
     return {
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _TOLD},
