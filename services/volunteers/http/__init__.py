@@ -1,4 +1,4 @@
-"""Routes: schema → operation → answer. One file a resource."""
+"""REST API of the volunteers service, with one module per resource."""
 
 from flask_smorest import Blueprint
 
@@ -18,7 +18,7 @@ from services.volunteers.http import (
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """All routes of the service, each resource its own blueprint."""
+    """Return the service's API blueprints."""
     return [
         registration.blueprint(context),
         me.blueprint(context),

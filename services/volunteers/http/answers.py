@@ -1,4 +1,4 @@
-"""What the routes answer. No schema here has a field for an identity number or a secret hash."""
+"""API response schemas. None of them exposes an ID number or a secret hash."""
 
 from typing import ClassVar
 
@@ -75,7 +75,7 @@ class StandingAnswer(Schema):
 
 class VolunteerAnswer(BriefAnswer):
     class Meta(Schema.Meta):
-        include: ClassVar = {one.name: answered(one) for one in FIELDS}
+        include: ClassVar = {field.name: answered(field) for field in FIELDS}
 
     birth_date = _text()
     identity_kind = _text()
@@ -127,7 +127,8 @@ class UseAnswer(Schema):
     what = _text()
     whom = fields.List(fields.Nested(SeenAnswer()), required=True)
     others = fields.Integer(
-        required=True, metadata={"description": "how many more, who are not in your scope"}
+        required=True,
+        metadata={"description": ("Number of additional volunteers outside your scope.")},
     )
 
 

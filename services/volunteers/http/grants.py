@@ -1,4 +1,4 @@
-"""Roles within subtrees of the organisation tree."""
+"""API routes for listing, granting and revoking roles."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/grants."""
+    """Build the /grants blueprint."""
     routes = Blueprint("grants", __name__, url_prefix="/api/v1/grants")
     _reading(routes, context)
     _giving(routes, context)
@@ -35,7 +35,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(GrantsArgs(), location="query")
     @routes.response(200, GrantsAnswer())
     def grants(args: Plain) -> Plain:
-        """Who holds which role within my scope, or within one organisation of it."""
+        """List role holders in your scope or in one organisation."""
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
         if organisation_id:
@@ -49,7 +49,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, UsesAnswer())
     def uses(args: Plain, volunteer_id: str) -> Plain:
-        """Whom somebody looked at by her roles, the latest first: for who could take them."""
+        """List data accessed by a role holder you manage, newest first."""
         actor = current()
         look_at_uses(volunteer_id, actor=actor, context=context)
         return accesses.uses(volunteer_id, context.store, paths=actor.paths("coordinator"), **args)
@@ -61,7 +61,7 @@ def _giving(routes: Blueprint, context: Context) -> None:
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
     def grant(fields: Plain) -> Plain:
-        """Give a role: coordinators make organisers, administrators all, within their scope."""
+        """Grant a role. Coordinators can only appoint organisers."""
         person = grant_role(Giving(**fields), actor=current(), context=context)
         return views.holder(person, [""])
 
@@ -69,6 +69,6 @@ def _giving(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.response(204)
     def withdraw(volunteer_id: str, role: str, organisation_id: str) -> None:
-        """Take a role back, or lay down one's own."""
-        taking = Giving(volunteer_id=volunteer_id, role=role, organisation_id=organisation_id)
-        withdraw_role(taking, actor=current(), context=context)
+        """Revoke a role, or step down from your own."""
+        assignment = Giving(volunteer_id=volunteer_id, role=role, organisation_id=organisation_id)
+        withdraw_role(assignment, actor=current(), context=context)

@@ -1,4 +1,4 @@
-"""/imports/volunteers: lists of volunteers, for coordinators."""
+"""API routes for bulk import of volunteers by coordinators."""
 
 from flask_smorest import Blueprint
 
@@ -8,7 +8,7 @@ from shared.imports import http
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Template, upload, job and error sheet; see shared.imports.http."""
+    """Build the template, upload, job and error sheet routes. See shared.imports.http."""
 
     def scope_of(organisation_id: str) -> str:
         path: str = context.store.organisations.chosen(organisation_id, field="organisation_id")[

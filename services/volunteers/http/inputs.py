@@ -1,4 +1,4 @@
-"""What the routes take. Forms only: what the words mean is the operations' to judge."""
+"""API request schemas. These check format only; operations apply the business rules."""
 
 from typing import Any, ClassVar
 
@@ -14,21 +14,21 @@ _MOST_WORDS = validate.Length(max=50)
 
 
 class Secret(fields.String):
-    """Taken as it is typed, as long as it can be kept; never cut or normalised."""
+    """A UTF-8 string of up to 1,000 characters that is never trimmed or normalised."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        found = str(super()._deserialize(value, attr, data, **kwargs))
-        if len(found) > 1000:
+        text = str(super()._deserialize(value, attr, data, **kwargs))
+        if len(text) > 1000:
             raise ValidationError("Longer than maximum length 1000.")
         try:
-            found.encode()
+            text.encode()
         except UnicodeEncodeError:
             raise ValidationError("Not plain text.") from None
-        return found
+        return text
 
 
 class Phone(fields.Field[Any]):
-    """A phone as text, or as the number a spreadsheet makes of it."""
+    """A phone number, as text or as a numeric spreadsheet value."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         if isinstance(value, bool) or not isinstance(value, str | int | float):
@@ -50,13 +50,17 @@ class GuardianInput(Input):
 
 
 class OwnFields(Input):
-    """What a volunteer changes in her own record."""
+    """Profile fields that volunteers can edit themselves."""
 
     class Meta(Input.Meta):
-        include: ClassVar = {one.name: changed(one) for one in FIELDS}
+        include: ClassVar = {field.name: changed(field) for field in FIELDS}
 
     password = Secret(
-        metadata={"description": "For one's own phone or e-mail, unless signed in minutes ago."}
+        metadata={
+            "description": (
+                "Required to change your own phone or email, unless you just signed in."
+            )
+        }
     )
     phone = Phone()
     email = fields.Email(allow_none=True, validate=validate.Length(max=200))
@@ -67,7 +71,7 @@ class OwnFields(Input):
 
 
 class AllFields(OwnFields):
-    """What those in charge change in a record."""
+    """Profile fields that coordinators can edit."""
 
     name = Text(max=60)
     sex = fields.String(validate=validate.OneOf(volunteers.SEXES))
@@ -78,10 +82,10 @@ class AllFields(OwnFields):
 
 
 class Entry(Input):
-    """A registration by somebody else, with the volunteer's consent."""
+    """A registration made on a volunteer's behalf, with their consent."""
 
     class Meta(Input.Meta):
-        include: ClassVar = {one.name: taken(one) for one in FIELDS}
+        include: ClassVar = {field.name: taken(field) for field in FIELDS}
 
     name = Text(required=True, max=60)
     sex = fields.String(required=True, validate=validate.OneOf(volunteers.SEXES))
@@ -98,7 +102,7 @@ class Entry(Input):
 
 
 class RegistrationInput(Entry):
-    """A registration by the volunteer herself."""
+    """A self-registration."""
 
     password = Secret(required=True)
 
@@ -120,11 +124,11 @@ class VolunteersArgs(CursorArgs):
     organisation_id = Id(load_default=None)
     unverified = fields.Boolean(
         load_default=False,
-        metadata={"description": "only people of a list whose document nobody has seen"},
+        metadata={"description": "Only imported volunteers without an ID document."},
     )
     provisional = fields.Boolean(
         load_default=False,
-        metadata={"description": "only people whose password, set by a code, nobody vouched for"},
+        metadata={"description": "Only volunteers whose password, set by code, is unconfirmed."},
     )
     sort = fields.String(load_default="name", validate=validate.OneOf(("name", "newest")))
 

@@ -1,4 +1,4 @@
-"""One's own record, password and who looked at it."""
+"""API routes for the caller's own profile, consent, password and access log."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/volunteers/me and /volunteers/password."""
+    """Build the blueprint for /volunteers/me and /volunteers/password."""
     routes = Blueprint("me", __name__, url_prefix="/api/v1/volunteers")
     _record(routes, context)
     _consent(routes, context)
@@ -37,9 +37,9 @@ def _record(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
     def me() -> Tagged:
-        """My record (Measures, article 12: a volunteer may query it)."""
-        mine = current()
-        person = look_at_volunteer(mine.volunteer_id, actor=mine, context=context)
+        """Get your profile."""
+        actor = current()
+        person = look_at_volunteer(actor.volunteer_id, actor=actor, context=context)
         return views.details(person, context.settings, context.clock()), etag(person)
 
     @routes.patch("/me")
@@ -50,10 +50,10 @@ def _record(routes: Blueprint, context: Context) -> None:
         lambda: context.store.people.get(current().volunteer_id), key=lambda: current().volunteer_id
     )
     def change_me(fields: Plain) -> Tagged:
-        """Change my contact, language, skills, kinds of service, residence or organisation."""
-        mine = current()
+        """Update your profile."""
+        actor = current()
         person = change_details(
-            mine.volunteer_id, fields, actor=mine, context=context, trust_recent_sign_in=True
+            actor.volunteer_id, fields, actor=actor, context=context, trust_recent_sign_in=True
         )
         return views.details(person, context.settings, context.clock()), etag(person)
 
@@ -62,7 +62,7 @@ def _record(routes: Blueprint, context: Context) -> None:
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, AccessesAnswer())
     def accesses(args: Plain) -> Plain:
-        """Who looked at my data, the latest first."""
+        """List who accessed your data, newest first."""
         return list_accesses(current().volunteer_id, context.store, **args)
 
 
@@ -72,7 +72,7 @@ def _consent(routes: Blueprint, context: Context) -> None:
     @routes.arguments(ConsentInput())
     @routes.response(200, VolunteerAnswer())
     def agree(fields: Plain) -> Plain:
-        """Agree to the statement on personal data in the version that /volunteers/terms names."""
+        """Accept the privacy notice version given by /volunteers/terms."""
         version = fields["consent_version"]
         person = renew_consent(version, actor=current(), context=context)
         return views.details(person, context.settings, context.clock())
@@ -84,7 +84,7 @@ def _passwords(routes: Blueprint, context: Context) -> None:
     @routes.arguments(PasswordInput())
     @routes.response(204)
     def password(fields: Plain) -> None:
-        """Change my password; I am signed out everywhere."""
+        """Change your password and sign out of all devices."""
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)
 
@@ -93,7 +93,7 @@ def _passwords(routes: Blueprint, context: Context) -> None:
     @routes.arguments(CodeInput())
     @routes.response(204)
     def password_by_code(fields: Plain) -> None:
-        """Set a password with the code a coordinator gave me."""
+        """Set a password with a sign-in code from a coordinator."""
         use_sign_in_code(
             fields["number"],
             fields["code"],

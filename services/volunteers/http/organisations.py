@@ -1,4 +1,4 @@
-"""The organisation tree."""
+"""API routes for the organisation tree."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/organisations."""
+    """Build the /organisations blueprint."""
     routes = Blueprint("organisations", __name__, url_prefix="/api/v1/organisations")
 
     @routes.get("")
@@ -32,7 +32,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(OrganisationsArgs(), location="query")
     @routes.response(200, OrganisationsAnswer())
     def organisations(args: Plain) -> Plain:
-        """The tree, or a part of it: to choose where to register."""
+        """List organisations."""
         return views.organisations(views.Listing(**args), context.store)
 
     def load(organisation_id: str) -> Plain:
@@ -42,7 +42,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.response(200, OrganisationAnswer())
     def organisation(organisation_id: str) -> Tagged:
-        """One organisation."""
+        """Get an organisation."""
         node = load(organisation_id)
         return views.shown(node), etag(node)
 
@@ -51,9 +51,9 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(NewOrganisationInput())
     @routes.response(201, OrganisationAnswer())
     def add(fields: Plain) -> Plain:
-        """Add an organisation below one of my scope."""
-        asked = NewOrganisation(**fields)
-        return views.shown(add_organisation(asked, actor=current(), context=context))
+        """Create an organisation under a parent in your scope."""
+        new_organisation = NewOrganisation(**fields)
+        return views.shown(add_organisation(new_organisation, actor=current(), context=context))
 
     @routes.patch("/<string:organisation_id>")
     @allow("administrator")
@@ -61,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, OrganisationAnswer())
     @if_match(load)
     def change(fields: Plain, organisation_id: str) -> Tagged:
-        """Rename, move, close or open an organisation of my scope."""
+        """Rename, move, close or reopen an organisation."""
         node = change_organisation(organisation_id, fields, actor=current(), context=context)
         return views.shown(node), etag(node)
 

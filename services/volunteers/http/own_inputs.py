@@ -1,4 +1,4 @@
-"""What the routes about oneself take."""
+"""Request schemas for the caller's own account."""
 
 from services.volunteers.http.inputs import Secret
 from services.volunteers.http.session_inputs import OneTimeCode
@@ -6,7 +6,7 @@ from shared.web.schemas import Input, Text
 
 
 class ConsentInput(Input):
-    """The version of the statement on personal data that was read."""
+    """The version of the privacy notice being accepted."""
 
     consent_version = Text(required=True, max=20)
 
@@ -17,7 +17,7 @@ class PasswordInput(Input):
 
 
 class PasswordAgainInput(Input):
-    """Needed unless one signed in minutes ago."""
+    """Password confirmation, required unless the caller signed in within the last few minutes."""
 
     password = Secret()
 

@@ -1,4 +1,4 @@
-"""Other people's records, for those in charge of them."""
+"""API routes with which coordinators view and manage volunteers."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/volunteers and /volunteers/{id}."""
+    """Build the blueprint for /volunteers and /volunteers/{id}."""
     routes = Blueprint("people", __name__, url_prefix="/api/v1/volunteers")
     _reading(routes, context)
     _writing(routes, context)
@@ -42,21 +42,21 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(VolunteersArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
     def volunteers(args: Plain) -> Plain:
-        """Volunteers of my scope; every page is noted for those on it."""
+        """List volunteers in your scope. Access is logged."""
         actor = current()
         organisation_id = args.pop("organisation_id")
         path = context.store.organisations.get(organisation_id)["path"] if organisation_id else None
-        asked = views.Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
-        page = views.search(asked, context.store)
-        seen = [item["volunteer_id"] for item in page["items"]]
-        look_through_list(seen, actor=actor, context=context)
+        query = views.Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
+        page = views.search(query, context.store)
+        volunteer_ids = [item["volunteer_id"] for item in page["items"]]
+        look_through_list(volunteer_ids, actor=actor, context=context)
         return page
 
     @routes.get("/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
     def volunteer(volunteer_id: str) -> Tagged:
-        """One volunteer of my scope, or myself; the look is noted for her to see."""
+        """Get a volunteer's profile. Access by others is logged."""
         person = look_at_volunteer(volunteer_id, actor=current(), context=context)
         return views.details(person, context.settings, context.clock()), etag(person)
 
@@ -68,7 +68,7 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @routes.response(200, VolunteerAnswer())
     @if_match(lambda key: look_at_volunteer(key, actor=current(), context=context))
     def change(fields: Plain, volunteer_id: str) -> Tagged:
-        """Put right what stands in a record of my scope."""
+        """Update a volunteer's profile."""
         person = change_details(
             volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
         )
@@ -78,15 +78,15 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @allow("coordinator", secret=True)
     @routes.response(201, CodeAnswer())
     def sign_in_code(volunteer_id: str) -> Plain:
-        """A code with which she sets her password once; she sees that I asked for it."""
-        code, until = issue_sign_in_code(volunteer_id, actor=current(), context=context)
-        return {"code": code, "expires_at": until}
+        """Issue a single-use code for setting a password. This is logged."""
+        code, expires_at = issue_sign_in_code(volunteer_id, actor=current(), context=context)
+        return {"code": code, "expires_at": expires_at}
 
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     @routes.response(200, VolunteerAnswer())
     def vouch(volunteer_id: str) -> Plain:
-        """I saw her in person: the password set with somebody else's code is hers."""
+        """Confirm in person that a password set by code is the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return views.details(person, context.settings, context.clock())
 
@@ -103,7 +103,7 @@ def _standing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(SuspensionInput())
     @routes.response(200, VolunteerAnswer())
     def suspend(fields: Plain, volunteer_id: str) -> Plain:
-        """Suspend a volunteer of my scope; a reason is kept."""
+        """Suspend a volunteer, giving a reason."""
         return step(volunteer_id, "suspended", fields)
 
     @routes.post("/<string:volunteer_id>/leave")
@@ -111,7 +111,7 @@ def _standing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
     def leave(fields: Plain, volunteer_id: str) -> Plain:
-        """Leave for good, oneself or for somebody of my scope; the record is kept."""
+        """Mark yourself or a volunteer as having left. The record is retained."""
         return step(volunteer_id, "left", fields)
 
     @routes.post("/<string:volunteer_id>/return")
@@ -119,5 +119,5 @@ def _standing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
     def return_(fields: Plain, volunteer_id: str) -> Plain:
-        """Take back who was suspended or had left."""
+        """Reinstate a suspended or former volunteer."""
         return step(volunteer_id, "returned", fields)

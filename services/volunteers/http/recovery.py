@@ -1,4 +1,4 @@
-"""A forgotten password."""
+"""API routes for resetting a forgotten password."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/volunteers/forgotten-password."""
+    """Build the /volunteers/forgotten-password blueprint."""
     routes = Blueprint("recovery", __name__, url_prefix="/api/v1/volunteers/forgotten-password")
 
     @routes.post("")
@@ -22,7 +22,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(AskForCodeInput())
     @routes.response(204)
     def ask(fields: Plain) -> None:
-        """Get a code by SMS or e-mail. The answer is the same whether there is such a person."""
+        """Request a reset code by SMS or email.
+
+        The response does not reveal whether the account exists.
+        """
         ask_for_code(fields["phone"], address=household(), context=context)
 
     @routes.put("")
@@ -30,7 +33,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(OwnCodeInput())
     @routes.response(204)
     def recover(fields: Plain) -> None:
-        """Set a password with that code; I am signed out everywhere."""
+        """Reset your password with a code and sign out of all devices."""
         phone, code, new = fields["phone"], fields["code"], fields["new_password"]
         recover_password(phone, code, new, address=household(), context=context)
 

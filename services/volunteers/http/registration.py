@@ -1,4 +1,4 @@
-"""Registering: by the volunteer herself, or by a coordinator with her consent."""
+"""API routes for self-registration and registration by a coordinator."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/volunteers: how records begin."""
+    """Build the registration blueprint under /volunteers."""
     routes = Blueprint("registration", __name__, url_prefix="/api/v1/volunteers")
 
     @routes.post("")
@@ -28,9 +28,9 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(RegistrationInput())
     @routes.response(201, RegisteredAnswer())
     def register(fields: Plain) -> Plain:
-        """Register with a real name. A document that is known already is refused."""
-        asked = Registration(**fields)
-        person = register_volunteer(asked, context=context)
+        """Register as a volunteer. Duplicate ID documents are rejected."""
+        registration = Registration(**fields)
+        person = register_volunteer(registration, context=context)
         return views.details(person, context.settings, context.clock())
 
     @routes.post("/enter")
@@ -38,16 +38,16 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(Entry())
     @routes.response(201, RegisteredAnswer())
     def enter(fields: Plain) -> Plain:
-        """Register somebody who consented, in an organisation of one's scope."""
-        asked = Registration(**fields)
-        person = enter_volunteer(asked, actor=current(), context=context)
+        """Register a volunteer on their behalf, with their consent."""
+        registration = Registration(**fields)
+        person = enter_volunteer(registration, actor=current(), context=context)
         return views.details(person, context.settings, context.clock())
 
     @routes.get("/terms")
     @allow("public")
     @routes.response(200, TermsAnswer())
     def terms() -> Plain:
-        """What a registration has to agree to and what is asked at which age."""
+        """Get the privacy notice version, age limits and document types."""
         return {
             "consent_version": context.settings.consent_version,
             "minimum_age": context.settings.minimum_age,

@@ -1,4 +1,4 @@
-"""One-time codes beside the password."""
+"""API routes for two-step verification (TOTP)."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/volunteers/me/second-factor and /volunteers/{id}/second-factor."""
+    """Build the blueprint for /volunteers/me/second-factor and /volunteers/{id}/second-factor."""
     routes = Blueprint("second_factors", __name__, url_prefix="/api/v1/volunteers")
 
     @routes.post("/me/second-factor")
@@ -27,17 +27,17 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(PasswordAgainInput())
     @routes.response(201, SecondFactorAnswer())
     def offer(fields: Plain) -> Plain:
-        """A secret for my authenticator; codes are asked for once I have shown one."""
+        """Generate an authenticator secret for two-step verification."""
         password = fields.get("password")
-        secret, address = offer_second_factor(password, actor=current(), context=context)
-        return {"secret": secret, "address": address}
+        secret, uri = offer_second_factor(password, actor=current(), context=context)
+        return {"secret": secret, "address": uri}
 
     @routes.put("/me/second-factor")
     @allow("volunteer", secret=True)
     @routes.arguments(OneTimeCodeInput())
     @routes.response(204)
     def confirm(fields: Plain) -> None:
-        """Show a code: from now on each sign-in asks for one."""
+        """Turn on two-step verification by confirming a code."""
         set_second_factor(fields["one_time_code"], actor=current(), context=context)
 
     @routes.delete("/me/second-factor")
@@ -45,7 +45,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(PasswordAgainInput())
     @routes.response(204)
     def turn_off(fields: Plain) -> None:
-        """Sign in with the password alone again."""
+        """Turn off two-step verification."""
         password = fields.get("password")
         turn_off_second_factor(password, actor=current(), context=context)
 
@@ -53,7 +53,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.response(204)
     def recover(volunteer_id: str) -> None:
-        """She lost her phone, and I saw her in person; she is told."""
+        """Reset a volunteer's two-step verification and notify them."""
         recover_second_factor(volunteer_id, actor=current(), context=context)
 
     return routes

@@ -1,4 +1,4 @@
-"""What the routes of sessions answer."""
+"""Response schemas for sessions and two-step verification."""
 
 from marshmallow import Schema, fields
 
@@ -25,5 +25,7 @@ class SessionsAnswer(Schema):
 
 
 class SecondFactorAnswer(Schema):
-    secret = fields.String(required=True, metadata={"description": "base32, shown once"})
-    address = fields.String(required=True, metadata={"description": "otpauth://… for a QR"})
+    secret = fields.String(required=True, metadata={"description": "Base32 secret, shown once."})
+    address = fields.String(
+        required=True, metadata={"description": ("otpauth:// URI for a QR code.")}
+    )

@@ -1,4 +1,4 @@
-"""What the routes of signing in take."""
+"""Request schemas for sign-in and password reset."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ from shared.web.schemas import Input, Text
 
 
 class OneTimeCode(Text):
-    """Six digits, as people type them: "123 456"."""
+    """A one-time code. Spaces, as in "123 456", are removed."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         return "".join(super()._deserialize(value, attr, data, **kwargs).split())
@@ -19,7 +19,8 @@ class SignInInput(Input):
     phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
     password = Secret(required=True)
     one_time_code = OneTimeCode(
-        max=12, metadata={"description": "Where a second factor was set up: its six digits."}
+        max=12,
+        metadata={"description": ("Six-digit code, required if two-step verification is on.")},
     )
 
 

@@ -1,4 +1,4 @@
-"""Signing in and out."""
+"""API routes for signing in, refreshing tokens and signing out."""
 
 from dataclasses import asdict
 from typing import Any
@@ -23,7 +23,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/sessions."""
+    """Build the /sessions blueprint."""
     routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
     _own(routes, context)
     _everywhere(routes, context)
@@ -37,15 +37,15 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.response(201, SignedAnswer())
     def begin(fields: Plain) -> Plain:
         """Sign in with phone (or volunteer number) and password."""
-        asked = SignIn(**fields, address=household(), device=device())
-        return asdict(sign_in(asked, context=context))
+        credentials = SignIn(**fields, address=household(), device=device())
+        return asdict(sign_in(credentials, context=context))
 
     @routes.post("/refresh")
     @allow("public", secret=True)
     @routes.arguments(RefreshInput())
     @routes.response(200, SignedAnswer())
     def refresh(fields: Plain) -> Plain:
-        """The next pair of tokens; the refresh token is spent by it."""
+        """Exchange a single-use refresh token for new tokens."""
         token = fields["refresh_token"]
         return asdict(refresh_session(token, context=context))
 
@@ -54,7 +54,7 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.arguments(RefreshInput())
     @routes.response(204)
     def end(fields: Plain) -> None:
-        """Sign out here: the session of this refresh token ends."""
+        """Sign out of the session that this refresh token belongs to."""
         sign_out(fields["refresh_token"], context=context)
 
 
@@ -63,19 +63,19 @@ def _everywhere(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, SessionsAnswer())
     def mine() -> Plain:
-        """Where I am signed in, the latest used first."""
+        """List your sessions, most recently used first."""
         return {"items": sessions(current(), context.store, context.clock())}
 
     @routes.delete("/<string:session_id>")
     @allow("volunteer", provisional=True)
     @routes.response(204)
     def end_one(session_id: str) -> None:
-        """Sign out there."""
+        """Sign out of one session."""
         end_session(session_id, actor=current(), context=context)
 
     @routes.delete("")
     @allow("volunteer", provisional=True)
     @routes.response(204)
     def end_all() -> None:
-        """Sign out everywhere."""
+        """Sign out of all sessions."""
         sign_out_everywhere(actor=current(), context=context)

@@ -1,4 +1,4 @@
-"""Teams, their leaders and members."""
+"""API routes for teams and their members."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """/teams."""
+    """Build the /teams blueprint."""
     routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
     _teams(routes, context)
     _members(routes, context)
@@ -30,7 +30,7 @@ def _teams(routes: Blueprint, context: Context) -> None:
     @routes.arguments(TeamsArgs(), location="query")
     @routes.response(200, TeamsAnswer())
     def teams(args: Plain) -> Plain:
-        """Teams of an organisation and all below it."""
+        """List the teams of an organisation and its sub-organisations."""
         return views.teams(context.store, **args)
 
     def load(team_id: str) -> Plain:
@@ -40,7 +40,10 @@ def _teams(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, TeamAnswer())
     def team(team_id: str) -> Tagged:
-        """One team. Its members: GET /volunteers?team_id=…"""
+        """Get a team.
+
+        To list its members, use GET /volunteers?team_id=…
+        """
         team = load(team_id)
         return views.shown(team), etag(team)
 
@@ -49,9 +52,9 @@ def _teams(routes: Blueprint, context: Context) -> None:
     @routes.arguments(NewTeamInput())
     @routes.response(201, TeamAnswer())
     def found(fields: Plain) -> Plain:
-        """Found a team in an organisation of my scope; leaders become members."""
-        asked = NewTeam(**fields)
-        return views.shown(found_team(asked, actor=current(), context=context))
+        """Create a team. Its leaders become members."""
+        new_team = NewTeam(**fields)
+        return views.shown(found_team(new_team, actor=current(), context=context))
 
     @routes.patch("/<string:team_id>")
     @allow("coordinator")
@@ -69,12 +72,12 @@ def _members(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.response(204)
     def join(team_id: str, volunteer_id: str) -> None:
-        """Take somebody into a team of my scope, or one I lead."""
+        """Add a volunteer to a team that you manage or lead."""
         join_team(team_id, volunteer_id, actor=current(), context=context)
 
     @routes.delete("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(204)
     def leave(team_id: str, volunteer_id: str) -> None:
-        """Let somebody go, or leave myself."""
+        """Remove a member, or leave the team yourself."""
         leave_team(team_id, volunteer_id, actor=current(), context=context)
