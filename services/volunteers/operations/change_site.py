@@ -1,4 +1,4 @@
-"""Say whose site this is: its name, logo, colour and words."""
+"""Update the site's name, logo, colour and texts."""
 
 import base64
 import hashlib
@@ -18,9 +18,10 @@ def change_site(
     logo: bytes = b"",
     without_logo: bool = False,
 ) -> None:
-    """``logo`` is a file as it came; empty: the logo stays, unless it is to go.
+    """Save the site settings idempotently.
 
-    Raises OutOfScope, PhotoTooLarge, NotAPhoto. Repeatable: the same again changes nothing.
+    ``logo`` is the uploaded file. If it is empty, the current logo is kept unless ``without_logo``
+    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto.
     """
     actor.must_reach("administrator", context.store.organisations.root()["path"])
     changes = dict(fields)

@@ -1,6 +1,6 @@
-"""Forget what was told of people and holds no more (GB/T 35273: no longer than the purpose needs).
+"""Remove superseded volunteer data from the event history (GB/T 35273 retention limits).
 
-Their last state stays, however old: a new service learns everybody from it.
+Each volunteer's latest state is always kept, so that new services can build their replicas.
 """
 
 from datetime import timedelta
@@ -9,16 +9,16 @@ from services.volunteers.context import Context
 from services.volunteers.store.past_states import PastStates
 
 LOTS_AT_ONCE = 20
-_ROUNDS = 50  # a job gives its lease back; what is left is the next turn's
+_ROUNDS = 50  # then the job releases its lease and the next run continues
 
 
 def forget_past_states(*, context: Context) -> int:
-    """Fold what was told longer ago than the setting says; returns how many messages went."""
+    """Compact events older than the retention period; return the number of messages removed."""
     states = PastStates(context.store.database)
-    before, forgotten = context.clock() - timedelta(days=context.settings.past_states_days), 0
+    cutoff, total = context.clock() - timedelta(days=context.settings.past_states_days), 0
     for _ in range(_ROUNDS):
-        folded = states.fold(before, LOTS_AT_ONCE)
-        forgotten += folded
-        if folded < LOTS_AT_ONCE:
+        compacted = states.fold(cutoff, LOTS_AT_ONCE)
+        total += compacted
+        if compacted < LOTS_AT_ONCE:
             break
-    return forgotten
+    return total

@@ -1,4 +1,4 @@
-"""Ask for the password again before what it protects is changed."""
+"""Re-authenticate the caller before a sensitive account change."""
 
 from datetime import timedelta
 
@@ -11,7 +11,7 @@ _JUST_NOW = timedelta(minutes=10)
 
 
 class PasswordNeeded(Invalid):
-    """Raised when phone, e-mail or second factor would change without the password."""
+    """Raised when a change to phone, email or two-step verification lacks the password."""
 
     zh = "为了保护您的账号，请输入当前密码以确认此项更改。"
     en = "To protect your account, enter your current password to confirm this change."
@@ -20,13 +20,13 @@ class PasswordNeeded(Invalid):
 def confirm_password(
     password: str | None, *, actor: Identity, context: Context, always: bool = False
 ) -> None:
-    """Check the caller's password; unless ``always``, a sign-in minutes ago counts instead.
+    """Verify the caller's password. A recent sign-in is enough unless ``always`` is set.
 
     Raises PasswordNeeded, PasswordDiffers, TooManyTries.
     """
     at = context.clock()
-    began = context.store.sessions.began(actor.session_id)
-    if not always and began and at - began <= _JUST_NOW:
+    signed_in_at = context.store.sessions.began(actor.session_id)
+    if not always and signed_in_at and at - signed_in_at <= _JUST_NOW:
         return
     if not password:
         raise PasswordNeeded(field="password")

@@ -1,4 +1,4 @@
-"""Set a forgotten password with a code that comes by SMS or e-mail, where these are set up."""
+"""Reset a forgotten password with a code sent by SMS or email."""
 
 import secrets
 from collections.abc import Sequence
@@ -29,109 +29,120 @@ from shared.storage.repeats import is_repeat
 
 
 class NoCodesHere(Conflict):
-    """Raised where neither SMS nor e-mail is set up."""
+    """Raised when neither SMS nor email is configured."""
 
-    zh = "这里还不能用短信或邮件发送验证码，请带上证件到所在的村（社区）妇联办理。"
+    zh = "本站尚未开通短信或邮件验证码，请携带证件到所在的村（社区）妇联办理。"
     en = (
-        "No codes are sent here by SMS or e-mail. Show your document at the women's federation "
-        "of your community."
+        "This site cannot send codes by SMS or email. Take your ID document to your "
+        "local women's federation to reset your password."
     )
 
 
 class OwnCodeWrong(Invalid):
-    """Raised when the code is none of hers, is over, used, or was tried too often."""
+    """Raised when a reset code is incorrect, expired, used or out of attempts."""
 
-    zh = "验证码不对或已失效。请核对后再输，或重新获取。"
-    en = "The code is wrong or over. Look again, or ask for a new one."
+    zh = "验证码不正确或已失效，请核对后重新输入，或重新获取。"
+    en = "That code is incorrect or has expired. Check it or request a new one."
 
 
 def codes_by(context: Context) -> set[str]:
-    """How a code can be sent: "sms", "email". What the environment says goes first."""
-    known = {**context.store.sending.codes(), **context.settings.codes_by}
-    return {way for way, can in known.items() if can}
+    """Return the usable channels ("sms", "email"). Environment variables take precedence."""
+    configured = {**context.store.sending.codes(), **context.settings.codes_by}
+    return {channel for channel, enabled in configured.items() if enabled}
 
 
-def ask_for_code(typed: object, *, address: str, context: Context) -> None:
-    """Send a code to whoever has this phone or volunteer number. Nobody learns whether there is
-    such a person: what is counted, and how long it takes, is the same.
+def ask_for_code(raw_login: object, *, address: str, context: Context) -> None:
+    """Send a reset code to the accounts with this phone or volunteer number.
 
-    Raises NoCodesHere, PhoneUnreadable, TooManyTries.
+    Rate limiting and timing are the same for unknown accounts, to prevent enumeration. Raises
+    NoCodesHere, PhoneUnreadable, TooManyTries.
     """
-    ways = codes_by(context)
-    if not ways:
+    channels = codes_by(context)
+    if not channels:
         raise NoCodesHere()
-    at, who = context.clock(), _who(typed, context.settings)
-    throttles, longest = context.store.throttles, LONGEST_SECONDS_OF_CODES
-    holders = _holders(who, context.store)
-    if any(is_repeat(one) for one in holders):
+    at, login = context.clock(), _who(raw_login, context.settings)
+    throttles, max_delay = context.store.throttles, LONGEST_SECONDS_OF_CODES
+    accounts = _holders(login, context.store)
+    if any(is_repeat(account) for account in accounts):
         return
     throttles.count("ask for a code", address, at=at, free=FREE_CODES_OF_ADDRESS)
-    throttles.count("ask for a code to", who, at=at, free=FREE_CODES, longest=longest)
-    by_phone = [one for one in holders if "sms" in ways and takes_sms(one["phone"])]
-    by_mail = [[one] for one in holders if "email" in ways and one["email"]]
-    if by_phone:  # who shares a phone shares the code
+    throttles.count("ask for a code to", login, at=at, free=FREE_CODES, longest=max_delay)
+    by_phone = [
+        account for account in accounts if "sms" in channels and takes_sms(account["phone"])
+    ]
+    by_mail = [[account] for account in accounts if "email" in channels and account["email"]]
+    if by_phone:  # accounts that share a phone share one code
         by_mail = []
     for people in by_mail or [by_phone]:
         _send(people, "sms" if by_phone else "email", context.store, at)
 
 
 def recover_password(
-    typed: object, code: str, new: str, *, address: str, context: Context) -> str:  # fmt: skip
-    """Set the password by the code, end all sessions and tell her; returns her volunteer number.
-    Where somebody else gave the phone or the e-mail, or set up the mail server or SMS on a page,
-    sessions are provisional: the code may have reached that person.
+    raw_login: object, code: str, new: str, *, address: str, context: Context) -> str:  # fmt: skip
+    """Reset the password, end all sessions, notify the owner and return their volunteer number.
 
-    Raises OwnCodeWrong, SeveralAccounts, PhoneUnreadable, TooManyTries.
+    The account becomes provisional if someone else entered the phone or email, or configured the
+    channel in the browser, because that person could have received the code. Raises OwnCodeWrong,
+    SeveralAccounts, PhoneUnreadable, TooManyTries.
     """
-    at, who = context.clock(), _who(typed, context.settings)
-    context.store.throttles.count("own code", who, address, at=at)
-    holders = {one["_id"]: one for one in _holders(who, context.store)}
-    for one in holders.values():
-        if is_set(one, new, context.store):
-            return str(one["number"])
-    found = context.store.own_codes.take_tries(list(holders), at)
-    if not found:
+    at, login = context.clock(), _who(raw_login, context.settings)
+    context.store.throttles.count("own code", login, address, at=at)
+    accounts = {account["_id"]: account for account in _holders(login, context.store)}
+    for account in accounts.values():
+        if is_set(account, new, context.store):
+            return str(account["number"])
+    stored_codes = context.store.own_codes.take_tries(list(accounts), at)
+    if not stored_codes:
         context.store.passwords.fits(code, None)
-    fitting = [row for row in found if context.store.passwords.fits(code, row["hash"])]
-    if not fitting:
+    matches = [row for row in stored_codes if context.store.passwords.fits(code, row["hash"])]
+    if not matches:
         raise OwnCodeWrong(field="code")
-    whose = [one for row in fitting for one in row["volunteer_ids"] if one in holders]
-    if len(whose) > 1:
+    owner_ids = [
+        volunteer_id
+        for row in matches
+        for volunteer_id in row["volunteer_ids"]
+        if volunteer_id in accounts
+    ]
+    if len(owner_ids) > 1:
         raise SeveralAccounts(field="phone")
-    person = holders[whose[0]]
-    way = fitting[0]["by"]
-    other = context.store.accesses.givers(person)[way] or _who_set_up(way, context)
-    more = {"provisional_by": other} if other not in (None, person["_id"]) else {}
-    replace_password(person["_id"], new, context, **more)
-    context.store.throttles.succeeded("own code", who, address)
+    person = accounts[owner_ids[0]]
+    channel = matches[0]["by"]
+    intermediary_id = context.store.accesses.givers(person)[channel] or _who_set_up(
+        channel, context
+    )
+    extra = (
+        {"provisional_by": intermediary_id} if intermediary_id not in (None, person["_id"]) else {}
+    )
+    replace_password(person["_id"], new, context, **extra)
+    context.store.throttles.succeeded("own code", login, address)
     return str(person["number"])
 
 
-def _who_set_up(way: str, context: Context) -> str | None:
-    """None where the environment says it."""
-    told = None if way in context.settings.codes_by else context.store.sending.get(way)
-    return told["by"] if told else None
+def _who_set_up(channel: str, context: Context) -> str | None:
+    """Return the ID of the user who configured the channel, or None if the environment did."""
+    config = None if channel in context.settings.codes_by else context.store.sending.get(channel)
+    return config["by"] if config else None
 
 
-def _who(typed: object, own: VolunteerSettings) -> str:
-    """A volunteer number, or a phone in its one spelling."""
-    plain = "".join(str(typed).split())
-    return plain if is_number(plain) else read_phone(typed, own.phone_region)
+def _who(raw_login: object, settings: VolunteerSettings) -> str:
+    """Return the input as a volunteer number or a normalised phone number."""
+    compact = "".join(str(raw_login).split())
+    return compact if is_number(compact) else read_phone(raw_login, settings.phone_region)
 
 
-def _holders(who: str, store: Store) -> list[Document]:
-    return store.people.of_number(who) if is_number(who) else store.people.of_phone(who)
+def _holders(login: str, store: Store) -> list[Document]:
+    return store.people.of_number(login) if is_number(login) else store.people.of_phone(login)
 
 
 def _send(people: Sequence[Document], by: str, store: Store, at: datetime) -> None:
-    """One code for all of them; for nobody it takes as long."""
+    """Issue one code for all the accounts. It is hashed even for none, to equalise timing."""
     code = f"{secrets.randbelow(10**6):06}"
     hashed = store.passwords.hash(code)
     if not people:
         return
-    ids, until = [one["_id"] for one in people], at + timedelta(minutes=OWN_CODE_MINUTES)
-    told = {"volunteer_id": ids[0], "by": by, "code": code, "until": instant(until)}
-    event = fact(PasswordCodeRequested, ids[0], told, at=at)
+    ids, until = [account["_id"] for account in people], at + timedelta(minutes=OWN_CODE_MINUTES)
+    payload = {"volunteer_id": ids[0], "by": by, "code": code, "until": instant(until)}
+    event = fact(PasswordCodeRequested, ids[0], payload, at=at)
 
     def work(session: ClientSession) -> None:
         store.own_codes.put(ids, by, hashed, OWN_CODE_TRIES, until, session)

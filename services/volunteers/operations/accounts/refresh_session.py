@@ -1,4 +1,4 @@
-"""Exchange a refresh token for the next one."""
+"""Rotate refresh tokens and detect their reuse."""
 
 from datetime import datetime, timedelta
 
@@ -17,18 +17,17 @@ _GRACE = timedelta(seconds=10)
 
 
 class SessionOver(NotSignedIn):
-    """Raised when a refresh token is spent, unknown or over."""
+    """Raised when a refresh token is used, unknown or expired."""
 
     zh = "登录已过期，请重新登录。"
-    en = "The session is over. Please sign in again."
+    en = "Your session has expired. Sign in again."
 
 
 def refresh_session(token: str, *, context: Context) -> Signed:
-    """New tokens with the roles held now. Raises SessionOver.
+    """Issue new tokens with the user's current roles. Raises SessionOver.
 
-    A spent token that comes again was stolen, or its thief was first: the session ends for both,
-    and she is told. Two tabs that refresh within ten seconds are no theft, nor is a command that
-    asks again because its answer was lost.
+    Reuse of a rotated token indicates theft: the session ends and the owner is notified. Reuse
+    within ten seconds (two tabs) or by an idempotent retry does not count as theft.
     """
     at = context.clock()
     rotated = context.store.sessions.rotate(token, at)
@@ -37,24 +36,28 @@ def refresh_session(token: str, *, context: Context) -> Signed:
         if session and at < session["expires_at"] and at - session["rotated_at"] > _GRACE:
             _end_stolen(session, context.store, at)
         raise SessionOver()
-    session, following = rotated
+    session, next_token = rotated
     person = context.store.people.get(session["volunteer_id"])
     if _left_lying(session, person, context.settings, at):
-        context.store.transaction(lambda writing: context.store.sessions.end(session, at, writing))
+        context.store.transaction(
+            lambda db_session: context.store.sessions.end(session, at, db_session)
+        )
         raise SessionOver()
-    return signed(person, following, context.settings, at)
+    return signed(person, next_token, context.settings, at)
 
 
-def _left_lying(session: Document, person: Document, own: VolunteerSettings, at: datetime) -> bool:
-    """Whether somebody with power over others' data has not used this session for long."""
-    office = any(one["role"] in ("coordinator", "administrator") for one in person["grants"])
-    idle = timedelta(hours=own.office_idle_hours)
-    return bool(office and idle and at - session["rotated_at"] > idle)
+def _left_lying(
+    session: Document, person: Document, settings: VolunteerSettings, at: datetime
+) -> bool:
+    """Return whether a coordinator's or administrator's session has passed the idle timeout."""
+    is_staff = any(grant["role"] in ("coordinator", "administrator") for grant in person["grants"])
+    idle = timedelta(hours=settings.office_idle_hours)
+    return bool(is_staff and idle and at - session["rotated_at"] > idle)
 
 
 def _end_stolen(session: Document, store: Store, at: datetime) -> None:
-    whose = session["volunteer_id"]
-    logger().warning("refresh token used twice", volunteer_id=whose)
-    told = fact(RenewalReused, whose, {"volunteer_id": whose}, at=at)
-    again(lambda: store.people.change_silently(store.people.get(whose), {}, events=[told]))
-    store.transaction(lambda writing: store.sessions.end(session, at, writing))
+    volunteer_id = session["volunteer_id"]
+    logger().warning("refresh token used twice", volunteer_id=volunteer_id)
+    event = fact(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)
+    again(lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event]))
+    store.transaction(lambda db_session: store.sessions.end(session, at, db_session))

@@ -1,7 +1,7 @@
-"""Give oneself a password: with the old one, or with a code from a coordinator.
+"""Set a password using the current password or a sign-in code from a coordinator.
 
-Where no code reaches her by SMS or e-mail (``recover_password``), who forgot her password, or was
-entered by somebody, shows her document to a coordinator and gets a code that works once.
+Volunteers who have no password or cannot receive a reset code by SMS or email show their ID
+document to a coordinator, who issues a single-use sign-in code.
 """
 
 import secrets
@@ -26,29 +26,32 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import Fact, fact
 from shared.storage.repeats import is_repeat
 
-_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # none that is taken for another
+_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
 _CODE_LENGTH = 10
 
 
 class PasswordDiffers(Invalid):
-    """Raised when the old password is not the one."""
+    """Raised when the current password is incorrect."""
 
-    zh = "原密码不对。"
-    en = "The old password is wrong."
+    zh = "当前密码不正确。"
+    en = "Your current password is incorrect."
 
 
 class CodeWrong(Invalid):
-    """Raised when number and code do not belong together, or the code is over or used."""
+    """Raised when a sign-in code does not match the volunteer number, has expired or was used."""
 
-    zh = "志愿者编号或登录码不对，或登录码已过期，请向管理员重新索取。"
-    en = "Number or code are wrong, or the code is over. Ask your coordinator for a new one."
+    zh = "志愿者编号或登录码不正确，或登录码已过期，请向管理员重新获取。"
+    en = (
+        "The volunteer number or code is incorrect, or the code has expired. Ask your "
+        "coordinator for a new code."
+    )
 
 
 def change_password(old: str, new: str, *, actor: Identity, context: Context) -> None:
     """Replace the password and end all sessions. Raises PasswordDiffers, TooManyTries.
 
-    A change counts as a try even when it is right: who gave a stranger's phone as her own could
-    else learn the stranger's password by changing hers until a sign-in finds several accounts.
+    Successful changes are rate-limited too. Otherwise an attacker could register a victim's phone
+    number and change passwords until sign-in reports several matching accounts.
     """
     context.store.throttles.count("password", actor.volunteer_id, at=context.clock())
     person = context.store.people.get(actor.volunteer_id)
@@ -62,15 +65,15 @@ def change_password(old: str, new: str, *, actor: Identity, context: Context) ->
 def issue_sign_in_code(
     volunteer_id: str, *, actor: Identity, context: Context
 ) -> tuple[str, datetime]:
-    """The code and when it ends. The volunteer is told, and sees among the accesses by whom: with
-    it one could act in her name.
+    """Issue a sign-in code and return it with its expiry time.
 
-    Raises OutOfScope, RanksAbove, StandingUnfit.
+    The code gives access to the account, so the volunteer is notified and the issuer appears in
+    their access log. Raises OutOfScope, RanksAbove, StandingUnfit.
     """
     code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
     hashed = context.store.passwords.hash(code)
     at = context.clock()
-    until = at + timedelta(days=context.settings.sign_in_code_days)
+    expires_at = at + timedelta(days=context.settings.sign_in_code_days)
 
     def work() -> Document:
         person = context.store.people.get(volunteer_id)
@@ -79,54 +82,66 @@ def issue_sign_in_code(
         roles.check_rank(issuer, person)
         if person["status"] == "left":
             raise StandingUnfit()
-        office = context.store.organisations.get(issuer["organisation_id"])["name"]
-        told = {"issued_by": issuer["_id"], "organisation": office, "volunteer_id": volunteer_id}
-        event = fact(SignInCodeIssued, volunteer_id, told, at=at)
-        kept = {"hash": hashed, "expires_at": until, "by": issuer["_id"]}
-        return context.store.people.change_silently(person, {"sign_in_code": kept}, events=[event])
+        organisation_name = context.store.organisations.get(issuer["organisation_id"])["name"]
+        payload = {
+            "issued_by": issuer["_id"],
+            "organisation": organisation_name,
+            "volunteer_id": volunteer_id,
+        }
+        event = fact(SignInCodeIssued, volunteer_id, payload, at=at)
+        stored_code = {"hash": hashed, "expires_at": expires_at, "by": issuer["_id"]}
+        return context.store.people.change_silently(
+            person, {"sign_in_code": stored_code}, events=[event]
+        )
 
     again(work)
     context.store.accesses.note(actor.volunteer_id, [volunteer_id], "sign_in_code", at)
-    return code, until
+    return code, expires_at
 
 
 def use_sign_in_code(number: str, code: str, new: str, *, address: str, context: Context) -> None:
-    """Set the password by number and code; the code is spent, and its use noted among the
-    accesses. Until somebody else than its issuer vouches, sessions are provisional.
+    """Set the password with a sign-in code, consume the code and log its use.
 
-    Raises CodeWrong, TooManyTries."""
+    The account is provisional until someone other than the issuer confirms the owner's identity.
+    Raises CodeWrong, TooManyTries.
+    """
     at = context.clock()
     context.store.throttles.count("code", number, address, at=at)
-    found = context.store.people.of_number(number)
-    if found and is_set(found[0], new, context.store):
+    accounts = context.store.people.of_number(number)
+    if accounts and is_set(accounts[0], new, context.store):
         return
-    kept = found[0]["sign_in_code"] if found else None
-    if not context.store.passwords.fits(code.strip().upper(), kept["hash"] if kept else None):
+    stored_code = accounts[0]["sign_in_code"] if accounts else None
+    if not context.store.passwords.fits(
+        code.strip().upper(), stored_code["hash"] if stored_code else None
+    ):
         raise CodeWrong(field="code")
-    if not kept or kept["expires_at"] <= at:
+    if not stored_code or stored_code["expires_at"] <= at:
         raise CodeWrong(field="code")
     context.store.throttles.succeeded("code", number, address)
-    replace_password(found[0]["_id"], new, context, provisional_by=kept["by"])
-    # Who issued it could have used it herself: the owner of the account sees that it was used.
-    context.store.accesses.note(kept["by"], [found[0]["_id"]], "sign_in_code_used", at)
+    replace_password(accounts[0]["_id"], new, context, provisional_by=stored_code["by"])
+    # Log the use under the issuer, who could also have used the code.
+    context.store.accesses.note(stored_code["by"], [accounts[0]["_id"]], "sign_in_code_used", at)
 
 
 def sign_in_changed(person: Document, what: str, at: datetime) -> Fact:
-    """Tells her, where she was reached until now, that her "phone", "email" or "password" is
-    another."""
-    told = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
-    return fact(SignInChanged, person["_id"], told, at=at)
+    """Build the event that alerts the owner, at their previous email, to a credential change."""
+    payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
+    return fact(SignInChanged, person["_id"], payload, at=at)
 
 
 def is_set(person: Document, new: str, store: Store) -> bool:
-    """Whether this very command has set this very password: no other body is taken for it, though
-    its key may be the same (bodies with secrets have no fingerprint)."""
+    """Return whether this is a retry of a command that already set this password.
+
+    Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
+    """
     return is_repeat(person) and store.passwords.fits(new, person["password_hash"])
 
 
-def replace_password(volunteer_id: str, new: str, context: Context, **more: str) -> None:
-    """Check, hash and save; whoever held a session by the old password loses it. One's own change
-    leaves ``provisional_by`` as it is: who took an account over could make it as well."""
+def replace_password(volunteer_id: str, new: str, context: Context, **extra: str) -> None:
+    """Validate, hash and save a new password, and end all sessions.
+
+    An ordinary change keeps ``provisional_by``, because an account hijacker could make one too.
+    """
     person = context.store.people.get(volunteer_id)
     numbers, born = [person["number"]], date.fromisoformat(person["birth_date"])
     if person["identity"]["kind"] != UNVERIFIED:
@@ -137,11 +152,11 @@ def replace_password(volunteer_id: str, new: str, context: Context, **more: str)
     hashed = context.store.passwords.hash(new)
 
     def work(session: ClientSession) -> None:
-        now = context.store.people.get(volunteer_id, session)
-        changes = {"password_hash": hashed, "sign_in_code": None, **more}
+        latest = context.store.people.get(volunteer_id, session)
+        changes = {"password_hash": hashed, "sign_in_code": None, **extra}
         at = context.clock()
-        events = [sign_in_changed(now, "password", at)]
-        context.store.people.change_silently(now, changes, session, events)
+        events = [sign_in_changed(latest, "password", at)]
+        context.store.people.change_silently(latest, changes, session, events)
         context.store.own_codes.end(volunteer_id, session)
         context.store.sessions.end_all(volunteer_id, at, session)
 

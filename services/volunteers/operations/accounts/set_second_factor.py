@@ -1,4 +1,4 @@
-"""One-time codes beside the password: set up by oneself; a second person helps who lost hers."""
+"""Set up, verify, turn off and reset two-step verification (TOTP)."""
 
 from datetime import datetime
 
@@ -21,31 +21,33 @@ from shared.storage.repeats import is_repeat
 
 
 class OneTimeCodeNeeded(Invalid):
-    """Raised when the password is right and a one-time code is asked for beside it."""
+    """Raised when the password is correct but a one-time code is also required."""
 
-    zh = "请输入手机验证器上的六位数字（并再输一次密码）。"
-    en = "Type the six digits that your authenticator shows, and the password once more."
+    zh = "请输入验证器应用中的六位验证码，并再次输入密码。"
+    en = "Enter the 6-digit code from your authenticator app, and your password again."
 
 
 class OneTimeCodeWrong(Invalid):
-    """Raised when a one-time code is none of now, or was used already."""
+    """Raised when a one-time code is incorrect, expired or already used."""
 
-    zh = "验证码不对或已用过，请等下一个六位数字。"
-    en = "This code is wrong or was used already. Wait for the next six digits."
+    zh = "验证码不正确或已使用，请等待下一个验证码。"
+    en = "That code is incorrect or has already been used. Wait for the next code."
 
 
 class NotForHerself(Forbidden):
-    """Raised when somebody would take her own second factor away as if she were a second person."""
+    """Raised when a coordinator tries to use the staff reset on their own account."""
 
     zh = "请另一位管理员为您办理，或在“我的资料”中凭密码关闭。"
-    en = "Ask another coordinator, or turn it off with your password at “My record”."
+    en = "Ask another coordinator, or turn it off with your password in “My profile”."
 
 
 def check_one_time_code(
     person: Document, code: str | None, address: str, *, store: Store, at: datetime
 ) -> None:
-    """Raises OneTimeCodeNeeded, OneTimeCodeWrong, TooManyTries: who comes so far knows the
-    password, so codes are counted by themselves."""
+    """Verify a one-time code, with its own rate limit since the password was already correct.
+
+    Raises OneTimeCodeNeeded, OneTimeCodeWrong, TooManyTries.
+    """
     if not code:
         raise OneTimeCodeNeeded(field="one_time_code")
     throttles, account = store.throttles, ("second factor", person["_id"])
@@ -61,15 +63,14 @@ def check_one_time_code(
 def offer_second_factor(
     password: str | None, *, actor: Identity, context: Context
 ) -> tuple[str, str]:
-    """A new secret and its address for a QR. Raises what confirm_password raises."""
+    """Generate a secret and its otpauth URI. Raises the errors of confirm_password."""
     confirm_password(password, actor=actor, context=context)
     secret = context.store.second_factors.offer(context.store.people.get(actor.volunteer_id))
     return secret, address_of(secret, actor.number)
 
 
 def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
-    """Ask for one-time codes from now on, once one of them was shown. Raises OneTimeCodeWrong,
-    TooManyTries."""
+    """Turn on two-step verification if the code is valid. Raises OneTimeCodeWrong, TooManyTries."""
     at, person = context.clock(), context.store.people.get(actor.volunteer_id)
     if is_repeat(person):
         return
@@ -85,13 +86,13 @@ def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
 
 
 def turn_off_second_factor(password: str | None, *, actor: Identity, context: Context) -> None:
-    """Ask for the password alone again. Raises what confirm_password raises."""
+    """Turn off the caller's two-step verification. Raises the errors of confirm_password."""
     confirm_password(password, actor=actor, context=context)
     _remove(actor.volunteer_id, actor, context)
 
 
 def recover_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """For who lost her phone, by a second person who has seen her; she is told, and it is noted.
+    """Reset two-step verification for a volunteer who lost their device; notify and log it.
 
     Raises NotForHerself, OutOfScope, RanksAbove.
     """

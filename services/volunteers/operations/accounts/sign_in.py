@@ -25,37 +25,37 @@ from shared.tokens import NotSignedIn, sign
 
 
 class SignInFailed(NotSignedIn):
-    """Raised when nobody has this phone and password; which of the two is wrong stays open."""
+    """Raised for invalid credentials, without revealing which part was wrong."""
 
-    zh = "手机号或密码不对。"
-    en = "The phone number or the password is wrong."
+    zh = "手机号或密码不正确。"
+    en = "The phone number or password is incorrect."
 
 
 class SeveralAccounts(Conflict):
-    """Raised when a family shares phone and password."""
+    """Raised when several accounts share the phone number and password."""
 
     zh = "有多人使用这个手机号和密码，请改用志愿者编号登录。"
-    en = "Several volunteers use this phone and password. Sign in with the volunteer number."
+    en = "More than one account uses these details. Sign in with your volunteer number."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignIn:
-    """Who asks, and the address she asks from."""
+    """The credentials and client IP address of a sign-in request."""
 
     phone: object
     """A phone number, or a volunteer number."""
     password: str = field(repr=False)
     address: str
     device: str = ""
-    """What her browser or program says it is."""
+    """The client's User-Agent header."""
     one_time_code: str | None = field(default=None, repr=False)
     known: bool = False
-    """Signed in already, and only her password is new: no one-time code is asked for."""
+    """Whether to skip the one-time code, for a signed-in user who just changed their password."""
 
 
 @dataclass(frozen=True, slots=True)
 class Signed:
-    """What a person who is signed in holds."""
+    """The access and refresh tokens of a session."""
 
     volunteer_id: str
     access_token: str = field(repr=False)
@@ -63,120 +63,132 @@ class Signed:
     refresh_token: str = field(repr=False)
 
 
-def sign_in(asked: SignIn, *, context: Context) -> Signed:
-    """A new session. Raises SignInFailed, SeveralAccounts, TooManyTries, PhoneUnreadable."""
+def sign_in(credentials: SignIn, *, context: Context) -> Signed:
+    """Start a session. Raises SignInFailed, SeveralAccounts, TooManyTries, PhoneUnreadable."""
     at = context.clock()
-    typed = str(asked.phone)
-    who = typed if is_number(typed) else read_phone(asked.phone, context.settings.phone_region)
-    holders = _holders(who, context.store)
-    trace = _Trace(context.store, [one["_id"] for one in holders], asked, at)
+    raw_login = str(credentials.phone)
+    login = (
+        raw_login
+        if is_number(raw_login)
+        else read_phone(credentials.phone, context.settings.phone_region)
+    )
+    accounts = _holders(login, context.store)
+    attempt = _Trace(context.store, [account["_id"] for account in accounts], credentials, at)
     try:
-        known = _count(who, trace)
+        known_ip = _count(login, attempt)
     except TooManyTries:
-        trace.log("refused")
+        attempt.log("refused")
         raise
-    fitting = _fitting(holders, asked.password, context.store)
-    if not fitting:
-        context.store.throttles.failed("address", asked.address, at=at, free=FREE_TRIES_OF_ADDRESS)
-        trace.leave("failed")
+    matches = _fitting(accounts, credentials.password, context.store)
+    if not matches:
+        context.store.throttles.failed(
+            "address", credentials.address, at=at, free=FREE_TRIES_OF_ADDRESS
+        )
+        attempt.leave("failed")
         raise SignInFailed()
-    if not known:
-        context.store.throttles.take_back("account", who, at=at)
-    if len(holders) > 1:  # her own password must not give her new tries at another's
-        context.store.throttles.take_back("sign in", who, asked.address, at=at)
+    if not known_ip:
+        context.store.throttles.take_back("account", login, at=at)
+    if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
+        context.store.throttles.take_back("sign in", login, credentials.address, at=at)
     else:
-        context.store.throttles.succeeded("sign in", who, asked.address)
-    if len(fitting) > 1:
+        context.store.throttles.succeeded("sign in", login, credentials.address)
+    if len(matches) > 1:
         raise SeveralAccounts(field="phone")
-    person = fitting[0]
-    trace = replace(trace, whose=[person["_id"]])
-    if person.get("second_factor") and not asked.known:
-        _ask_for_code(person, trace)
-    _renew_hash(person, asked.password, context.store)
-    trace.leave("signed in")
-    token = context.store.sessions.begin(person["_id"], asked.device, at)
+    person = matches[0]
+    attempt = replace(attempt, volunteer_ids=[person["_id"]])
+    if person.get("second_factor") and not credentials.known:
+        _ask_for_code(person, attempt)
+    _renew_hash(person, credentials.password, context.store)
+    attempt.leave("signed in")
+    token = context.store.sessions.begin(person["_id"], credentials.device, at)
     if _credentials_version(context.store.people.get(person["_id"])) != _credentials_version(
         person
     ):
-        sign_out(token, context=context)  # they changed while they were being checked
+        sign_out(token, context=context)  # the credentials changed during the check
         raise SignInFailed()
     return signed(person, token, context.settings, at)
 
 
 @dataclass(frozen=True, slots=True)
 class _Trace:
-    """What stays of a try: a line in the log, and what she is shown."""
+    """A sign-in attempt, recorded in the application log and the user's sign-in history."""
 
     store: Store
-    whose: list[str]
-    asked: SignIn
+    volunteer_ids: list[str]
+    credentials: SignIn
     at: datetime
 
     @property
     def place(self) -> str:
-        return self.store.vault.place(self.asked.address)
+        return self.store.vault.place(self.credentials.address)
 
     def log(self, outcome: str) -> None:
-        logger().info("sign-in", outcome=outcome, volunteer_ids=self.whose, place=self.place)
+        logger().info(
+            "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.place
+        )
 
     def leave(self, outcome: str) -> None:
         self.log(outcome)
-        went_well = outcome == "signed in"
-        device = self.asked.device
-        self.store.sign_ins.note(self.whose, self.place, device, self.at, went_well=went_well)
+        succeeded = outcome == "signed in"
+        device = self.credentials.device
+        self.store.sign_ins.note(
+            self.volunteer_ids, self.place, device, self.at, went_well=succeeded
+        )
 
 
 def _credentials_version(person: Document) -> tuple[datetime | None, datetime | None]:
     return person.get("not_before"), (person.get("second_factor") or {}).get("since")
 
 
-def _ask_for_code(person: Document, trace: _Trace) -> None:
-    """Raises what check_one_time_code raises."""
-    code, address = trace.asked.one_time_code, trace.asked.address
+def _ask_for_code(person: Document, attempt: _Trace) -> None:
+    """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
+    code, address = attempt.credentials.one_time_code, attempt.credentials.address
     try:
-        check_one_time_code(person, code, address, store=trace.store, at=trace.at)
+        check_one_time_code(person, code, address, store=attempt.store, at=attempt.at)
     except Invalid:
         if code:
-            trace.leave("failed")
+            attempt.leave("failed")
         else:
-            trace.log("code asked for")
+            attempt.log("code asked for")
         raise
 
 
-def _count(who: str, trace: _Trace) -> bool:
-    """Count a try. Returns whether she signed in from this place before. Raises TooManyTries.
+def _count(login: str, attempt: _Trace) -> bool:
+    """Apply the rate limits and return whether the account has used this IP address before.
 
-    For this phone from this address, so that a guesser elsewhere does not lock the owner out; for
-    the address, widely, against guessing many phones; for the account, where she never was.
+    There are three limits: per login and IP address, so attackers cannot lock the owner out; per IP
+    address, against password spraying; and per account, for unfamiliar addresses. Raises
+    TooManyTries.
     """
-    throttles, address, at = trace.store.throttles, trace.asked.address, trace.at
+    throttles, address, at = attempt.store.throttles, attempt.credentials.address, attempt.at
     throttles.check("address", address, at=at)
-    throttles.count("sign in", who, address, at=at)
-    if trace.store.sign_ins.was_there(trace.whose, trace.place):
+    throttles.count("sign in", login, address, at=at)
+    if attempt.store.sign_ins.was_there(attempt.volunteer_ids, attempt.place):
         return True
-    free, longest = FREE_TRIES_OF_ACCOUNT, LONGEST_SECONDS_OF_ACCOUNT
-    throttles.count("account", who, at=at, free=free, longest=longest)
+    free, max_delay = FREE_TRIES_OF_ACCOUNT, LONGEST_SECONDS_OF_ACCOUNT
+    throttles.count("account", login, at=at, free=free, longest=max_delay)
     return False
 
 
-def signed(person: Document, refresh_token: str, own: VolunteerSettings, at: datetime) -> Signed:
-    """The answer to a sign-in or refresh, with the roles held now."""
-    minutes = own.access_token_minutes
+def signed(
+    person: Document, refresh_token: str, settings: VolunteerSettings, at: datetime
+) -> Signed:
+    """Sign an access token with the user's current roles and pair it with the refresh token."""
+    minutes = settings.access_token_minutes
     session_id = refresh_token.partition(".")[0]
-    who = replace(identity_of(person), session_id=session_id)
-    token = sign(who, own.token_private_key, at=at, minutes=minutes)
+    identity = replace(identity_of(person), session_id=session_id)
+    token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
     return Signed(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 
 
 def identity_of(person: Document) -> Identity:
-    """Who this is, for the token. Somebody suspended keeps her records but no role; so does who
-    has a password by a code that nobody but its issuer stands for (``vouch_for_password``)."""
+    """Build the token's identity. Suspended and provisional accounts get no roles."""
     provisional = person.get("provisional_by") is not None
     grants = person["grants"] if person["status"] == "active" and not provisional else []
     return Identity(
         person["_id"],
         person["number"],
-        tuple(Grant(one["role"], one["organisation_path"]) for one in grants),
+        tuple(Grant(grant["role"], grant["organisation_path"]) for grant in grants),
         person["language"],
         provisional,
         since=int(person["not_before"].timestamp()) if "not_before" in person else 0,
@@ -184,21 +196,23 @@ def identity_of(person: Document) -> Identity:
     )
 
 
-def _holders(who: str, store: Store) -> list[Document]:
-    """Those with this phone or number who have a password."""
-    found = store.people.of_number(who) if is_number(who) else store.people.of_phone(who)
-    return [person for person in found if person["password_hash"]]
+def _holders(login: str, store: Store) -> list[Document]:
+    """Return the accounts with this phone or volunteer number that have a password."""
+    accounts = store.people.of_number(login) if is_number(login) else store.people.of_phone(login)
+    return [person for person in accounts if person["password_hash"]]
 
 
-def _fitting(holders: Sequence[Document], password: str, store: Store) -> list[Document]:
-    """Those with this password; where there is nobody, as much time is spent."""
-    if not holders:
+def _fitting(accounts: Sequence[Document], password: str, store: Store) -> list[Document]:
+    """Return the accounts that match the password. With none, a dummy check equalises timing."""
+    if not accounts:
         store.passwords.fits(password, None)
-    return [one for one in holders if store.passwords.fits(password, one["password_hash"])]
+    return [
+        account for account in accounts if store.passwords.fits(password, account["password_hash"])
+    ]
 
 
 def _renew_hash(person: Document, password: str, store: Store) -> None:
-    """Hash again when the profile changed; another time will do if the record changes now."""
+    """Rehash the password if the hash parameters changed. On a write conflict, skip it."""
     if store.passwords.outdated(person["password_hash"]):
         try:
             store.people.change_silently(person, {"password_hash": store.passwords.hash(password)})

@@ -1,4 +1,4 @@
-"""End a session, or all of one's own."""
+"""End one or all of a user's sessions."""
 
 from pymongo.client_session import ClientSession
 
@@ -8,23 +8,24 @@ from shared.storage.repeats import is_repeat
 
 
 def sign_out(token: str, *, context: Context) -> None:
-    """End the session of this refresh token, due or spent: a thief may have renewed since. A token
-    that opens none is as good as ended (RFC 7009, section 2.2), so that a repeat is answered like
-    the first."""
-    if found := context.store.sessions.of(token):
+    """End the refresh token's session, even if the token was rotated (possibly by a thief).
+
+    An unknown token is ignored (RFC 7009, section 2.2), so the call is idempotent.
+    """
+    if user_session := context.store.sessions.of(token):
         context.store.transaction(
-            lambda session: context.store.sessions.end(found, context.clock(), session)
+            lambda session: context.store.sessions.end(user_session, context.clock(), session)
         )
 
 
 def end_session(session_id: str, *, actor: Identity, context: Context) -> None:
-    """End one of the actor's sessions; one that is over, or was never hers, is as good as ended."""
-    found = context.store.sessions.collection.find_one(
+    """End one of the actor's sessions. Unknown IDs and other users' sessions are ignored."""
+    user_session = context.store.sessions.collection.find_one(
         {"_id": session_id, "volunteer_id": actor.volunteer_id}
     )
-    if found:
+    if user_session:
         context.store.transaction(
-            lambda session: context.store.sessions.end(found, context.clock(), session)
+            lambda session: context.store.sessions.end(user_session, context.clock(), session)
         )
 
 

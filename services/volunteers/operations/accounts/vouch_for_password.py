@@ -1,7 +1,7 @@
-"""Confirm that a password set with an issued code is the volunteer's own.
+"""Confirm that a password set with a sign-in code belongs to the volunteer.
 
-Two persons stand between an account and whoever would take it: who issued the code, and who has
-since seen the volunteer in person. Until then her sessions are provisional.
+This two-person rule prevents account takeover: one coordinator issues the code and another checks
+the volunteer's identity in person. Until then the account is provisional.
 """
 
 from services.volunteers.context import Context
@@ -14,29 +14,31 @@ from shared.storage.repeats import is_repeat
 
 
 class IssuerVouches(Forbidden):
-    """Raised when who issued the code would also confirm whose password it set."""
+    """Raised when the code's issuer also tries to confirm the account."""
 
     zh = "登录码是您开具的，须由另一位管理员当面确认。"
-    en = "You issued the code yourself: another coordinator has to confirm it in person."
+    en = (
+        "You issued this code, so another coordinator must confirm the volunteer's identity "
+        "in person."
+    )
 
 
 class VouchesForHerself(Forbidden):
-    """Raised when somebody would confirm that she is herself."""
+    """Raised when a coordinator tries to confirm their own account."""
 
     zh = "不能为自己确认，请由另一位管理员办理。"
-    en = "Nobody confirms it for herself. Ask another coordinator."
+    en = "You cannot confirm your own identity. Ask another coordinator."
 
 
 class NothingToVouch(Conflict):
-    """Raised when the password is not one that was set with a code, or is confirmed already."""
+    """Raised when the account is not provisional."""
 
     zh = "这位志愿者的密码无须确认，或已由他人确认。"
-    en = "There is nothing to confirm about this volunteer's password, or somebody has done it."
+    en = "This volunteer's password does not need confirming, or has already been confirmed."
 
 
 def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """From her next sign-in or renewal on she has her roles and may do everything; among the
-    accesses she sees who vouched.
+    """Clear the provisional flag and log who did so. Takes effect with the next token.
 
     Raises OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
     """

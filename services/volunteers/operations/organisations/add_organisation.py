@@ -15,7 +15,9 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewOrganisation:
-    """What was typed. ``code`` is of GB/T 2260, or its 9 or 12 digits for towns and villages."""
+    """Input for a new organisation. ``code`` is a GB/T 2260 code, extended to 9 digits for towns
+    and 12 for villages.
+    """
 
     name: str
     level: str
@@ -23,20 +25,22 @@ class NewOrganisation:
     code: str | None = None
 
 
-def add_organisation(asked: NewOrganisation, *, actor: Identity, context: Context) -> Document:
-    """The new node. Raises OutOfScope, NoSuchOrganisation, LevelMisplaced, CodeUnknown,
-    OrganisationExists."""
+def add_organisation(details: NewOrganisation, *, actor: Identity, context: Context) -> Document:
+    """Create and return an organisation.
+
+    Raises OutOfScope, NoSuchOrganisation, LevelMisplaced, CodeUnknown, OrganisationExists.
+    """
     node_id = command_id()
 
     def work(session: ClientSession) -> Document:
         context.store.organisations.lock(session)
-        if mine := context.store.organisations.find(node_id, session):
-            return mine
-        parent = context.store.organisations.chosen(asked.parent_id, session, field="parent_id")
+        if existing := context.store.organisations.find(node_id, session):
+            return existing
+        parent = context.store.organisations.chosen(details.parent_id, session, field="parent_id")
         actor.must_reach("administrator", parent["path"])
-        check_place(asked.level, parent)
-        code = read_code(asked.level, asked.code, is_district)
-        node = new_node(node_id, asked.name, asked.level, code, parent, context.clock())
+        check_place(details.level, parent)
+        code = read_code(details.level, details.code, is_district)
+        node = new_node(node_id, details.name, details.level, code, parent, context.clock())
         context.store.organisations.insert(node, node["created_at"], session)
         return node
 
@@ -46,7 +50,7 @@ def add_organisation(asked: NewOrganisation, *, actor: Identity, context: Contex
 def new_node(
     node_id: str, name: str, level: str, code: str | None, parent: Document | None, at: datetime
 ) -> Document:
-    """The record of a new organisation."""
+    """Build the document for a new organisation."""
     return {
         "_id": node_id,
         "name": name,

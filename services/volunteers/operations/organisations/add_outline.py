@@ -1,4 +1,4 @@
-"""Add many organisations at once, from a list that is written as a tree."""
+"""Create organisations in bulk from an indented list."""
 
 from pymongo.client_session import ClientSession
 
@@ -21,10 +21,10 @@ from shared.storage.mongo import Document
 
 
 def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context) -> int:
-    """How many are new: all of them or, where one does not fit, none. One that is there by its name
-    is left as it is, so that a list may be sent again.
+    """Create the listed organisations in one transaction and return how many are new.
 
-    Raises OutOfScope, NoSuchOrganisation, TooManyLines, LineRefused.
+    Existing names are skipped, so a list can be resubmitted. Raises OutOfScope, NoSuchOrganisation,
+    TooManyLines, LineRefused.
     """
     lines = read_outline(text)
 
@@ -32,13 +32,13 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
         context.store.organisations.lock(session)
         top = context.store.organisations.chosen(parent_id, session, field="rows")
         actor.must_reach("administrator", top["path"])
-        above, made = [top], 0
+        ancestors, created = [top], 0
         for line in lines:
-            parent = above[line.depth]
+            parent = ancestors[line.depth]
             node = context.store.organisations.child(parent["_id"], line.name, session)
             try:
                 if node is None:
-                    node, made = _add(line, parent, context, session), made + 1
+                    node, created = _add(line, parent, context, session), created + 1
                 elif read_code(node["level"], line.code, is_district) not in (
                     None,
                     node.get("code"),
@@ -46,13 +46,13 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
                     raise CodeDiffers
             except Refusal as error:
                 raise refusal_at(line.number, line.name, error) from error
-            above[line.depth + 1 :] = [node]
-        return made
+            ancestors[line.depth + 1 :] = [node]
+        return created
 
     try:
         return context.store.transaction(work)
-    except Refusal as no:
-        no.field = "rows"
+    except Refusal as refusal:
+        refusal.field = "rows"
         raise
 
 

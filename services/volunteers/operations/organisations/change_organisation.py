@@ -1,4 +1,4 @@
-"""Rename, move, close or open an organisation; those below it go with it."""
+"""Rename, move, close or reopen an organisation. Moves and closures cascade to descendants."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -22,14 +22,13 @@ from shared.storage.mongo import Document
 
 
 def change_organisation(
-    organisation_id: str, typed: Mapping[str, Any], *, actor: Identity, context: Context
+    organisation_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
 ) -> Document:
-    """The node after the change; ``typed`` holds name, code, parent_id or status as they shall be.
+    """Apply a partial update of name, code, parent_id or status and return the organisation.
 
-    Everything below gets its new path, or is closed too, in the same transaction. The others are
-    told of it, and people, teams and roles below a moved node follow, within seconds
-    (tell_carried, follow_moves). Raises OutOfScope, MovedUnderItself, LevelMisplaced, ParentClosed,
-    TooManyBelow, OrganisationExists.
+    Descendants are moved or closed in the same transaction. Within seconds their events are
+    published and the paths of volunteers, teams and roles are updated. Raises OutOfScope,
+    MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists.
     """
 
     def work(session: ClientSession) -> Document:
@@ -37,15 +36,15 @@ def change_organisation(
         at = context.clock()
         node = context.store.organisations.get(organisation_id, session)
         actor.must_reach("administrator", node["path"])
-        wanted = {key: typed[key] for key in ("name", "status") if key in typed}
-        if "code" in typed:
-            wanted["code"] = read_code(node["level"], typed["code"], is_district)
-        if typed.get("parent_id", node["parent_id"]) != node["parent_id"]:
-            wanted |= _move(node, typed["parent_id"], actor, context.store, session)
-            wanted["moved_from"] = [*node.get("moved_from", ()), {"path": node["path"], "at": at}]
-        if wanted.get("status") == "active":
-            _check_parent_open({**node, **wanted}, context.store, session)
-        changes = {key: value for key, value in wanted.items() if node.get(key) != value}
+        updates = {key: patch[key] for key in ("name", "status") if key in patch}
+        if "code" in patch:
+            updates["code"] = read_code(node["level"], patch["code"], is_district)
+        if patch.get("parent_id", node["parent_id"]) != node["parent_id"]:
+            updates |= _move(node, patch["parent_id"], actor, context.store, session)
+            updates["moved_from"] = [*node.get("moved_from", ()), {"path": node["path"], "at": at}]
+        if updates.get("status") == "active":
+            _check_parent_open({**node, **updates}, context.store, session)
+        changes = {key: value for key, value in updates.items() if node.get(key) != value}
         if not changes:
             return node
         _carry(node, changes, context.store, session)

@@ -1,5 +1,4 @@
-"""After an organisation moved or closed: the others are told of those below it, and people, teams
-and roles get their new paths."""
+"""Background job that propagates organisation moves to volunteers, teams and roles."""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -9,47 +8,47 @@ from services.volunteers.operations.organisations.tell_carried import tell_carri
 from services.volunteers.store import Store
 from shared.refusal import Changed
 
-# A registration that read the old path may still be on its way to the database.
+# Keep checking for this long: a registration that read the old path may still be in flight.
 _WATCHED = timedelta(minutes=5)
 
 
 def follow_moves(*, context: Context) -> int:
-    """Bring everybody to the path of her organisation; returns how many of them changed.
+    """Update stale organisation paths and return the number of records changed.
 
-    Bears being cut off and run twice: it compares with the tree as it is now. Whoever changes
-    a record at the same moment wins; the next round comes back to it.
+    Safe to interrupt or rerun, because it compares against the current tree. A record with a write
+    conflict is retried on the next run.
     """
     tell_carried(context=context)
     changed = 0
     for node in context.store.organisations.moved():
         at = context.clock()
-        old = {mark["path"] for mark in node["moved_from"]} - {node["path"]}
-        for path in sorted(old):
-            now = _Paths(context.store)
-            changed += _people(path, now, context)
-            changed += _teams(path, now, context)
-            changed += _roles(path, now, context.store)
+        old_paths = {move["path"] for move in node["moved_from"]} - {node["path"]}
+        for path in sorted(old_paths):
+            paths = _Paths(context.store)
+            changed += _people(path, paths, context)
+            changed += _teams(path, paths, context)
+            changed += _roles(path, paths, context.store)
         context.store.organisations.forget_moves(node, at - _WATCHED)
     return changed
 
 
 class _Paths:
-    """The path of each organisation as it is now, read once."""
+    """A cache of current organisation paths."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
-        self._found: dict[str, str] = {}
+        self._paths: dict[str, str] = {}
 
     def of(self, organisation_id: str) -> str:
-        if organisation_id not in self._found:
-            self._found[organisation_id] = self._store.organisations.get(organisation_id)["path"]
-        return self._found[organisation_id]
+        if organisation_id not in self._paths:
+            self._paths[organisation_id] = self._store.organisations.get(organisation_id)["path"]
+        return self._paths[organisation_id]
 
 
-def _people(old: str, now: _Paths, context: Context) -> int:
+def _people(old_path: str, paths: _Paths, context: Context) -> int:
     changed = 0
-    for person in context.store.people.below(old):
-        path = now.of(person["organisation_id"])
+    for person in context.store.people.below(old_path):
+        path = paths.of(person["organisation_id"])
         if path != person["organisation_path"]:
             with suppress(Changed):
                 changes = {"organisation_path": path}
@@ -58,10 +57,10 @@ def _people(old: str, now: _Paths, context: Context) -> int:
     return changed
 
 
-def _teams(old: str, now: _Paths, context: Context) -> int:
+def _teams(old_path: str, paths: _Paths, context: Context) -> int:
     changed = 0
-    for team in context.store.teams.below(old):
-        path = now.of(team["organisation_id"])
+    for team in context.store.teams.below(old_path):
+        path = paths.of(team["organisation_id"])
         if path != team["organisation_path"]:
             with suppress(Changed):
                 context.store.teams.change(team, {"organisation_path": path}, at=context.clock())
@@ -69,11 +68,12 @@ def _teams(old: str, now: _Paths, context: Context) -> int:
     return changed
 
 
-def _roles(old: str, now: _Paths, store: Store) -> int:
+def _roles(old_path: str, paths: _Paths, store: Store) -> int:
     changed = 0
-    for person in store.people.with_roles_below(old):
+    for person in store.people.with_roles_below(old_path):
         grants = [
-            {**one, "organisation_path": now.of(one["organisation_id"])} for one in person["grants"]
+            {**grant, "organisation_path": paths.of(grant["organisation_id"])}
+            for grant in person["grants"]
         ]
         if grants != person["grants"]:
             with suppress(Changed):

@@ -1,7 +1,7 @@
-"""Begin an installation: the first tree and the first people with their roles.
+"""Bootstrap an installation with its initial organisations, accounts and roles.
 
-Nobody is there yet to ask for it, so it is no route: the set-up calls it with this service's own
-settings. Running it again changes nothing, also not what was changed since.
+Called directly by the set-up tooling, since no user exists yet. Rerunning it is safe and does not
+overwrite later edits.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -26,9 +26,10 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True)
 class FirstPerson:
-    """``registration`` holds the fields of Registration without organisation and consent.
+    """An account to create during bootstrap.
 
-    ``organisation`` is a name of the tree; ``roles`` are pairs of role and name of the tree.
+    ``registration`` holds the Registration fields except organisation and consent. ``organisation``
+    is a name in the tree, and ``roles`` are (role, organisation name) pairs.
     """
 
     registration: Mapping[str, Any]
@@ -38,7 +39,10 @@ class FirstPerson:
 
 @dataclass(frozen=True, slots=True)
 class Beginning:
-    """``tree`` is {"name", "level", "code"?, "children"?: […]}; names in it are unique."""
+    """The organisations and accounts to create.
+
+    ``tree`` is {"name", "level", "code"?, "children"?: […]}, with unique names.
+    """
 
     tree: Mapping[str, Any]
     people: Sequence[FirstPerson]
@@ -46,16 +50,16 @@ class Beginning:
 
 @dataclass(frozen=True, slots=True)
 class Founded:
-    """Organisations by name; people in the order of the plan."""
+    """The resulting organisations by name, and accounts in plan order."""
 
     organisations: dict[str, Document]
     people: list[Document]
 
 
 def found_first_organisation(plan: Beginning, *, context: Context) -> Founded:
-    """Create whatever is missing of the plan in one transaction; return the current records.
+    """Create the plan's missing records in one transaction and return the current records.
 
-    Raises a refusal when the plan is wrong, and AlreadySetUp after a set-up in the browser.
+    Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
     """
     store, at = context.store, context.clock()
     tree: dict[str, Document] = {}
@@ -92,7 +96,7 @@ def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> 
 def _missing_nodes(
     planned: Mapping[str, Any],
     parent: Document | None,
-    above: tuple[str, ...],
+    ancestor_names: tuple[str, ...],
     tree: dict[str, Document],
     store: Store,
     at: datetime,
@@ -100,8 +104,8 @@ def _missing_nodes(
     """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
     name = planned["name"]
     if name in tree:
-        raise ValueError(f"two organisations of the plan are called {name}")
-    names = (*above, name)
+        raise ValueError(f"duplicate organisation name in the plan: {name}")
+    names = (*ancestor_names, name)
     node_id = id_from("first organisation", *names)
     node = store.organisations.find(node_id)
     if node is None:
@@ -145,9 +149,9 @@ def build_first_person(
 
 
 def first_grant(role: str, organisation: Document, at: datetime) -> Document:
-    """Build a grant that the installation itself gives."""
+    """Build a role grant issued by the system rather than by a user."""
     if role not in ROLES:
-        raise ValueError(f"no role is called {role}")
+        raise ValueError(f"unknown role: {role}")
     return {
         "role": role,
         "organisation_id": organisation["_id"],

@@ -1,4 +1,4 @@
-"""Found a team, or change one: its name, its leaders, its end."""
+"""Create, edit, dissolve and restore teams."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -21,35 +21,35 @@ from shared.storage.repeats import is_repeat
 class NoSuchLeader(Invalid):
     """Raised when the input names a leader who is not registered."""
 
-    zh = "所选队长不是已登记的志愿者。"
-    en = "The leader chosen is no registered volunteer."
+    zh = "所选队长不是已注册的志愿者。"
+    en = "The selected leader is not a registered volunteer."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NewTeam:
-    """What was typed; leaders become members."""
+    """Input for a new team. Leaders become members."""
 
     name: str
     organisation_id: str
     leader_ids: Sequence[str] = ()
 
 
-def found_team(asked: NewTeam, *, actor: Identity, context: Context) -> Document:
-    """The new team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
+def found_team(details: NewTeam, *, actor: Identity, context: Context) -> Document:
+    """Create a team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
     team_id = command_id()
-    leaders = teams.check_leaders(asked.leader_ids)
+    leaders = teams.check_leaders(details.leader_ids)
 
     def work(session: ClientSession) -> Document:
-        if mine := context.store.teams.find(team_id, session):
-            return mine
+        if existing := context.store.teams.find(team_id, session):
+            return existing
         at = context.clock()
         organisation = context.store.organisations.chosen(
-            asked.organisation_id, session, field="organisation_id"
+            details.organisation_id, session, field="organisation_id"
         )
         actor.must_reach("coordinator", organisation["path"])
         team: Document = {
             "_id": team_id,
-            "name": asked.name,
+            "name": details.name,
             "organisation_id": organisation["_id"],
             "organisation_path": organisation["path"],
             "leader_ids": leaders,
@@ -65,12 +65,12 @@ def found_team(asked: NewTeam, *, actor: Identity, context: Context) -> Document
 
 
 def change_team(
-    team_id: str, typed: Mapping[str, Any], *, actor: Identity, context: Context
+    team_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
 ) -> Document:
-    """The team after the change; ``typed`` holds name, leader_ids or status.
+    """Apply a partial update of name, leader_ids or status and return the team.
 
-    New leaders become members. A dissolved team stays in the records of its members. Raises
-    OutOfScope, TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
+    New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
     """
 
     def work(session: ClientSession) -> Document:
@@ -80,15 +80,15 @@ def change_team(
         if is_repeat(team):
             return team
         if team["status"] != "active":
-            if typed.get("status") != "active":
+            if patch.get("status") != "active":
                 raise teams.TeamDissolved()
-            # A team is restored only where one could be founded.
+            # A team can only be restored in an active organisation.
             context.store.organisations.chosen(team["organisation_id"], session, field="status")
-        wanted = dict(typed)
-        if "leader_ids" in typed:
-            wanted["leader_ids"] = teams.check_leaders(typed["leader_ids"])
-            _enlist(team, wanted["leader_ids"], actor, context.store, session, at)
-        changes = {key: value for key, value in wanted.items() if team[key] != value}
+        updates = dict(patch)
+        if "leader_ids" in patch:
+            updates["leader_ids"] = teams.check_leaders(patch["leader_ids"])
+            _enlist(team, updates["leader_ids"], actor, context.store, session, at)
+        changes = {key: value for key, value in updates.items() if team[key] != value}
         if not changes:
             return team
         return context.store.teams.change(team, changes, at=at, session=session)
@@ -104,14 +104,13 @@ def _enlist(
     session: ClientSession,
     at: datetime,
 ) -> None:
-    """Make leaders members."""
     for leader_id in leaders:
         try:
             person = store.people.get(leader_id, session)
         except UnknownVolunteer:
             raise NoSuchLeader(field="leader_ids") from None
         teams.check_belongs(team, person, actor.reaches("organiser", person["organisation_path"]))
-        joined = teams.join(team, person)
-        if joined != person["team_ids"]:
-            changes = {"team_ids": joined}
+        team_ids = teams.join(team, person)
+        if team_ids != person["team_ids"]:
+            changes = {"team_ids": team_ids}
             store.people.change(person, changes, told="teams", at=at, session=session)

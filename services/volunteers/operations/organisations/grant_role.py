@@ -1,4 +1,4 @@
-"""Give a role within a subtree, or take it back."""
+"""Grant and revoke roles within an organisation subtree."""
 
 from dataclasses import dataclass
 
@@ -16,70 +16,72 @@ from shared.storage.repeats import is_repeat
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Giving:
-    """Which role, to whom, from which organisation downwards."""
+    """A role, its holder and the root of the subtree where it applies."""
 
     volunteer_id: str
     role: str
     organisation_id: str
 
 
-def grant_role(asked: Giving, *, actor: Identity, context: Context) -> Document:
-    """The record of who has the role now; it is in her next token.
+def grant_role(assignment: Giving, *, actor: Identity, context: Context) -> Document:
+    """Grant a role and return the holder. It takes effect with their next token.
 
-    Raises OwnRole, RoleNotYours (by the roles the actor holds this moment), NotActive.
+    Permission is checked against the actor's stored roles. Raises OwnRole, RoleNotYours, NotActive.
     """
-    if asked.volunteer_id == actor.volunteer_id:
+    if assignment.volunteer_id == actor.volunteer_id:
         raise roles.OwnRole(field="volunteer_id")
 
     def work() -> Document:
         organisation = context.store.organisations.chosen(
-            asked.organisation_id, field="organisation_id"
+            assignment.organisation_id, field="organisation_id"
         )
-        giver = context.store.people.authority(actor.volunteer_id)
-        roles.check_giving(giver["grants"], asked.role, organisation["path"])
-        person = context.store.people.get(asked.volunteer_id)
+        grantor = context.store.people.authority(actor.volunteer_id)
+        roles.check_giving(grantor["grants"], assignment.role, organisation["path"])
+        person = context.store.people.get(assignment.volunteer_id)
         if is_repeat(person):
             return person
         if person["status"] != "active":
             raise NotActive(name=person["name"])
         by, at = actor.volunteer_id, context.clock()
-        given = {
-            "role": asked.role,
+        grant = {
+            "role": assignment.role,
             "organisation_id": organisation["_id"],
             "organisation_path": organisation["path"],
             "by": by,
             "at": at,
         }
         changes = {
-            "grants": roles.with_role(person["grants"], given),
-            "role_history": [*roles.history(person), roles.step("given", given, by=by, at=at)],
+            "grants": roles.with_role(person["grants"], grant),
+            "role_history": [*roles.history(person), roles.step("given", grant, by=by, at=at)],
         }
         return context.store.people.change_silently(person, changes)
 
     return again(work)
 
 
-def withdraw_role(asked: Giving, *, actor: Identity, context: Context) -> Document:
-    """The record without the role; who never had it stays as she is. Her sessions go on, with
-    tokens that know it.
+def withdraw_role(assignment: Giving, *, actor: Identity, context: Context) -> Document:
+    """Revoke a role, if held, and return the volunteer.
 
-    Everybody may lay down her own. Raises RoleNotYours, LastAdministrator.
+    Their access tokens are revoked but their sessions continue. Anyone may give up their own role.
+    Raises RoleNotYours, LastAdministrator.
     """
 
     def work(session: ClientSession) -> Document:
-        organisation = context.store.organisations.get(asked.organisation_id, session)
-        person = context.store.people.get(asked.volunteer_id, session)
-        if asked.volunteer_id != actor.volunteer_id:
-            giver = context.store.people.authority(actor.volunteer_id, session)
-            roles.check_giving(giver["grants"], asked.role, organisation["path"])
-        left = roles.without_role(person["grants"], asked.role, asked.organisation_id)
-        if left == person["grants"]:
+        organisation = context.store.organisations.get(assignment.organisation_id, session)
+        person = context.store.people.get(assignment.volunteer_id, session)
+        if assignment.volunteer_id != actor.volunteer_id:
+            grantor = context.store.people.authority(actor.volunteer_id, session)
+            roles.check_giving(grantor["grants"], assignment.role, organisation["path"])
+        remaining = roles.without_role(
+            person["grants"], assignment.role, assignment.organisation_id
+        )
+        if remaining == person["grants"]:
             return person
-        gone = [one for one in person["grants"] if one not in left]
-        keep_an_administrator({**person, "grants": gone}, context.store, session)
+        revoked = [grant for grant in person["grants"] if grant not in remaining]
+        keep_an_administrator({**person, "grants": revoked}, context.store, session)
         at = context.clock()
         context.store.endings.note(person["_id"], at, session)
-        changes = roles.taken(person, left, by=actor.volunteer_id, at=at)
+        changes = roles.taken(person, remaining, by=actor.volunteer_id, at=at)
         return context.store.people.change_silently(person, changes, session)
 
     return context.store.transaction(work)

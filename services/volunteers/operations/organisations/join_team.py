@@ -1,4 +1,4 @@
-"""Take somebody into a team, or let one leave it."""
+"""Add and remove team members."""
 
 from services.volunteers.context import Context
 from services.volunteers.domain import teams
@@ -8,10 +8,10 @@ from shared.storage.mongo import Document
 
 
 def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """The member's record; joining twice changes nothing.
+    """Add a member idempotently and return their record.
 
-    Those in charge of the team's organisation and the team's leaders may do it. Raises OutOfScope,
-    Outsider, TeamDissolved, NotActive, TooManyTeams.
+    The actor must lead the team or manage its organisation. Raises OutOfScope, Outsider,
+    TeamDissolved, NotActive, TooManyTeams.
     """
 
     def work() -> Document:
@@ -26,7 +26,7 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
 
 
 def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """The record of who left. Everybody may leave herself. Raises OutOfScope, LeaderStays."""
+    """Remove a member; anyone may remove themselves. Raises OutOfScope, LeaderStays."""
 
     def work() -> Document:
         team = context.store.teams.get(team_id)

@@ -1,16 +1,16 @@
-"""Tell the others of organisations that moved or closed together with one above them."""
+"""Publish events for organisations that were moved or closed along with an ancestor."""
 
 from services.volunteers.context import Context
 
 STEP = 500
-_ROUNDS = 40  # then the job gives its lease back; the rest is the next turn's
+_ROUNDS = 40  # then the job releases its lease and the next run continues
 
 
 def tell_carried(*, context: Context, rounds: int = _ROUNDS) -> int:
-    """Returns how many were told of. Whoever is cut off leaves the rest to the next."""
-    told = 0
+    """Publish pending changes in batches and return their number. Safe to interrupt."""
+    published = 0
     for _ in range(rounds):
-        told += (step := context.store.organisations.tell(STEP, context.clock()))
-        if step < STEP:
+        published += (count := context.store.organisations.tell(STEP, context.clock()))
+        if count < STEP:
             break
-    return told
+    return published

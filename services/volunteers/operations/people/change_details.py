@@ -1,4 +1,4 @@
-"""Change a volunteer's record; errors are put right (Measures, articles 12 and 13)."""
+"""Update or correct a volunteer's profile (Order 67, articles 12 and 13)."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -26,21 +26,22 @@ _AS_GIVEN = ("sex", "email", "wants_email", "language")
 
 def change_details(
     volunteer_id: str,
-    typed: Mapping[str, Any],
+    patch: Mapping[str, Any],
     *,
     actor: Identity,
     context: Context,
     trust_recent_sign_in: bool = False,
 ) -> Document:
-    """The record after the change; ``typed`` holds only what shall change.
+    """Apply a partial update and return the volunteer.
 
-    The routes decide which fields: a volunteer's own, or with a coordinator also name, sex, birth
-    date, document, guardian and qualifications; these last are never one's own to give. Raises
-    OutOfScope, RanksAbove, OwnQualification, AlreadyRegistered, StandingUnfit, and refusals that
-    name the field; for one's own phone and e-mail also PasswordNeeded and PasswordDiffers.
-    Only the API may ``trust_recent_sign_in`` instead: browsers are left unattended.
+    The routes restrict the fields: only coordinators edit name, sex, birth date, ID document,
+    guardian and qualifications, and never their own qualifications. Only the API may set
+    ``trust_recent_sign_in`` to skip password confirmation, as browsers are left unattended.
+
+    Raises OutOfScope, RanksAbove, OwnQualification, AlreadyRegistered, StandingUnfit and field
+    errors; for the caller's own phone or email also PasswordNeeded and PasswordDiffers.
     """
-    if actor.volunteer_id == volunteer_id and "qualifications" in typed:
+    if actor.volunteer_id == volunteer_id and "qualifications" in patch:
         raise volunteers.OwnQualification(field="qualifications")
 
     def work() -> Document:
@@ -48,19 +49,19 @@ def change_details(
         _check_actor(person, actor, context.store)
         if person["status"] == "left":
             raise volunteers.StandingUnfit()
-        wanted = _read(person, typed, context)
-        if "organisation_path" in wanted and actor.volunteer_id != volunteer_id:
-            actor.must_reach("coordinator", wanted["organisation_path"])
-        changes = {key: value for key, value in wanted.items() if person.get(key) != value}
+        updates = _read(person, patch, context)
+        if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
+            actor.must_reach("coordinator", updates["organisation_path"])
+        changes = {key: value for key, value in updates.items() if person.get(key) != value}
         if not changes:
             return person
-        reached = [name for name in ("phone", "email") if name in changes]
-        if reached and actor.volunteer_id == volunteer_id:
+        changed_contacts = [name for name in ("phone", "email") if name in changes]
+        if changed_contacts and actor.volunteer_id == volunteer_id:
             confirm_password(
-                typed.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
+                patch.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
             )
-        changes |= _givers(person, reached, actor, context.store)
-        events = [sign_in_changed(person, name, context.clock()) for name in reached]
+        changes |= _givers(person, changed_contacts, actor, context.store)
+        events = [sign_in_changed(person, name, context.clock()) for name in changed_contacts]
         return _save(person, changes, events, context)
 
     changed = again(work)
@@ -69,26 +70,28 @@ def change_details(
 
 
 def _givers(
-    person: Document, reached: Sequence[str], actor: Identity, store: Store
+    person: Document, changed_contacts: Sequence[str], actor: Identity, store: Store
 ) -> dict[str, Any]:
-    """Who gave the phone and the e-mail as they are now; a code that comes there is hers alone
-    where she did."""
-    if not reached:
+    """Return the update that records who entered the phone and email (None for the owner).
+
+    A reset code is only fully trusted if it goes to contact details that the owner entered.
+    """
+    if not changed_contacts:
         return {}
     by = None if actor.volunteer_id == person["_id"] else actor.volunteer_id
-    given = {"sms" if name == "phone" else name: by for name in reached}
-    return {"reached_by": {**store.accesses.givers(person), **given}}
+    editors = {"sms" if name == "phone" else name: by for name in changed_contacts}
+    return {"reached_by": {**store.accesses.givers(person), **editors}}
 
 
 def _save(
     person: Document, changes: dict[str, Any], events: Sequence[Fact], context: Context
 ) -> Document:
-    told = "qualifications" if set(changes) == {"qualifications"} else "details"
+    change_type = "qualifications" if set(changes) == {"qualifications"} else "details"
     if "reached_by" in changes:
         context.store.own_codes.end(person["_id"])
     try:
         return context.store.people.change(
-            person, changes, told=told, at=context.clock(), events=events
+            person, changes, told=change_type, at=context.clock(), events=events
         )
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None
@@ -100,75 +103,80 @@ def _check_actor(person: Document, actor: Identity, store: Store) -> None:
         roles.check_rank(store.people.authority(actor.volunteer_id), person)
 
 
-def _read(person: Document, typed: Mapping[str, Any], context: Context) -> dict[str, Any]:
-    """The fields in their one spelling, each checked alone and together with the others."""
-    wanted = {key: typed[key] for key in _AS_GIVEN if key in typed}
-    wanted |= volunteers.told(typed)
-    if "qualifications" in typed:
-        wanted["qualifications"] = volunteers.words(typed["qualifications"], field="qualifications")
-    if "name" in typed:
-        wanted["name"] = names.read_name(typed["name"])
-    if "phone" in typed:
-        wanted["phone"] = read_phone(typed["phone"], context.settings.phone_region)
-        if wanted["phone"] != person["phone"]:
-            check_phone(wanted["phone"], context)
-    if "residence_code" in typed:
-        wanted["residence_code"] = read_area(typed["residence_code"], is_district)
-    if "organisation_id" in typed:
-        chosen = context.store.organisations.chosen(
-            typed["organisation_id"], field="organisation_id"
+def _read(person: Document, patch: Mapping[str, Any], context: Context) -> dict[str, Any]:
+    """Normalise the submitted fields and validate them individually and in combination."""
+    updates = {key: patch[key] for key in _AS_GIVEN if key in patch}
+    updates |= volunteers.told(patch)
+    if "qualifications" in patch:
+        updates["qualifications"] = volunteers.words(
+            patch["qualifications"], field="qualifications"
         )
-        wanted |= {"organisation_id": chosen["_id"], "organisation_path": chosen["path"]}
-    if typed.keys() & {"sex", "birth_date", "identity", "guardian"}:
-        wanted |= _read_real_person(person, typed, context)
-    whole = {**person, **wanted}
-    volunteers.check_mail(whole["email"], whole["wants_email"])
-    return wanted
+    if "name" in patch:
+        updates["name"] = names.read_name(patch["name"])
+    if "phone" in patch:
+        updates["phone"] = read_phone(patch["phone"], context.settings.phone_region)
+        if updates["phone"] != person["phone"]:
+            check_phone(updates["phone"], context)
+    if "residence_code" in patch:
+        updates["residence_code"] = read_area(patch["residence_code"], is_district)
+    if "organisation_id" in patch:
+        organisation = context.store.organisations.chosen(
+            patch["organisation_id"], field="organisation_id"
+        )
+        updates |= {
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+        }
+    if patch.keys() & {"sex", "birth_date", "identity", "guardian"}:
+        updates |= _read_real_person(person, patch, context)
+    merged = {**person, **updates}
+    volunteers.check_mail(merged["email"], merged["wants_email"])
+    return updates
 
 
 def _read_real_person(
-    person: Document, typed: Mapping[str, Any], context: Context
+    person: Document, patch: Mapping[str, Any], context: Context
 ) -> dict[str, Any]:
-    """Birth date, sex, document and guardian, held against each other as at registration."""
+    """Cross-check birth date, sex, ID document and guardian, as at registration."""
     at = context.clock()
-    wanted: dict[str, Any] = {}
-    if "identity" in typed:
-        given = typed["identity"]
+    updates: dict[str, Any] = {}
+    if "identity" in patch:
+        identity = patch["identity"]
         document = documents.read_document(
-            given["kind"], given["number"], given.get("country") or ""
+            identity["kind"], identity["number"], identity.get("country") or ""
         )
         if document != context.store.vault.open(person["identity"], person["_id"]):
-            wanted["identity"] = context.store.vault.seal(document, person["_id"])
-        if person.get("by_name_only"):  # what was written down on site was a guess
-            wanted["by_name_only"] = False
-            typed = {**_told_by(document), **typed}
+            updates["identity"] = context.store.vault.seal(document, person["_id"])
+        if person.get("by_name_only"):  # the details recorded on site were estimates
+            updates["by_name_only"] = False
+            patch = {**_told_by(document), **patch}
     else:
         document = context.store.vault.open(person["identity"], person["_id"])
-    if "guardian" in typed:
-        guardian = read_guardian(typed["guardian"], context.settings, at)
+    if "guardian" in patch:
+        guardian = read_guardian(patch["guardian"], context.settings, at)
         if not _same_but_for_the_moment(guardian, person["guardian"]):
-            wanted["guardian"] = guardian
-    birth_date = read_day(typed.get("birth_date", person["birth_date"]))
-    documents.compare(document, birth_date, typed.get("sex", person["sex"]))
+            updates["guardian"] = guardian
+    birth_date = read_day(patch.get("birth_date", person["birth_date"]))
+    documents.compare(document, birth_date, patch.get("sex", person["sex"]))
     ages = Ages(
         context.settings.minimum_age,
         context.settings.accompanied_age,
         context.settings.guardian_age,
     )
     today = at.astimezone(context.zone).date()
-    check_age(birth_date, today, wanted.get("guardian", person["guardian"]), ages)
-    sex = {"sex": typed["sex"]} if "sex" in typed else {}
-    return {**wanted, **sex, "birth_date": birth_date.isoformat()}
+    check_age(birth_date, today, updates.get("guardian", person["guardian"]), ages)
+    sex = {"sex": patch["sex"]} if "sex" in patch else {}
+    return {**updates, **sex, "birth_date": birth_date.isoformat()}
 
 
 def _told_by(document: documents.IdentityDocument) -> dict[str, str]:
-    """Birth date and sex, as far as the number tells them."""
-    told = {"birth_date": document.birth_date(), "sex": document.sex()}
-    return {name: str(value) for name, value in told.items() if value is not None}
+    """Return the birth date and sex encoded in the ID number, where available."""
+    details = {"birth_date": document.birth_date(), "sex": document.sex()}
+    return {name: str(value) for name, value in details.items() if value is not None}
 
 
 def _same_but_for_the_moment(
-    one: Mapping[str, Any] | None, other: Mapping[str, Any] | None
+    first: Mapping[str, Any] | None, second: Mapping[str, Any] | None
 ) -> bool:
-    """The same guardian sent again has not consented again."""
-    return {**(one or {}), "consented_at": None} == {**(other or {}), "consented_at": None}
+    """Compare guardians ignoring the consent time, so that resubmitting is not a new consent."""
+    return {**(first or {}), "consented_at": None} == {**(second or {}), "consented_at": None}

@@ -1,4 +1,4 @@
-"""Suspend a volunteer, let one leave, take one back."""
+"""Change a volunteer's status: suspend, mark as left or reinstate."""
 
 from pymongo.client_session import ClientSession
 
@@ -14,22 +14,22 @@ from shared.storage.repeats import is_repeat
 def change_standing(
     volunteer_id: str, step: str, *, reason: str | None, actor: Identity, context: Context
 ) -> Document:
-    """The record after ``step``: "suspended", "left" or "returned".
+    """Apply ``step`` ("suspended", "left" or "returned") and return the volunteer.
 
-    Everybody may leave herself; all else is a coordinator's. Who leaves or is suspended is signed
-    out everywhere; who leaves leads no team any more. The record itself is kept. Raises
+    Volunteers may leave on their own; everything else needs a coordinator. Leaving or suspension
+    ends all sessions, and leaving also ends team leadership. The record is retained. Raises
     OutOfScope, RanksAbove, StandingUnfit, LastAdministrator, OrganisationClosed.
     """
 
     def work(session: ClientSession) -> Document:
         at = context.clock()
         person = context.store.people.get(volunteer_id, session)
-        own = step == "left" and actor.volunteer_id == volunteer_id
-        if not own:
+        is_resigning = step == "left" and actor.volunteer_id == volunteer_id
+        if not is_resigning:
             actor.must_reach("coordinator", person["organisation_path"])
         if is_repeat(person):
             return person
-        if not own:
+        if not is_resigning:
             roles.check_rank(context.store.people.authority(actor.volunteer_id, session), person)
         changes = volunteers.standing(person, step, by=actor.volunteer_id, reason=reason, at=at)
         if step == "returned":
@@ -46,19 +46,19 @@ def change_standing(
 
 
 def keep_an_administrator(person: Document, store: Store, session: ClientSession) -> None:
-    """Raises LastAdministrator when the whole tree would be without one after ``person``.
+    """Raise LastAdministrator if ``person`` is the only administrator of a root organisation.
 
-    The lock lets two administrators who remove each other come one after the other.
+    The lock serialises two administrators who try to remove each other.
     """
-    mine = {
-        one["organisation_path"]
-        for one in person["grants"]
-        if one["role"] == "administrator" and one["organisation_path"].count("/") == 2
+    root_paths = {
+        grant["organisation_path"]
+        for grant in person["grants"]
+        if grant["role"] == "administrator" and grant["organisation_path"].count("/") == 2
     }
-    if not mine or person["status"] != "active":
+    if not root_paths or person["status"] != "active":
         return
     store.organisations.lock(session)
-    for path in mine:
+    for path in root_paths:
         if not store.people.has_other_administrator(path, person["_id"], session):
             raise roles.LastAdministrator()
 
@@ -70,7 +70,7 @@ def _check_home(person: Document, store: Store, session: ClientSession) -> None:
 
 def _give_up_teams(person: Document, context: Context, session: ClientSession) -> None:
     for team in context.store.teams.led_by(person["_id"], session):
-        others = [one for one in team["leader_ids"] if one != person["_id"]]
+        others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
         context.store.teams.change(
             team, {"leader_ids": others}, at=context.clock(), session=session
         )

@@ -1,7 +1,7 @@
-"""From a registration as people fill it in to the one the law asks for (Measures, article 5).
+"""Fill in legally required registration fields that can be derived (Order 67, article 5).
 
-A resident card tells birth date and sex, and the organisation tells an area, so nobody has to write
-those down again; whoever has another document, or lives elsewhere, does.
+Birth date and sex default to those in the ID number, and the area of residence to the
+organisation's area.
 """
 
 from typing import Any
@@ -15,42 +15,46 @@ Plain = dict[str, Any]
 
 
 class BirthDateNeeded(Invalid):
-    """Raised when neither the form nor the document tells the birth date."""
+    """Raised when the birth date is neither entered nor encoded in the ID number."""
 
-    zh = "这种证件看不出出生日期，请填写。"
-    en = "This document does not tell the birth date. Please write it here."
+    zh = "该证件号码不含出生日期，请填写。"
+    en = "Enter the date of birth. It is not part of this type of ID number."
 
 
 class SexNeeded(Invalid):
-    """Raised when neither the form nor the document tells the sex."""
+    """Raised when the sex is neither entered nor encoded in the ID number."""
 
-    zh = "这种证件看不出性别，请选择。"
-    en = "This document does not tell the sex. Please choose."
+    zh = "该证件号码不含性别信息，请选择。"
+    en = "Select the gender. It is not part of this type of ID number."
 
 
-def complete_registration(typed: Plain, *, store: Store) -> Plain:
-    """``typed`` with birth date, sex and area. Raises what is wrong with the document,
-    BirthDateNeeded, SexNeeded, AreaMissing."""
-    given = typed["identity"]
-    document = documents.read_document(given["kind"], given["number"], given["country"])
-    birth_date = typed["birth_date"] or document.birth_date()
+def complete_registration(form_data: Plain, *, store: Store) -> Plain:
+    """Return the form data with birth date, sex and area of residence filled in.
+
+    Raises ID document errors, BirthDateNeeded, SexNeeded, AreaMissing.
+    """
+    identity = form_data["identity"]
+    document = documents.read_document(identity["kind"], identity["number"], identity["country"])
+    birth_date = form_data["birth_date"] or document.birth_date()
     if birth_date is None:
         raise BirthDateNeeded(field="birth_date")
-    sex = typed["sex"] or document.sex()
+    sex = form_data["sex"] or document.sex()
     if sex is None:
         raise SexNeeded(field="sex")
-    code = typed["residence_code"] or area_of(typed["organisation_id"], store)
+    code = form_data["residence_code"] or area_of(form_data["organisation_id"], store)
     if code is None:
         raise AreaMissing(field="residence_code")
-    return {**typed, "birth_date": str(birth_date), "sex": sex, "residence_code": code}
+    return {**form_data, "birth_date": str(birth_date), "sex": sex, "residence_code": code}
 
 
 def area_of(organisation_id: str, store: Store) -> str | None:
-    """The code of the area the organisation is in: its own, or the nearest above it."""
+    """Return the area code of the organisation or of its nearest ancestor that has one."""
     nodes = store.organisations.collection
     node = nodes.find_one({"_id": organisation_id}, {"path": 1})
     if node is None:
         return None
-    above = nodes.find({"_id": {"$in": ids_of(node["path"])}, "code": {"$ne": None}}, {"code": 1})
-    codes = {one["_id"]: str(one["code"]) for one in above}
-    return next((codes[one][:12] for one in reversed(ids_of(node["path"])) if one in codes), None)
+    ancestors = nodes.find(
+        {"_id": {"$in": ids_of(node["path"])}, "code": {"$ne": None}}, {"code": 1}
+    )
+    codes = {ancestor["_id"]: str(ancestor["code"]) for ancestor in ancestors}
+    return next((codes[key][:12] for key in reversed(ids_of(node["path"])) if key in codes), None)

@@ -1,4 +1,4 @@
-"""Registration by a coordinator, with the volunteer's consent (Measures, article 6)."""
+"""Registration by a coordinator, with the volunteer's consent (Order 67, article 6)."""
 
 from services.volunteers.context import Context
 from services.volunteers.operations.people.register_volunteer import (
@@ -9,13 +9,13 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def enter_volunteer(asked: Registration, *, actor: Identity, context: Context) -> Document:
-    """The new record; it can sign in once she has used a sign-in code.
+def enter_volunteer(registration: Registration, *, actor: Identity, context: Context) -> Document:
+    """Register a volunteer without a password. They can set one with a sign-in code.
 
-    Raises OutOfScope, and what register_volunteer raises.
+    Raises OutOfScope and the errors of register_volunteer.
     """
     organisation = context.store.organisations.chosen(
-        asked.organisation_id, field="organisation_id"
+        registration.organisation_id, field="organisation_id"
     )
     actor.must_reach("coordinator", organisation["path"])
-    return register_volunteer(asked, context=context, by=actor.volunteer_id)
+    return register_volunteer(registration, context=context, by=actor.volunteer_id)

@@ -1,4 +1,4 @@
-"""Import volunteers whom an organisation enters with their consent (Measures, article 6)."""
+"""Import volunteers from a spreadsheet, with their consent (Order 67, article 6)."""
 
 import secrets
 from collections import Counter
@@ -29,31 +29,33 @@ from shared.storage.names import letters
 
 
 class NoSuchTeam(Invalid):
-    zh = "所选组织内没有这支队伍，或有多支同名队伍。"
-    en = "There is no such team within the chosen organisation, or more than one."
+    zh = "所选组织内没有该服务队，或有多支同名服务队。"
+    en = "The selected organisation has no team with this name, or has more than one."
 
 
 class RegisteredToAnother(Invalid):
     zh = "此证件号码或原系统编号已登记在另一个姓名下，请核对。"
-    en = "This document number or id is already registered under another name. Please check it."
+    en = (
+        "This ID number or external ID is already registered under a different name. Check the row."
+    )
 
 
 class AlreadyEnteredByName(Invalid):
     zh = "可能是按姓名登记的 {number}。是同一人，请在其资料中补录证件；不是，请用“代为登记”。"
     en = (
-        "This may be volunteer {number}, who was entered by name. If so, add the document to that "
-        "record; otherwise use “Register somebody”."
+        "This may be volunteer {number}, who was entered by name only. If so, add the "
+        "ID document to their profile. Otherwise use “Add volunteer”."
     )
 
 
 def import_volunteers(*, context: Context) -> None:
-    """The worker's job: bring in every list that waits."""
+    """Run all pending volunteer import jobs."""
     while run_next(ImportVolunteers(context), database=context.store.database, clock=context.clock):
         pass
 
 
 class ImportVolunteers:
-    """See shared.imports.importer.Importer; one for each job."""
+    """The volunteer implementation of shared.imports.importer.Importer, created per job."""
 
     name = "volunteers"
     columns = COLUMNS
@@ -62,7 +64,7 @@ class ImportVolunteers:
     def __init__(self, context: Context) -> None:
         self._context, self._store = context, context.store
         self._phones: Counter[str] = Counter()
-        self._asked: dict[str, list[Sequence[str]]] = {}
+        self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
         self._organisations: dict[str, Document] = {}
         self._areas: dict[str, str | None] = {}
         self._batch: Sequence[Given] = ()
@@ -70,28 +72,28 @@ class ImportVolunteers:
         self._entered_by_name: dict[str, list[Document]] | None = None
 
     def look_up(self, rows: Sequence[Given]) -> None:
-        """How many registered people give the phones of these rows."""
+        """Start a batch by prefetching how many accounts use each of its phone numbers."""
         phones = {phone for row in rows if (phone := self._phone(row.values["phone"]))}
         self._phones |= self._store.lists.phone_counts(phones)
         self._batch = rows
 
     def entry(self, rows: Sequence[Given], job: Document) -> Entry:
-        """One volunteer. Raises what registration raises, and NobodyKnown."""
+        """Build a volunteer from a row. Raises registration errors and NobodyKnown."""
         values, now = rows[0].values, self._context.clock()
-        source, listed_as = values["source"], values["external_id"]
-        listed = None  # an id without a source is just a number in front of a name
-        if not values["identity_number"] or (source and listed_as):
-            listed = listed_person(job["organisation_id"], source, listed_as)
+        source, external_id = values["source"], values["external_id"]
+        external_key = None  # an ID without a source is only a row number
+        if not values["identity_number"] or (source and external_id):
+            external_key = listed_person(job["organisation_id"], source, external_id)
         organisation = self._organisation(values["organisation"] or "", job)
-        asked = read_listed_person(
+        registration = read_listed_person(
             values,
-            listed,
+            external_key,
             area=self._area(organisation["_id"]),
             version=self._context.settings.consent_version,
             today=now.date(),
         )
         person = build_person(
-            asked,
+            registration,
             person_id=new_id(),
             organisation=organisation,
             context=self._context,
@@ -99,8 +101,8 @@ class ImportVolunteers:
             by=job["by"],
         )
         keys = list(person["identity"]["indexes"])
-        if listed:
-            keys.append(id_from("listed person", listed))
+        if external_key:
+            keys.append(id_from("listed person", external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
         self._check_person(person, keys, job)
         self._check_phone(person["phone"], keys)
@@ -108,28 +110,28 @@ class ImportVolunteers:
         return Entry(keys, person)
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """Documents registered before, and people of a list imported before."""
+        """Return the ID document and external keys that are already registered."""
         return set(self._store.people.registered(keys)) | self._store.lists.imported(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        """All people, each with a number nobody has and its registration told."""
+        """Insert the volunteers with unique numbers and their registration events."""
         people, at = self._store.people, self._context.clock()
-        taken = self._store.lists.numbers_taken([record["number"] for record in records])
+        used_numbers = self._store.lists.numbers_taken([record["number"] for record in records])
         for record in records:
-            while record["number"] in taken:
+            while record["number"] in used_numbers:
                 record["number"] = numbers.new_number(secrets.randbelow)
-            taken.add(record["number"])
+            used_numbers.add(record["number"])
         people.insert_many([people.complete(record, at) for record in records], session)
 
     def seal(self, data: bytes, job_id: str) -> bytes:
-        """The file holds identity numbers: it waits encrypted."""
+        """Encrypt the uploaded file, which contains ID numbers."""
         return self._store.vault.seal_file(data, job_id)
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return self._store.vault.open_file(data, job_id)
 
     def _check_person(self, person: Document, keys: Sequence[str], job: Document) -> None:
-        """Refuse a row that would be skipped as somebody else, or would duplicate a record."""
+        """Reject a row whose ID belongs to someone else or that would duplicate a record."""
         self._load_holders(job)
         name, today = (person["name"],), self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
@@ -141,7 +143,7 @@ class ImportVolunteers:
                 raise AlreadyEnteredByName(field="name", number=namesake["number"])
 
     def _load_holders(self, job: Document) -> None:
-        """Read who holds the documents and ids of the current batch, in one query."""
+        """Load the volunteers matching the current batch's documents and IDs in one query."""
         keys: list[str] = []
         for _, values in self._batch:
             with suppress(Invalid):  # reported when the row itself is read
@@ -152,10 +154,10 @@ class ImportVolunteers:
                 )
                 keys += self._store.vault.indexes(document)
             if values["source"] and values["external_id"]:
-                listed = listed_person(
+                external_key = listed_person(
                     job["organisation_id"], values["source"], values["external_id"]
                 )
-                keys.append(id_from("listed person", listed))
+                keys.append(id_from("listed person", external_key))
         if self._batch:
             self._holders, self._batch = self._store.lists.holders(keys), ()
 
@@ -171,21 +173,21 @@ class ImportVolunteers:
             self._areas[organisation_id] = area_of(organisation_id, self._store)
         return self._areas[organisation_id]
 
-    def _phone(self, typed: object) -> str | None:
+    def _phone(self, value: object) -> str | None:
         try:
-            return read_phone(typed, self._context.settings.phone_region)
+            return read_phone(value, self._context.settings.phone_region)
         except PhoneUnreadable:
             return None
 
     def _check_phone(self, phone: str, keys: Sequence[str]) -> None:
-        """Raises PhoneOverused, not for somebody who is registered already."""
-        most, registered = self._context.settings.phone_accounts, self._phones[phone]
-        asked = self._asked.setdefault(phone, [])
-        if registered + len(asked) >= most and not self.known(keys):
-            new = [others for others in asked if not self.known(others)]
-            if registered + len(new) >= most:
-                raise PhoneOverused(field="phone", most=most)
-        asked.append(keys)
+        """Raise PhoneOverused if a new volunteer would exceed the accounts allowed per phone."""
+        limit, registered = self._context.settings.phone_accounts, self._phones[phone]
+        pending = self._pending_by_phone.setdefault(phone, [])
+        if registered + len(pending) >= limit and not self.known(keys):
+            new = [others for others in pending if not self.known(others)]
+            if registered + len(new) >= limit:
+                raise PhoneOverused(field="phone", most=limit)
+        pending.append(keys)
 
     def _organisation(self, text: str, job: Document) -> Document:
         if text not in self._organisations:
@@ -193,21 +195,21 @@ class ImportVolunteers:
         return self._organisations[text]
 
     def _find(self, text: str, job: Document) -> Document:
-        """The open organisation a row names, within the job's scope."""
+        """Return the active organisation named in a row, within the job's scope."""
         organisations, scope = self._store.organisations, job["organisation_path"]
         if not text:
             return organisations.chosen(job["organisation_id"], field="organisation")
-        found = organisations.called(text, scope)
-        if len(found) != 1:
+        matches = organisations.called(text, scope)
+        if len(matches) != 1:
             raise NoSuchOrganisation(field="organisation")
-        if found[0]["status"] != "active":
+        if matches[0]["status"] != "active":
             raise OrganisationClosed(field="organisation")
-        return found[0]
+        return matches[0]
 
     def _teams(self, name: str | None, person: Document, job: Document) -> list[str]:
         if not name:
             return []
-        found = self._store.teams.called(name, job["organisation_path"])
-        if len(found) != 1:
+        matches = self._store.teams.called(name, job["organisation_path"])
+        if len(matches) != 1:
             raise NoSuchTeam(field="team")
-        return teams.join(found[0], person)
+        return teams.join(matches[0], person)

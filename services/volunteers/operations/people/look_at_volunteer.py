@@ -1,4 +1,4 @@
-"""Look at somebody's data, and leave a trace of it that she can see (Regulations, article 20)."""
+"""Read volunteer data and record it in the access log (Voluntary Service Regulations, art. 20)."""
 
 from collections.abc import Sequence
 
@@ -9,7 +9,7 @@ from shared.storage.mongo import Document
 
 
 def look_at_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """The record; the look is noted before it is shown. Raises OutOfScope, UnknownVolunteer."""
+    """Return a volunteer, logging access by others. Raises OutOfScope, UnknownVolunteer."""
     person = context.store.people.get(volunteer_id)
     if actor.volunteer_id != volunteer_id:
         actor.must_reach("coordinator", person["organisation_path"])
@@ -18,13 +18,15 @@ def look_at_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -
 
 
 def look_at_uses(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
-    """The record of whose use of her roles is looked at, by who could take them from her. Raises
-    OutOfScope, RanksAbove, UnknownVolunteer."""
+    """Return a role holder whose data access the actor may audit.
+
+    The actor must be able to revoke their roles. Raises OutOfScope, RanksAbove, UnknownVolunteer.
+    """
     person = look_at_volunteer(volunteer_id, actor=actor, context=context)
     roles.check_rank(context.store.people.authority(actor.volunteer_id), person)
     return person
 
 
 def look_through_list(volunteer_ids: Sequence[str], *, actor: Identity, context: Context) -> None:
-    """Note a page of a list before it is shown."""
+    """Log that the actor saw these volunteers in a list. Call before displaying it."""
     context.store.accesses.note(actor.volunteer_id, volunteer_ids, "list", context.clock())

@@ -1,4 +1,4 @@
-"""A row of a list as if it had been typed into the form; the document may tell what is missing."""
+"""Convert an imported row to a registration, deriving missing fields from the ID number."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -16,20 +16,25 @@ _AS_WRITTEN = ("name", "phone", "email")
 
 
 def read_listed_person(
-    values: Mapping[str, Any], listed: str | None, *, area: str | None, version: str, today: date
+    values: Mapping[str, Any],
+    external_key: str | None,
+    *,
+    area: str | None,
+    version: str,
+    today: date,
 ) -> Registration:
-    """``listed`` names a person without a document; ``area`` is where those with one live unless
-    the row says so; ``version`` is that of the consent.
+    """Build a Registration from a row's values.
 
-    Raises ConsentMissing, BirthDateNeeded, DayUnclear, SexNeeded and what is wrong with the
-    document.
+    ``external_key`` identifies a volunteer without an ID document, ``area`` is the default
+    residence for those with one, and ``version`` is the privacy notice version. Raises
+    ConsentMissing, BirthDateNeeded, DayUnclear, SexNeeded and ID document errors.
     """
     if not values["consent"]:
         raise ConsentMissing(field="consent", version=version)
     number, kind = values["identity_number"] or "", values["identity_kind"] or "resident_card"
     country = values["identity_country"] or ""
     document = (
-        documents.read_document(kind, number, country) if number else unverified(listed or "")
+        documents.read_document(kind, number, country) if number else unverified(external_key or "")
     )
     sex = values["sex"] or document.sex()
     if sex is None:
@@ -45,21 +50,23 @@ def read_listed_person(
         consent_version=version,
         wants_email=bool(values["wants_email"]),
         language=values["language"] or "zh",
-        **{one.name: values[one.name] for one in FIELDS if values.get(one.name)},
+        **{field.name: values[field.name] for field in FIELDS if values.get(field.name)},
         guardian=_guardian(values),
     )
 
 
-def _birth_date(meant: Sequence[date] | None, told: date | None, today: date) -> date:
-    """The document's, where the list leaves it open, as 1979.08 and 79-8-21 do."""
-    if told:
-        return told if meant is None or told in meant else meant[0]  # which is refused later
-    if meant is None:
+def _birth_date(candidates: Sequence[date] | None, from_id: date | None, today: date) -> date:
+    """Choose the birth date, using the ID number to resolve input such as 1979.08 or 79-8-21."""
+    if from_id:
+        return (
+            from_id if candidates is None or from_id in candidates else candidates[0]
+        )  # fails later
+    if candidates is None:
         raise BirthDateNeeded(field="birth_date")
     try:
-        return the_one([day for day in meant if day <= today] or meant)
-    except DayUnclear as no:
-        no.field = "birth_date"
+        return the_one([day for day in candidates if day <= today] or candidates)
+    except DayUnclear as error:
+        error.field = "birth_date"
         raise
 
 

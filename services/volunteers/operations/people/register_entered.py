@@ -1,7 +1,7 @@
-"""Begin the record of somebody whom an organiser entered by her name alone.
+"""Create a profile for a volunteer whom an organiser entered by name only.
 
-Her document, and all else the law asks for (Measures, article 5), the office completes; until then
-she is not ``identified``, and her hours wait.
+Staff add the ID document and other required details later (Order 67, article 5). Until then the
+volunteer is not ``identified`` and their hours are held.
 """
 
 import secrets
@@ -20,13 +20,12 @@ _SOURCE = "on site"
 
 
 def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
-    """``data`` of a person_entered; a repeat finds the record there. Her unit is the one she was
-    entered for."""
+    """Create the volunteer from a person_entered event payload. Duplicates are ignored."""
     person_id, at = data["volunteer_id"], context.clock()
     if context.store.people.collection.find_one({"_id": person_id}, {"_id": 1}):
         return
-    unit = context.store.organisations.get(data["organisation_id"])
-    document = unverified(listed_person(unit["_id"], _SOURCE, person_id))
+    organisation = context.store.organisations.get(data["organisation_id"])
+    document = unverified(listed_person(organisation["_id"], _SOURCE, person_id))
     person = {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
@@ -43,8 +42,8 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
             }
         ],
         "guardian": None,
-        "organisation_id": unit["_id"],
-        "organisation_path": unit["path"],
+        "organisation_id": organisation["_id"],
+        "organisation_path": organisation["path"],
         "email": None,
         "wants_email": False,
         "language": "zh",

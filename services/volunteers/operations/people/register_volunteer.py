@@ -1,4 +1,4 @@
-"""Real-name registration (Measures, article 5): by the volunteer herself."""
+"""Validate and store real-name volunteer registrations (Order 67, article 5)."""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -26,7 +26,7 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Registration:
-    """What was typed, as it was typed. Secrets are kept out of every repr, so out of logs."""
+    """Raw registration input. Secrets are excluded from the repr to keep them out of logs."""
 
     name: str
     sex: str
@@ -46,41 +46,43 @@ class Registration:
     """{"name", "relation", "phone", "accompanies"}"""
     password: str | None = field(default=None, repr=False)
     document: documents.IdentityDocument | None = field(default=None, repr=False)
-    """Instead of ``identity``, for people of a list whose document is still to come."""
+    """A parsed or placeholder document to use instead of ``identity``."""
 
 
-def register_volunteer(asked: Registration, *, context: Context, by: str | None = None) -> Document:
-    """The new volunteer's record. ``by`` is who enters somebody else with consent (article 6).
+def register_volunteer(
+    registration: Registration, *, context: Context, by: str | None = None
+) -> Document:
+    """Create and return a volunteer. ``by`` is the ID of a coordinator acting on their behalf.
 
-    Raises refusals that name the field; AlreadyRegistered when the document is known.
+    Raises field errors, and AlreadyRegistered for a duplicate ID document.
     """
     organisation = context.store.organisations.chosen(
-        asked.organisation_id, field="organisation_id"
+        registration.organisation_id, field="organisation_id"
     )
     at, person_id = context.clock(), command_id()
     person = build_person(
-        asked, person_id=person_id, organisation=organisation, context=context, at=at, by=by
+        registration, person_id=person_id, organisation=organisation, context=context, at=at, by=by
     )
     holders = set(context.store.people.registered(person["identity"]["indexes"]).values())
     if holders == {person_id}:
         return context.store.people.get(person_id)
-    # Before a word about the document: a phone that is used up must not let one try documents.
+    # Check the phone first, so that a phone at its limit cannot be used to probe ID numbers.
     check_phone(person["phone"], context)
     if holders:
         raise volunteers.AlreadyRegistered()
-    if asked.password is not None:
-        person["password_hash"] = context.store.passwords.hash(asked.password)
+    if registration.password is not None:
+        person["password_hash"] = context.store.passwords.hash(registration.password)
     return insert(person, at, context.store)
 
 
 def check_phone(phone: str, context: Context) -> None:
-    """Raises PhoneOverused when as many have it already as a family has members."""
+    """Raise PhoneOverused if the phone number already has the maximum number of accounts."""
     if len(context.store.people.of_phone(phone)) >= context.settings.phone_accounts:
         raise volunteers.PhoneOverused(field="phone", most=context.settings.phone_accounts)
 
 
 def build_person(
-    asked: Registration,
+    registration: Registration,
     *,
     person_id: str,
     organisation: Document,
@@ -88,72 +90,77 @@ def build_person(
     at: datetime,
     by: str | None,
 ) -> Document:
-    """The record of a registration in which everything is right; nothing is written or read.
+    """Validate a registration and build the volunteer record, without database access.
 
-    Its password is checked but not hashed; ``store.people.complete`` adds what is derived and the
-    event. Raises a refusal for the first thing that is wrong.
+    The password is checked but not hashed, and the store adds derived fields and the event later.
+    Raises a Refusal for the first invalid field.
     """
-    store, own = context.store, context.settings
-    document, birth_date, guardian = _real_person(asked, own, at)
-    volunteers.check_consent(asked.consent_version, own.consent_version)
-    volunteers.check_mail(asked.email, asked.wants_email)
-    name, phone = names.read_name(asked.name), read_phone(asked.phone, own.phone_region)
-    if asked.password is not None:
+    store, settings = context.store, context.settings
+    document, birth_date, guardian = _real_person(registration, settings, at)
+    volunteers.check_consent(registration.consent_version, settings.consent_version)
+    volunteers.check_mail(registration.email, registration.wants_email)
+    name, phone = (
+        names.read_name(registration.name),
+        read_phone(registration.phone, settings.phone_region),
+    )
+    if registration.password is not None:
         identity_number = "" if document.kind == UNVERIFIED else document.number
         owner = personal_data(name, phone, birth_date, identity_number)
-        store.passwords.check(asked.password, owner=owner)
+        store.passwords.check(registration.password, owner=owner)
     return {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
         "name": name,
-        "sex": asked.sex,
+        "sex": registration.sex,
         "birth_date": birth_date.isoformat(),
         "identity": store.vault.seal(document, person_id),
-        "residence_code": _residence(asked),
+        "residence_code": _residence(registration),
         "phone": phone,
-        **volunteers.told({one.name: getattr(asked, one.name) for one in FIELDS}),
-        "consents": [{"version": own.consent_version, "at": at, "entered_by": by}],
+        **volunteers.told({spec.name: getattr(registration, spec.name) for spec in FIELDS}),
+        "consents": [{"version": settings.consent_version, "at": at, "entered_by": by}],
         "guardian": guardian,
         "organisation_id": organisation["_id"],
         "organisation_path": organisation["path"],
-        **{key: getattr(asked, key) for key in ("email", "wants_email", "language")},
+        **{key: getattr(registration, key) for key in ("email", "wants_email", "language")},
         **beginning_of(at, by),
     }
 
 
 def _real_person(
-    asked: Registration, own: VolunteerSettings, at: datetime
+    registration: Registration, settings: VolunteerSettings, at: datetime
 ) -> tuple[documents.IdentityDocument, date, dict[str, Any] | None]:
-    """Document, birth date and guardian, held against each other."""
-    document = asked.document or documents.read_document(
-        asked.identity["kind"], asked.identity["number"], asked.identity.get("country") or ""
+    """Parse and cross-check the ID document, birth date and guardian."""
+    document = registration.document or documents.read_document(
+        registration.identity["kind"],
+        registration.identity["number"],
+        registration.identity.get("country") or "",
     )
-    birth_date = read_day(asked.birth_date)
-    documents.compare(document, birth_date, asked.sex)
-    guardian = read_guardian(asked.guardian, own, at)
-    ages = Ages(own.minimum_age, own.accompanied_age, own.guardian_age)
-    check_age(birth_date, at.astimezone(ZoneInfo(own.timezone)).date(), guardian, ages)
+    birth_date = read_day(registration.birth_date)
+    documents.compare(document, birth_date, registration.sex)
+    guardian = read_guardian(registration.guardian, settings, at)
+    ages = Ages(settings.minimum_age, settings.accompanied_age, settings.guardian_age)
+    check_age(birth_date, at.astimezone(ZoneInfo(settings.timezone)).date(), guardian, ages)
     return document, birth_date, guardian
 
 
-def _residence(asked: Registration) -> str | None:
-    """The area's code; people of another system's list may give it later, with the document."""
-    if asked.document is not None and not asked.residence_code:
+def _residence(registration: Registration) -> str | None:
+    """Return the residence code, which is optional when ``document`` is set."""
+    if registration.document is not None and not registration.residence_code:
         return None
-    return read_area(asked.residence_code or "", is_district)
+    return read_area(registration.residence_code or "", is_district)
 
 
 def read_guardian(
-    typed: Mapping[str, Any] | None, own: VolunteerSettings, at: datetime
+    details: Mapping[str, Any] | None, settings: VolunteerSettings, at: datetime
 ) -> dict[str, Any] | None:
-    """Who consents for a child, and that it is recorded now."""
-    if typed is None:
+    """Validate a guardian's details and record their consent time."""
+    if details is None:
         return None
     return {
-        "name": names.read_name(typed["name"], field="guardian.name"),
-        "relation": typed["relation"],
-        "phone": read_phone(typed["phone"], own.phone_region, field="guardian.phone"),
-        "accompanies": bool(typed.get("accompanies")),
+        "name": names.read_name(details["name"], field="guardian.name"),
+        "relation": details["relation"],
+        "phone": read_phone(details["phone"], settings.phone_region, field="guardian.phone"),
+        "accompanies": bool(details.get("accompanies")),
         "consented_at": at,
     }
 
@@ -176,22 +183,22 @@ def beginning_of(at: datetime, by: str | None) -> dict[str, Any]:
 
 
 def insert(person: Document, at: datetime, store: Store) -> Document:
-    """Insert under a number nobody has."""
+    """Insert the volunteer, generating a new volunteer number on a collision."""
     while True:
-        whole = store.people.complete(person, at)
+        record = store.people.complete(person, at)
         try:
-            store.people.insert(whole)
+            store.people.insert(record)
         except NumberTaken:
             person = {**person, "number": numbers.new_number(secrets.randbelow)}
         except (SameCommand, volunteers.AlreadyRegistered):
             holders = store.people.registered(person["identity"]["indexes"])
             return _same_command(person, set(holders.values()), store)
         else:
-            return whole
+            return record
 
 
 def _same_command(person: Document, holders: set[str], store: Store) -> Document:
-    """A command repeated after a lost answer finds its own record; all else is refused."""
+    """Return the existing record on an idempotent retry, otherwise raise AlreadyRegistered."""
     if holders == {person["_id"]}:
         return store.people.get(person["_id"])
     raise volunteers.AlreadyRegistered()

@@ -1,5 +1,8 @@
-"""Agree to the statement on personal data as it now reads (Regulations, article 20; Personal
-Information Protection Law, article 14: where it changes, consent is asked for anew)."""
+"""Record consent to an updated privacy notice.
+
+Required by the Voluntary Service Regulations, article 20, and the Personal Information Protection
+Law, article 14.
+"""
 
 from datetime import date
 
@@ -12,9 +15,10 @@ from shared.storage.mongo import Document
 
 
 def renew_consent(version: str, *, actor: Identity, context: Context) -> Document:
-    """The record with the consent, its version and time, beside the earlier ones. Agreed to once,
-    it is not noted again. A child's guardian agrees with her. Raises ConsentMissing when another
-    wording than the present one was read, StandingUnfit.
+    """Append the consent, unless already recorded, and return the volunteer.
+
+    For a child, the guardian's consent time is updated too. Raises ConsentMissing if ``version`` is
+    not current, and StandingUnfit.
     """
     volunteers.check_consent(version, context.settings.consent_version)
 
@@ -28,10 +32,10 @@ def renew_consent(version: str, *, actor: Identity, context: Context) -> Documen
         entry = {"version": version, "at": at, "entered_by": None}
         changes: Document = {"consents": [*person["consents"], entry]}
         today = at.astimezone(context.zone).date()
-        young = (
+        is_child = (
             age_on(date.fromisoformat(person["birth_date"]), today) < context.settings.guardian_age
         )
-        if young and person["guardian"]:
+        if is_child and person["guardian"]:
             changes["guardian"] = {**person["guardian"], "consented_at": at}
         return context.store.people.change_silently(person, changes)
 

@@ -1,16 +1,16 @@
-"""Seal every identity number anew with the newest key, and index it under exactly the active ones.
+"""Key rotation job: re-encrypt ID numbers and TOTP secrets with the newest key.
 
-So are the secrets of second factors. Run by the worker; a crash or a second run does no harm.
-Nothing of it is told to other services: the public state of nobody changes.
+Blind indexes are rebuilt for the active keys. The job is safe to interrupt or rerun. It publishes
+no events, because no public data changes.
 """
 
 from services.volunteers.store import Store
 
 
 def renew_identity_keys(*, store: Store, most: int = 2000) -> int:
-    """Reseal up to ``most`` records; returns how many. 0 means that old keys may be taken away.
+    """Re-encrypt up to ``most`` records and return the count. At 0, old keys can be retired.
 
-    Raises KeyRetired when a key is gone that a record still needs.
+    Raises KeyRetired if a record needs a key that has been removed.
     """
     renewed = store.second_factors.renew_keys()
     vault = store.vault
