@@ -1,4 +1,4 @@
-"""The only files that know this service's collections; one file for each."""
+"""Data access layer of the volunteers service, with one module per collection."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -33,12 +33,12 @@ OUTBOXES = (people.COLLECTION, organisations.COLLECTION, teams.COLLECTION, site.
 
 
 class Store:
-    """The service's database, by collection, and the forms in which secrets are kept."""
+    """The service's repositories, encryption vault and password hasher."""
 
-    def __init__(self, database: Db, own: VolunteerSettings) -> None:
+    def __init__(self, database: Db, settings: VolunteerSettings) -> None:
         self.database = database
-        self.vault = Vault(own.identity_keys, own.blind_index_keys)
-        self.passwords = Passwords(own.password_profile, own.password_workers)
+        self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
+        self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
         self.lists = Lists(database)
         self.organisations = Organisations(database)
@@ -47,18 +47,20 @@ class Store:
         self.setup = Setup(database)
         self.sending = Sending(database)
         self.second_factors = SecondFactors(self.people, self.vault)
-        self.endings = Endings(database, self.people, own.access_token_minutes)
-        self.sessions = Sessions(database, own.session_days, own.token_private_key, self.endings)
+        self.endings = Endings(database, self.people, settings.access_token_minutes)
+        self.sessions = Sessions(
+            database, settings.session_days, settings.token_private_key, self.endings
+        )
         self.sign_ins = SignIns(database)
         self.throttles = Throttles(database)
         self.own_codes = OwnCodes(database)
         self.accesses = Accesses(database)
-        self._accesses_days = own.accesses_days
+        self._accesses_days = settings.accesses_days
 
     def prepare(self) -> None:
-        """Bring the database to this release's format. Repeatable."""
+        """Migrate the database to this release's schema. Idempotent."""
         migrate(self.database, keeping(self._accesses_days))
 
     def transaction(self, work: Callable[[ClientSession], Found]) -> Found:
-        """All writes of ``work`` or none; see shared.storage.mongo.transaction."""
+        """Run ``work`` in a transaction. See shared.storage.mongo.transaction."""
         return transaction(self.database, work)

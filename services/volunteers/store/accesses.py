@@ -1,4 +1,4 @@
-"""The collection ``accesses``: who looked at whose data, and when."""
+"""The ``accesses`` collection: an audit log of access to volunteers' data."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -14,7 +14,7 @@ COLLECTION = "accesses"
 
 
 def indexes(days: int) -> list[IndexModel]:
-    """Entries are found by whom they are about and go after ``days``."""
+    """Return the indexes by subject and by actor, and a TTL index of ``days``."""
     return [
         IndexModel([("about", ASCENDING), ("_id", DESCENDING)], name="about"),
         IndexModel([("by", ASCENDING), ("_id", DESCENDING)], name="by"),
@@ -23,19 +23,21 @@ def indexes(days: int) -> list[IndexModel]:
 
 
 class Accesses:
-    """Looks at other people's data. Nobody's own looks at herself are noted."""
+    """The access log. Volunteers' access to their own data is not recorded."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
     def givers(self, person: Document) -> dict[str, str | None]:
-        """Who gave the phone ("sms") and the e-mail ("email") she is reached by; None: she herself.
-        An older record does not say it: whoever last changed anything in it counts."""
+        """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
+
+        Older records lack this field, so their last editor is assumed.
+        """
         if "reached_by" in person:
             return dict(person["reached_by"])
-        changes = {"about": person["_id"], "what": "change"}
-        found = self.collection.find_one(changes, sort=[("_id", DESCENDING)])
-        by = found["by"] if found else person.get("created_by")
+        query = {"about": person["_id"], "what": "change"}
+        last_edit = self.collection.find_one(query, sort=[("_id", DESCENDING)])
+        by = last_edit["by"] if last_edit else person.get("created_by")
         return {"sms": by, "email": by}
 
     def note_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
@@ -51,8 +53,8 @@ class Accesses:
         at: datetime,
         session: ClientSession | None = None,
     ) -> None:
-        """One look: at one person's details, or at a page of a list."""
-        others = [one for one in about if one != by]
+        """Record one access to a profile or to a page of a list."""
+        others = [volunteer_id for volunteer_id in about if volunteer_id != by]
         if others:
             self.collection.insert_one(
                 {"_id": new_id(), "by": by, "about": others, "what": what, "at": at},

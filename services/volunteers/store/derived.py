@@ -1,4 +1,4 @@
-"""What people are found by, beside the fields it is made of."""
+"""Denormalised search fields of a volunteer record."""
 
 from typing import Any
 
@@ -9,13 +9,13 @@ from shared.storage.mongo import Document
 
 
 def derived(fields: Document) -> dict[str, Any]:
-    """What is found by: spellings and pieces of the name, the phone from its end, the tree."""
-    found: dict[str, Any] = {}
+    """Derive name spellings, the reversed phone number and ancestor IDs from the given fields."""
+    result: dict[str, Any] = {}
     if "name" in fields:
-        found |= name_found_by(fields["name"])
+        result |= name_found_by(fields["name"])
     if "phone" in fields:
         phone = fields["phone"]
-        found["phone_reversed"] = national(phone)[::-1] if phone else None
+        result["phone_reversed"] = national(phone)[::-1] if phone else None
     if "organisation_path" in fields:
-        found["ancestors"] = ids_of(fields["organisation_path"])
-    return found
+        result["ancestors"] = ids_of(fields["organisation_path"])
+    return result

@@ -1,8 +1,7 @@
-"""Powers that end before the access tokens do that tell of them.
+"""Revoke access tokens before they expire.
 
-The moment stands in three places, written at once: in the record (``not_before``), so that whoever
-signs in or renews gets a token dated no earlier; among this service's own endings; and in an event,
-for all other services.
+The cutoff is written atomically to three places: the volunteer record (``not_before``), so that new
+tokens are dated no earlier; this service's revocation list; and an event for the other services.
 """
 
 from datetime import datetime, timedelta
@@ -17,11 +16,11 @@ from shared.storage.mongo import Db
 from shared.storage.outbox import fact
 
 _BEING_WRITTEN = timedelta(seconds=2)
-"""Until an ending is written others may still make tokens of the record as it was."""
+"""Safety margin: until a revocation commits, tokens can still be issued from the old record."""
 
 
 class Endings:
-    """What ends is written in the same transaction as its end."""
+    """Token revocations, written in the same transaction as the change that causes them."""
 
     def __init__(self, database: Db, people: People, minutes: int) -> None:
         self._database, self._people = database, people
@@ -35,16 +34,16 @@ class Endings:
         *,
         session_id: str | None = None,
     ) -> None:
-        """All access tokens of a volunteer, or of one session of hers, are over."""
-        before = at.replace(microsecond=0) + _BEING_WRITTEN
-        told = {
+        """Revoke all access tokens of a volunteer, or only those of ``session_id``."""
+        cutoff = at.replace(microsecond=0) + _BEING_WRITTEN
+        payload = {
             "volunteer_id": volunteer_id,
             "session_id": session_id,
-            "before": instant(before),
-            "until": instant(before + self._minutes),
+            "before": instant(cutoff),
+            "until": instant(cutoff + self._minutes),
         }
-        endings.keep(self._database, [told], session)
-        event = fact(AccessEnded, volunteer_id, told, at=at)
+        endings.keep(self._database, [payload], session)
+        event = fact(AccessEnded, volunteer_id, payload, at=at)
         self._people.tell(
-            volunteer_id, event, session, **({} if session_id else {"not_before": before})
+            volunteer_id, event, session, **({} if session_id else {"not_before": cutoff})
         )

@@ -1,6 +1,6 @@
-"""The format of this service's database: its indexes, and the steps from earlier formats.
+"""The database schema of the volunteers service: indexes and migrations.
 
-CONTRIBUTING.md says how a step is added.
+See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.volunteers.store import (
@@ -24,11 +24,11 @@ STEPS: tuple[Step, ...] = ()
 
 
 def keeping(accesses_days: int) -> Format:
-    """The format where it is kept for so many days who looked at whose data."""
+    """Build the schema with the given access log retention period."""
     collections = (people, organisations, teams, site, sessions, sign_ins, throttles, own_codes)
-    own = {one.COLLECTION: one.INDEXES for one in collections}
-    own[accesses.COLLECTION] = accesses.indexes(accesses_days)
-    return Format(together(kernel.INDEXES, notes.INDEXES, jobs.INDEXES, own), STEPS)
+    indexes = {module.COLLECTION: module.INDEXES for module in collections}
+    indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
+    return Format(together(kernel.INDEXES, notes.INDEXES, jobs.INDEXES, indexes), STEPS)
 
 
 FORMAT = keeping(1095)

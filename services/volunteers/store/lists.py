@@ -1,4 +1,4 @@
-"""What the import of a list asks of the collection ``people``, for many rows at once."""
+"""Batch queries on the ``people`` collection, used by the volunteer import."""
 
 from collections.abc import Iterable, Sequence
 
@@ -10,15 +10,15 @@ _MATCHED_FIELDS = ("name", "number", "sex", "birth_date", "phone", "by_name_only
 
 
 class Lists:
-    """Questions about many people."""
+    """Batch lookups for detecting duplicates in an import."""
 
     def __init__(self, database: Db) -> None:
         self._people = database[COLLECTION]
 
     def imported(self, keys: Sequence[str]) -> set[str]:
-        """Which of these people of other systems' lists came in before."""
-        wanted = {"imported.key": {"$in": list(keys)}}
-        return {row["imported"]["key"] for row in self._people.find(wanted, {"imported": 1})}
+        """Return the external keys that have already been imported."""
+        query = {"imported.key": {"$in": list(keys)}}
+        return {row["imported"]["key"] for row in self._people.find(query, {"imported": 1})}
 
     def holders(self, keys: Sequence[str]) -> dict[str, Document]:
         """Map document indexes and other systems' ids to the people who hold them."""
@@ -36,13 +36,13 @@ class Lists:
         return list(self._people.find({**query, "by_name_only": True}, _MATCHED_FIELDS))
 
     def phone_counts(self, phones: Iterable[str]) -> dict[str, int]:
-        """How many who have not left gave each of these phones."""
-        wanted = {"phone": {"$in": list(phones)}, "status": {"$ne": "left"}}
+        """Count the accounts per phone number, excluding volunteers who have left."""
+        query = {"phone": {"$in": list(phones)}, "status": {"$ne": "left"}}
         count = {"_id": "$phone", "count": {"$sum": 1}}
-        rows = self._people.aggregate([{"$match": wanted}, {"$group": count}])
+        rows = self._people.aggregate([{"$match": query}, {"$group": count}])
         return {row["_id"]: row["count"] for row in rows}
 
     def numbers_taken(self, numbers: Sequence[str]) -> set[str]:
-        """Which of these volunteer numbers somebody has."""
+        """Return the volunteer numbers that are already in use."""
         rows = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
         return {row["number"] for row in rows}

@@ -1,6 +1,7 @@
-"""The collection ``organisations``: the tree, by materialised paths.
+"""The ``organisations`` collection: a tree stored with materialised paths.
 
-``untold``: it went along with one above it, and the others have not been told yet.
+The ``untold`` flag marks a node that changed along with an ancestor and whose event has not been
+published yet.
 """
 
 from datetime import datetime
@@ -48,33 +49,33 @@ INDEXES = [
 class UnknownOrganisation(NotFound):
     """Raised when there is no such organisation."""
 
-    zh = "没有这个组织。"
-    en = "There is no such organisation."
+    zh = "该组织不存在。"
+    en = "Organisation not found."
 
 
 class NoSuchOrganisation(Invalid):
-    """Raised when the input names an organisation that is not there."""
+    """Raised when an input field refers to an unknown organisation."""
 
     zh = "所选组织不存在，请重新选择。"
-    en = "The organisation chosen does not exist. Please choose again."
+    en = "The selected organisation does not exist. Select another."
 
 
 class Organisations:
-    """The tree's records."""
+    """The organisation repository."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
         self._lock = database[LOCK]
 
     def get(self, organisation_id: str, session: ClientSession | None = None) -> Document:
-        """The record without its outbox. Raises UnknownOrganisation."""
-        found = self.find(organisation_id, session)
-        if found is None:
+        """Return the organisation without its outbox. Raises UnknownOrganisation."""
+        node = self.find(organisation_id, session)
+        if node is None:
             raise UnknownOrganisation()
-        return found
+        return node
 
     def root(self) -> Document:
-        """The organisation at the top of the tree. Raises UnknownOrganisation where none is."""
+        """Return the root organisation. Raises UnknownOrganisation before set-up."""
         root = self.find_root()
         if root is None:
             raise UnknownOrganisation()
@@ -86,69 +87,68 @@ class Organisations:
         return self.collection.find_one({"parent_id": None}, HIDDEN, sort=order, session=session)
 
     def find(self, organisation_id: str, session: ClientSession | None = None) -> Document | None:
-        """The record without its outbox, or None."""
+        """Return the organisation without its outbox, or None."""
         return self.collection.find_one({"_id": organisation_id}, HIDDEN, session=session)
 
     def child(self, parent_id: str, name: str, session: ClientSession) -> Document | None:
-        """The open one of this name right below another."""
-        wanted = {"parent_id": parent_id, "name": name, "status": "active"}
-        return self.collection.find_one(wanted, HIDDEN, session=session)
+        """Return the active direct child with this name, or None."""
+        query = {"parent_id": parent_id, "name": name, "status": "active"}
+        return self.collection.find_one(query, HIDDEN, session=session)
 
     def chosen(
         self, organisation_id: str, session: ClientSession | None = None, *, field: str
     ) -> Document:
-        """The open organisation that the input names in ``field``.
+        """Return an active organisation, reporting errors against the input ``field``.
 
         Raises NoSuchOrganisation, OrganisationClosed.
         """
         try:
-            found = self.get(organisation_id, session)
+            node = self.get(organisation_id, session)
         except UnknownOrganisation:
             raise NoSuchOrganisation(field=field) from None
-        if found["status"] != "active":
+        if node["status"] != "active":
             raise OrganisationClosed(field=field)
-        return found
+        return node
 
     def called(self, text: str, scope: str) -> list[Document]:
-        """Those within the subtree ``scope`` with this name, area code or id."""
-        same: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
-        return list(self.collection.find({"path": beginning(scope), "$or": same}, HIDDEN))
+        """Return the organisations under ``scope`` with this name, area code or ID."""
+        conditions: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
+        return list(self.collection.find({"path": beginning(scope), "$or": conditions}, HIDDEN))
 
-    def count_below(self, path: str, most: int, session: ClientSession) -> int:
-        """How many there are under ``path``, counted no further than ``most``."""
-        return self.collection.count_documents(_below(path), limit=most, session=session)
+    def count_below(self, path: str, limit: int, session: ClientSession) -> int:
+        """Count the descendants of ``path``, up to ``limit``."""
+        return self.collection.count_documents(_below(path), limit=limit, session=session)
 
     def levels_below(self, path: str, session: ClientSession) -> int:
-        """How many levels the tree has under the node at ``path``."""
+        """Return the number of levels below the node at ``path``."""
         ids: Document = {"$size": {"$split": ["$path", "/"]}}
         deepest: Document = {"$group": {"_id": None, "ids": {"$max": ids}}}
         rows = self.collection.aggregate([{"$match": _below(path)}, deepest], session=session)
         return next((row["ids"] - len(path.split("/")) for row in rows), 0)
 
-    def carry(self, path: str, to: str, *, closing: bool, session: ClientSession) -> None:
-        """Take all under ``path`` along to the path ``to``, and into closing: one statement,
-        however many they are. ``tell`` then tells of each."""
+    def carry(self, path: str, new_path: str, *, closing: bool, session: ClientSession) -> None:
+        """Move and/or close all descendants of ``path`` in one update; flag them for publishing."""
         rest = {"$substrBytes": ["$path", len(path), -1]}
-        changes: Document = {"path": {"$concat": [to, rest]}} if path != to else {}
+        changes: Document = {"path": {"$concat": [new_path, rest]}} if path != new_path else {}
         changes |= {"status": "closed"} if closing else {}
-        theirs = _below(path) if path != to else {**_below(path), "status": {"$ne": "closed"}}
-        once = {"revision": {"$add": ["$revision", 1]}, **_UNTOLD}
-        self.collection.update_many(theirs, [{"$set": {**changes, **once}}], session=session)
+        query = _below(path) if path != new_path else {**_below(path), "status": {"$ne": "closed"}}
+        bookkeeping = {"revision": {"$add": ["$revision", 1]}, **_UNTOLD}
+        self.collection.update_many(query, [{"$set": {**changes, **bookkeeping}}], session=session)
 
-    def tell(self, most: int, at: datetime) -> int:
-        """Write the events of up to ``most`` who were carried along; returns how many there were.
+    def tell(self, limit: int, at: datetime) -> int:
+        """Write outbox events for up to ``limit`` flagged nodes and return their number.
 
-        One that changes meanwhile is met again: its newest state is what counts.
+        A node that changes concurrently stays flagged, so its newest state is published later.
         """
-        rows = list(self.collection.find(_UNTOLD, HIDDEN, limit=most))
+        rows = list(self.collection.find(_UNTOLD, HIDDEN, limit=limit))
         if rows:
             self.collection.bulk_write([_telling(node, at) for node in rows], ordered=False)
         return len(rows)
 
     def lock(self, session: ClientSession) -> None:
-        """Let one change of the tree's shape happen after the other.
+        """Serialise changes to the tree's structure.
 
-        Without it, two moves at once could each hang a node under the other.
+        Otherwise two concurrent moves could create a cycle.
         """
         self._lock.find_one_and_update(
             {"_id": "shape"},
@@ -178,22 +178,22 @@ class Organisations:
             raise OrganisationExists(field="name") from None
 
     def moved(self) -> list[Document]:
-        """Nodes that moved lately: people and teams below follow them."""
+        """Return recently moved nodes, whose volunteers and teams may have stale paths."""
         return list(self.collection.find({"moved_from.at": {"$exists": True}}, HIDDEN))
 
     def forget_moves(self, node: Document, before: datetime) -> None:
-        """Drop the marks of moves that everybody has followed since."""
+        """Remove the node's move records that are older than ``before``."""
         self.collection.update_one(
             {"_id": node["_id"]}, {"$pull": {"moved_from": {"at": {"$lt": before}}}}
         )
 
 
 def _below(path: str) -> Document:
-    """All under ``path``, without the node at ``path`` itself."""
+    """Build a filter for the descendants of ``path``, excluding the node itself."""
     return {"$and": [{"path": beginning(path)}, {"path": {"$ne": path}}]}
 
 
 def _telling(node: Document, at: datetime) -> UpdateOne:
     event = fact(OrganisationChanged, node["_id"], state_of(node), at=at)
-    as_read = {"_id": node["_id"], "revision": node["revision"]}
-    return UpdateOne(as_read, {"$push": {FIELD: event}, "$unset": {"untold": ""}})
+    unchanged = {"_id": node["_id"], "revision": node["revision"]}
+    return UpdateOne(unchanged, {"$push": {FIELD: event}, "$unset": {"untold": ""}})

@@ -1,7 +1,7 @@
-"""Codes for a forgotten password, sent to a phone or an e-mail: the collection ``own_codes``.
+"""The ``own_codes`` collection: password reset codes sent by SMS or email.
 
-_id, volunteer_ids (all who share the phone), by ("sms" or "email"), hash, tries that are left,
-expires_at
+Fields: _id, volunteer_ids (the accounts sharing the phone), by ("sms" or "email"), hash, tries
+(attempts remaining), expires_at.
 """
 
 from collections.abc import Sequence
@@ -21,7 +21,7 @@ INDEXES = [
 
 
 class OwnCodes:
-    """One code at a time for each person."""
+    """The reset code repository. Each volunteer has at most one code."""
 
     def __init__(self, database: Db) -> None:
         self._codes = database[COLLECTION]
@@ -35,22 +35,22 @@ class OwnCodes:
         until: datetime,
         session: ClientSession,
     ) -> None:
-        """Keep a new one; those before it are over."""
+        """Store a new code, replacing earlier ones."""
         self._codes.delete_many({"volunteer_ids": {"$in": list(ids)}}, session=session)
-        new = {"_id": new_id(), "volunteer_ids": list(ids), "by": by, "hash": hashed}
-        self._codes.insert_one({**new, "tries": tries, "expires_at": until}, session=session)
+        record = {"_id": new_id(), "volunteer_ids": list(ids), "by": by, "hash": hashed}
+        self._codes.insert_one({**record, "tries": tries, "expires_at": until}, session=session)
 
     def take_tries(self, ids: Sequence[str], at: datetime) -> list[Document]:
-        """The codes that hold for these people. Each loses a try before anybody compares."""
-        found = []
-        holds = {"tries": {"$gt": 0}, "expires_at": {"$gt": at}}
+        """Return these volunteers' valid codes, using up one attempt on each before comparison."""
+        codes = []
+        valid = {"tries": {"$gt": 0}, "expires_at": {"$gt": at}}
         for row in self._codes.find({"volunteer_ids": {"$in": list(ids)}}, {"_id": 1}):
-            taken = self._codes.find_one_and_update(
-                {"_id": row["_id"], **holds}, {"$inc": {"tries": -1}}
+            code = self._codes.find_one_and_update(
+                {"_id": row["_id"], **valid}, {"$inc": {"tries": -1}}
             )
-            found += [taken] if taken else []
-        return found
+            codes += [code] if code else []
+        return codes
 
     def end(self, volunteer_id: str, session: ClientSession | None = None) -> None:
-        """Her password, her phone or her e-mail is new: what was sent before sets nothing."""
+        """Invalidate a volunteer's codes after a change of password, phone or email."""
         self._codes.delete_many({"volunteer_ids": volunteer_id}, session=session)

@@ -1,7 +1,7 @@
-"""Passwords at rest: Argon2id, with a bound on how many are hashed at once.
+"""Password strength checks and Argon2id hashing with bounded concurrency.
 
-The standard profile is OWASP's minimum (19 MiB, two passes). The quick one is for rehearsals and
-tests, where thousands register in a minute, and never for real people.
+The standard profile is OWASP's minimum (19 MiB, two passes). The quick profile is only for demos
+and tests, never for production.
 """
 
 from collections.abc import Iterator
@@ -23,8 +23,8 @@ _PROFILES = {
     "quick": PasswordHasher(time_cost=1, memory_cost=256, parallelism=1),
 }
 _PATIENCE_SECONDS = 5.0
-_FEWEST_GUESSES = 100_000  # months, at the pace that ``domain/patience.py`` leaves to a guesser
-_LOOKED_AT = 20  # characters: what is hard to guess so far stays so, and more would take long
+_FEWEST_GUESSES = 100_000  # months of guessing under the sign-in rate limits
+_LOOKED_AT = 20  # characters: a strong prefix is enough, and scoring more is slow
 
 
 def personal_data(name: str, phone: str | None, born: date, *numbers: str) -> PersonalData:
@@ -33,21 +33,21 @@ def personal_data(name: str, phone: str | None, born: date, *numbers: str) -> Pe
 
 
 def _is_weak(text: str) -> bool:
-    from zxcvbn import zxcvbn  # 14 MB of words: only where passwords are set
+    from zxcvbn import zxcvbn  # imported lazily: its word lists take 14 MB
 
     return not text or zxcvbn(text[:_LOOKED_AT], user_inputs=COMMONEST)["guesses"] < _FEWEST_GUESSES
 
 
 class Passwords:
-    """Hashes and checks passwords; ``workers`` at once, the rest wait or are told to come back."""
+    """A password hasher that runs at most ``workers`` hashes at a time."""
 
     def __init__(self, profile: str, workers: int) -> None:
         self._hasher = _PROFILES[profile]
         self._places = BoundedSemaphore(workers)
-        self._nobody = self._hasher.hash("nobody has this password")
+        self._dummy_hash = self._hasher.hash("nobody has this password")
 
     def check(self, password: str, *, owner: PersonalData, field: str = "password") -> None:
-        """Refuse a password that is easy to guess, also once the owner's data is taken out of it.
+        """Reject a password that is easy to guess, with or without the owner's personal data.
 
         Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon.
         """
@@ -58,22 +58,24 @@ class Passwords:
             raise PasswordTooCommon(field=field)
 
     def hash(self, password: str) -> str:
-        """Raises TooMany when no place came free in time."""
+        """Hash a password. Raises TooMany if no worker slot becomes free in time."""
         with self._place():
             return self._hasher.hash(password)
 
     def fits(self, password: str, stored: str | None) -> bool:
-        """Whether this is the password. None takes as long and never fits, so that the time of
-        an answer does not tell which accounts exist. Raises TooMany."""
+        """Return whether the password matches the stored hash. Raises TooMany.
+
+        For None, a dummy hash is checked so that timing does not reveal which accounts exist.
+        """
         with self._place():
             try:
-                self._hasher.verify(stored or self._nobody, password)
+                self._hasher.verify(stored or self._dummy_hash, password)
             except (VerificationError, InvalidHashError):
                 return False
         return stored is not None
 
     def outdated(self, stored: str) -> bool:
-        """Whether the profile changed since this was hashed."""
+        """Return whether the hash was made with different parameters."""
         return self._hasher.check_needs_rehash(stored)
 
     @contextmanager

@@ -1,12 +1,12 @@
-"""The outbox history of people: names and phones that hold no more are not kept for ever.
+"""Compact the outbox history so that outdated names and phone numbers are not kept for ever.
 
-Whoever learns of people takes the highest revision only, so of those told long ago the last one of
-each person is enough: it moves into a message of its own:
+Consumers keep only the highest revision, so old events are replaced by one snapshot message per
+volunteer:
 
-    _id       "state-" and the volunteer's id: behind all other messages, where a refill
-              still meets it
+    _id       "state-" and the volunteer's ID; sorts after all other messages, so that a replay
+              in progress still reaches it
     type, count, body    as in every message (shared/storage/outbox.py)
-    revision  int, of the state in it
+    revision  int, the snapshot's revision
 """
 
 from collections.abc import Iterable
@@ -31,31 +31,33 @@ _DUPLICATE = 11000
 
 
 class PastStates:
-    """What was told of people, message by message."""
+    """The volunteer events in the outbox history."""
 
     def __init__(self, database: Db) -> None:
         self._messages = database[HISTORY]
 
-    def fold(self, before: datetime, most: int) -> int:
-        """Fold up to ``most`` messages, the oldest first, all told before; returns how many.
+    def fold(self, before: datetime, limit: int) -> int:
+        """Compact up to ``limit`` of the oldest messages before the cutoff; return the count.
 
-        The last states are written before the messages go: work that is cut off is done again.
+        Snapshots are written before messages are deleted, so an interrupted run is safe to repeat.
         """
         types = [*_STATES, SignInChanged.type, PasswordCodeRequested.type]
-        messages = self._messages.find({"type": {"$in": types}, "_id": {"$lt": _STATE}}, limit=most)
-        gone, last = [], dict[str, Event]()
+        messages = self._messages.find(
+            {"type": {"$in": types}, "_id": {"$lt": _STATE}}, limit=limit
+        )
+        expired_ids, latest = [], dict[str, Event]()
         for message in messages.sort("_id", ASCENDING):
             events = read(message["body"])
             if any(event["time"] >= instant(before) for event in events):
                 break
-            gone.append(message["_id"])
+            expired_ids.append(message["_id"])
             for event in events if message["type"] in _STATES else ():
-                if _revision(event) > _revision(last.get(event["subject"])):
-                    last[event["subject"]] = event
-        if gone:
-            self._keep(last.values())
-            self._messages.delete_many({"_id": {"$in": gone}})
-        return len(gone)
+                if _revision(event) > _revision(latest.get(event["subject"])):
+                    latest[event["subject"]] = event
+        if expired_ids:
+            self._keep(latest.values())
+            self._messages.delete_many({"_id": {"$in": expired_ids}})
+        return len(expired_ids)
 
     def _keep(self, states: Iterable[Event]) -> None:
         writes = [
@@ -68,8 +70,8 @@ class PastStates:
         ]
         try:
             self._messages.bulk_write(writes, ordered=False)
-        except BulkWriteError as trouble:  # a duplicate: a later state stands there already
-            if any(error["code"] != _DUPLICATE for error in trouble.details["writeErrors"]):
+        except BulkWriteError as bulk_error:  # a duplicate key means that a newer snapshot exists
+            if any(error["code"] != _DUPLICATE for error in bulk_error.details["writeErrors"]):
                 raise
 
 

@@ -1,4 +1,4 @@
-"""The collection ``people``: one record a volunteer, with its own unpublished events."""
+"""The ``people`` collection: one document per volunteer, each with an embedded outbox."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
@@ -24,16 +24,16 @@ __all__ = ["COLLECTION", "INDEXES", "People"]
 class UnknownVolunteer(NotFound):
     """Raised when there is no such volunteer."""
 
-    zh = "没有这位志愿者。"
-    en = "There is no such volunteer."
+    zh = "该志愿者不存在。"
+    en = "Volunteer not found."
 
 
 class NumberTaken(Exception):
-    """Raised when a random volunteer number is in use already; draw another."""
+    """Raised when a generated volunteer number is already in use."""
 
 
 class SameCommand(Exception):
-    """Raised when the record of this very command is already there."""
+    """Raised when a retried command has already inserted its record."""
 
 
 _TAKEN: dict[str, type[Exception]] = {
@@ -44,34 +44,34 @@ _TAKEN: dict[str, type[Exception]] = {
 
 
 class People:
-    """Volunteers' records. Whatever is derived from a field is kept beside it here."""
+    """The volunteer repository, which also maintains the derived search fields."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
     def get(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
-        """The record without its outbox. Raises UnknownVolunteer."""
-        found = self.collection.find_one({"_id": volunteer_id}, HIDDEN, session=session)
-        if found is None:
+        """Return the volunteer without the outbox. Raises UnknownVolunteer."""
+        person = self.collection.find_one({"_id": volunteer_id}, HIDDEN, session=session)
+        if person is None:
             raise UnknownVolunteer()
-        return found
+        return person
 
     def names(self, ids: Iterable[str | None]) -> dict[str, str]:
-        """Names of those that there are."""
-        found = self.collection.find({"_id": {"$in": list(set(ids))}}, {"name": 1})
-        return {one["_id"]: one["name"] for one in found}
+        """Map volunteer IDs to names, skipping unknown IDs."""
+        rows = self.collection.find({"_id": {"$in": list(set(ids))}}, {"name": 1})
+        return {row["_id"]: row["name"] for row in rows}
 
     def authority(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
-        """Who acts, with the roles held this moment: a token may be minutes behind.
+        """Load the acting user with their current roles, since a token may be out of date.
 
-        Raises RoleNotYours when that is nobody in good standing.
+        Raises RoleNotYours unless the user is active.
         """
-        found = self.collection.find_one(
+        person = self.collection.find_one(
             {"_id": volunteer_id, "status": "active"}, HIDDEN, session=session
         )
-        if found is None:
+        if person is None:
             raise RoleNotYours()
-        return found
+        return person
 
     def find(self, volunteer_id: str) -> Document | None:
         """Return the record without its outbox, or None."""
@@ -82,41 +82,43 @@ class People:
         grant = {"$elemMatch": {"role": "administrator", "organisation_path": beginning("/")}}
         return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
 
-    def has_other_administrator(self, path: str, than: str, session: ClientSession) -> bool:
-        """Whether somebody else in good standing administers all from ``path`` on."""
+    def has_other_administrator(self, path: str, excluded_id: str, session: ClientSession) -> bool:
+        """Return whether another active volunteer is an administrator at ``path``."""
         grant = {"$elemMatch": {"role": "administrator", "organisation_path": path}}
-        wanted = {"grants": grant, "status": "active", "_id": {"$ne": than}}
-        return self.collection.find_one(wanted, {"_id": 1}, session=session) is not None
+        query = {"grants": grant, "status": "active", "_id": {"$ne": excluded_id}}
+        return self.collection.find_one(query, {"_id": 1}, session=session) is not None
 
     def of_phone(self, phone: str) -> list[Document]:
-        """Everybody who gave this phone and has not left."""
+        """Return the volunteers with this phone number, excluding those who have left."""
         return list(self.collection.find({"phone": phone, "status": {"$ne": "left"}}, HIDDEN))
 
     def of_number(self, number: str) -> list[Document]:
-        """The volunteer with this number, who has not left."""
+        """Return the volunteer with this number in a list, which is empty if they have left."""
         return list(self.collection.find({"number": number, "status": {"$ne": "left"}}, HIDDEN))
 
     def registered(
         self, indexes: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, str]:
-        """Which of these blind indexes belong to somebody: index to volunteer id."""
-        wanted = list(indexes)
+        """Look up blind indexes and map the registered ones to volunteer IDs."""
+        index_list = list(indexes)
         rows = self.collection.find(
-            {"identity.indexes": {"$in": wanted}}, {"identity.indexes": 1}, session=session
+            {"identity.indexes": {"$in": index_list}}, {"identity.indexes": 1}, session=session
         )
         return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
 
     def below(self, path: str) -> Iterator[Document]:
-        """Everybody whose record still has this path or one below it."""
+        """Yield the volunteers whose stored path is at or below ``path``."""
         yield from self.collection.find({"organisation_path": beginning(path)}, HIDDEN)
 
     def with_roles_below(self, path: str) -> Iterator[Document]:
-        """Everybody with a role at this path or below it."""
+        """Yield the volunteers with a role at or below ``path``."""
         yield from self.collection.find({"grants.organisation_path": beginning(path)}, HIDDEN)
 
     def sealed_with_other_keys(self, version: int, index_versions: set[str]) -> Iterator[Document]:
-        """Everybody whose document is not sealed and indexed with exactly these key versions."""
-        patterns = [{"identity.indexes": beginning(f"{one}:")} for one in index_versions]
+        """Yield the volunteers whose ID number is encrypted or indexed with other key versions."""
+        patterns = [
+            {"identity.indexes": beginning(f"{index_version}:")} for index_version in index_versions
+        ]
         fresh = {
             "identity.key_version": version,
             "identity.indexes": {"$size": len(index_versions)},
@@ -125,31 +127,31 @@ class People:
         yield from self.collection.find({"$nor": [fresh]}, {"identity": 1})
 
     def reseal(self, person: Document, sealed: Document) -> bool:
-        """Replace a sealed document by the same one under other keys, if nobody changed it."""
-        found = self.collection.update_one(
+        """Store a re-encrypted ID document; return False if it changed concurrently."""
+        result = self.collection.update_one(
             {"_id": person["_id"], "identity.cipher": person["identity"]["cipher"]},
             {"$set": {"identity": sealed}},
         )
-        return bool(found.matched_count)
+        return bool(result.matched_count)
 
     def complete(self, person: Document, at: datetime) -> Document:
-        """A new record with what is derived from it and the event of its registration."""
-        whole = {**person, **derived(person)}
-        event = fact(VolunteerRegistered, whole["_id"], state_of(whole), at=at)
-        return {**whole, "outbox": [event]}
+        """Add the search fields and the registration event to a new record."""
+        record = {**person, **derived(person)}
+        event = fact(VolunteerRegistered, record["_id"], state_of(record), at=at)
+        return {**record, "outbox": [event]}
 
     def insert(self, person: Document, session: ClientSession | None = None) -> None:
-        """Raises AlreadyRegistered, NumberTaken, SameCommand: the unique indexes decide."""
+        """Insert a volunteer. Unique indexes raise AlreadyRegistered, NumberTaken, SameCommand."""
         try:
             self.collection.insert_one(person, session=session)
-        except DuplicateKeyError as taken:
-            key = next(iter((taken.details or {}).get("keyPattern", {})), "")
-            if meaning := _TAKEN.get(key):
-                raise meaning() from None
+        except DuplicateKeyError as error:
+            key = next(iter((error.details or {}).get("keyPattern", {})), "")
+            if error_class := _TAKEN.get(key):
+                raise error_class() from None
             raise
 
     def insert_many(self, people: Sequence[Document], session: ClientSession) -> None:
-        """Many at once, all or none; look for those registered before (``registered``)."""
+        """Insert volunteers in a transaction. The caller must check for duplicates first."""
         self.collection.insert_many(list(people), session=session)
 
     def change(
@@ -163,16 +165,16 @@ class People:
         events: Sequence[Fact] = (),
     ) -> Document:
         """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
-        whole = {**changes, **derived(changes)}
-        state = state_of({**person, **whole, "revision": person["revision"] + 1})
+        updates = {**changes, **derived(changes)}
+        state = state_of({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **reason_of(changes)}
         event = fact(VolunteerChanged, person["_id"], state, at=at)
-        return save(self.collection, person, whole, [*events, event], session)
+        return save(self.collection, person, updates, [*events, event], session)
 
     def tell(
         self, volunteer_id: str, event: Fact, session: ClientSession, **latest: datetime
     ) -> None:
-        """Tell something of a person beside what her record says; a moment of it only grows."""
+        """Append an event to the outbox. Timestamps in ``latest`` only ever move forward."""
         self.collection.update_one(
             {"_id": volunteer_id},
             {"$push": {"outbox": event, **marking()}, **({"$max": latest} if latest else {})},
@@ -183,5 +185,5 @@ class People:
         self, person: Document, changes: dict[str, Any], session: ClientSession | None = None,
         events: Sequence[Fact] = (),
     ) -> Document:  # fmt: skip
-        """Save what no other service is told: roles, passwords. Raises Changed."""
+        """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
         return save(self.collection, person, changes, events, session)

@@ -1,4 +1,4 @@
-"""How people are found in the collection ``people``."""
+"""Indexes of the ``people`` collection."""
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -16,7 +16,7 @@ INDEXES = [
     IndexModel(
         [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
     ),
-    # What the office's start page counts: few among many.
+    # Partial indexes for the counts on the office's To do page.
     IndexModel(
         [("status", ASCENDING), ("ancestors", ASCENDING)],
         name="suspended",

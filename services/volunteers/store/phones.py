@@ -1,4 +1,4 @@
-"""Phone numbers in one spelling: E.164, as +8613800138000."""
+"""Parse, format and mask phone numbers. They are stored in E.164 form (+8613800138000)."""
 
 import re
 import unicodedata
@@ -12,26 +12,26 @@ _TYPED = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
 
 
 class PhoneUnreadable(Invalid):
-    """Raised when a text or number is nobody's phone number."""
+    """Raised when the input is not a valid phone number."""
 
-    zh = "电话号码不对。请填写11位手机号，或带区号的座机号；境外号码以+和国家代码开头。"
+    zh = "电话号码不正确。请填写11位手机号，或带区号的座机号；境外号码以+和国家代码开头。"
     en = (
-        "This is no phone number. Write the mobile number or a landline with its area code; "
-        "numbers from abroad begin with + and the country code."
+        "Enter a valid mobile number, or a landline number with its area code. Start "
+        "international numbers with + and the country code."
     )
 
 
-def read_phone(given: object, region: str, *, field: str = "phone") -> str:
-    """The number in E.164. ``region`` is where numbers without a country code belong.
+def read_phone(value: object, region: str, *, field: str = "phone") -> str:
+    """Return the number in E.164 form. ``region`` applies if it has no country code.
 
-    Spreadsheets hand phones over as 13800138000.0 and people type full-width digits: both are
-    read. Raises PhoneUnreadable, also where a spreadsheet has already rounded the number.
+    Accepts full-width digits and spreadsheet values such as 13800138000.0. Raises PhoneUnreadable,
+    also if a spreadsheet has rounded the number.
     """
-    plain = _plain(given)
-    if not _TYPED.fullmatch(plain):
+    text = _plain(value)
+    if not _TYPED.fullmatch(text):
         raise PhoneUnreadable(field=field)
     try:
-        number = phonenumbers.parse(plain, region)
+        number = phonenumbers.parse(text, region)
     except phonenumbers.NumberParseException:
         raise PhoneUnreadable(field=field) from None
     if not phonenumbers.is_valid_number(number):
@@ -40,14 +40,14 @@ def read_phone(given: object, region: str, *, field: str = "phone") -> str:
 
 
 def national(phone: str) -> str:
-    """The digits people say: without the country code, with the 0 of a landline."""
+    """Return the national digits, without the country code but with a landline's leading 0."""
     number = phonenumbers.parse(phone)
     text = phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.NATIONAL)
     return re.sub(r"\D", "", text)
 
 
 def takes_sms(phone: str | None) -> bool:
-    """Whether this is a mobile phone of the mainland: the approved texts reach no other."""
+    """Return whether this is a mainland mobile number, as the approved SMS templates require."""
     if phone is None:
         return False
     number = phonenumbers.parse(phone)
@@ -56,19 +56,19 @@ def takes_sms(phone: str | None) -> bool:
 
 
 def masked(phone: str | None) -> str | None:
-    """A phone with its middle hidden: 138****8000. Short ones keep only their end."""
+    """Mask the middle of a number: 138****8000. Short numbers show only their last digits."""
     if phone is None:
         return None
     digits = national(phone)
-    shown = 4 if len(digits) > 7 else 2
+    tail = 4 if len(digits) > 7 else 2
     start = 3 if len(digits) > 7 else 0
-    return digits[:start] + "*" * (len(digits) - start - shown) + digits[-shown:]
+    return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
 
 
-def _plain(given: object) -> str:
-    if isinstance(given, bool) or not isinstance(given, str | int | float):
+def _plain(value: object) -> str:
+    if isinstance(value, bool) or not isinstance(value, str | int | float):
         return ""
-    if isinstance(given, float):
-        return str(int(given)) if given.is_integer() and 0 < given < 1e15 else ""
-    text = unicodedata.normalize("NFKC", str(given)).strip()
+    if isinstance(value, float):
+        return str(int(value)) if value.is_integer() and 0 < value < 1e15 else ""
+    text = unicodedata.normalize("NFKC", str(value)).strip()
     return text[:-2] if re.fullmatch(r"\d+\.0", text) else text

@@ -1,4 +1,4 @@
-"""Records with a revision and their events: how they change in one write."""
+"""Optimistic locking helpers that save a record and its outbox events in one write."""
 
 import random
 import re
@@ -27,30 +27,30 @@ def save(
     events: Sequence[Fact],
     session: ClientSession | None = None,
 ) -> Document:
-    """Write ``changes`` with their events if nobody wrote since ``record`` was read.
+    """Write ``changes`` and ``events`` if the revision is unchanged; return the updated record.
 
-    Returns the record as it is now. Raises Changed, and DuplicateKeyError from unique indexes.
+    Raises Changed, and DuplicateKeyError from unique indexes.
     """
-    after = {**changes, "revision": record["revision"] + 1}
-    update = {"$set": after, "$push": {"outbox": {"$each": list(events)}, **marking()}}
-    found = collection.update_one(
+    updates = {**changes, "revision": record["revision"] + 1}
+    update = {"$set": updates, "$push": {"outbox": {"$each": list(events)}, **marking()}}
+    result = collection.update_one(
         {"_id": record["_id"], "revision": record["revision"]}, update, session=session
     )
-    if not found.matched_count:
+    if not result.matched_count:
         raise Changed()
-    return {**record, **after}
+    return {**record, **updates}
 
 
 def beginning(text: str) -> dict[str, str]:
-    """A condition an index answers: the field begins with exactly this text."""
+    """Build a prefix condition that can use an index."""
     return {"$regex": "^" + re.escape(text)}
 
 
 def again(work: Callable[[], Found]) -> Found:
-    """Load, decide and save again when somebody else was quicker. Raises Changed at last."""
-    for pause in range(_TRIES):
+    """Retry ``work`` with backoff on write conflicts. Raises Changed after the last attempt."""
+    for attempt in range(_TRIES):
         try:
             return work()
         except Changed:
-            time.sleep(random.uniform(0, 0.005 * 2**pause))
+            time.sleep(random.uniform(0, 0.005 * 2**attempt))
     return work()

@@ -1,9 +1,8 @@
-"""Identity numbers at rest: sealed with AES-256-GCM, found again by a keyed blind index.
+"""Encrypt ID numbers with AES-256-GCM and make them searchable with a blind index.
 
-A sealed number is bound to its record and field (associated data): copied into another record it
-does not open. The blind index is HMAC-SHA256 under a key of its own. A record carries one index
-for each active version of that key, and one unique database index over all of them, so that one
-document cannot be registered twice while keys change.
+Associated data binds each ciphertext to its record and field, so a copy elsewhere fails to decrypt.
+The blind index is an HMAC-SHA256 with a separate key. Each record has one index per active key
+version, all covered by a unique database index, so duplicates are detected during key rotation.
 """
 
 import hashlib
@@ -21,11 +20,11 @@ _NONCE_BYTES = 12
 
 
 class KeyRetired(Exception):
-    """Raised when a record was sealed with a key version that is no longer configured."""
+    """Raised when a record was encrypted with a key version that is no longer configured."""
 
 
 class Vault:
-    """Seals, opens and indexes identity numbers. Keys are 32 bytes by version."""
+    """Encryption and blind indexing for ID numbers, using versioned 32-byte keys."""
 
     def __init__(self, keys: Mapping[int, bytes], index_keys: Mapping[int, bytes]) -> None:
         self._keys = {version: AESGCM(key) for version, key in keys.items()}
@@ -33,10 +32,10 @@ class Vault:
         self.version = max(keys)
 
     def seal(self, document: IdentityDocument, person_id: str) -> Sealed:
-        """The field ``identity`` of the record of ``person_id``."""
+        """Encrypt a document and return the value for the volunteer's ``identity`` field."""
         nonce = os.urandom(_NONCE_BYTES)
-        place = _place(person_id, self.version)
-        cipher = self._keys[self.version].encrypt(nonce, document.number.encode(), place)
+        associated_data = _place(person_id, self.version)
+        cipher = self._keys[self.version].encrypt(nonce, document.number.encode(), associated_data)
         return {
             "kind": document.kind,
             "country": document.country,
@@ -46,9 +45,9 @@ class Vault:
         }
 
     def open(self, sealed: Mapping[str, Any], person_id: str) -> IdentityDocument:
-        """The document again.
+        """Decrypt a document.
 
-        Raises KeyRetired, and cryptography's InvalidTag when the record was tampered with.
+        Raises KeyRetired, and cryptography's InvalidTag if the record was tampered with.
         """
         version = sealed["key_version"]
         if version not in self._keys:
@@ -58,7 +57,7 @@ class Vault:
         return IdentityDocument(sealed["kind"], sealed["country"], number.decode())
 
     def indexes(self, document: IdentityDocument) -> list[str]:
-        """The document as "version:digest" under each active key, the newest first."""
+        """Return a "version:digest" blind index for each active key, newest first."""
         key = document.key().encode()
         return [
             f"{version}:{hmac.new(self._index_keys[version], key, hashlib.sha256).hexdigest()}"
@@ -66,31 +65,31 @@ class Vault:
         ]
 
     def place(self, address: str) -> str:
-        """An address as a keyed hash: told from others, and read by nobody."""
+        """Pseudonymise an IP address with a keyed hash."""
         key = self._index_keys[max(self._index_keys)]
         return hmac.new(key, f"place/{address}".encode(), hashlib.sha256).hexdigest()[:16]
 
     def seal_file(self, data: bytes, name: str) -> bytes:
-        """A file that waits in the database, bound to its name: key version, nonce, cipher."""
+        """Encrypt a file, bound to its name. The layout is key version, nonce, ciphertext."""
         nonce, head = os.urandom(_NONCE_BYTES), self.version.to_bytes(4, "big")
         return head + nonce + self._keys[self.version].encrypt(nonce, data, f"file/{name}".encode())
 
-    def open_file(self, sealed: bytes, name: str) -> bytes:
-        """The file again. Raises KeyRetired, and InvalidTag when it was tampered with."""
-        version, nonce = int.from_bytes(sealed[:4], "big"), sealed[4 : 4 + _NONCE_BYTES]
+    def open_file(self, encrypted: bytes, name: str) -> bytes:
+        """Decrypt a file. Raises KeyRetired, and InvalidTag if it was tampered with."""
+        version, nonce = int.from_bytes(encrypted[:4], "big"), encrypted[4 : 4 + _NONCE_BYTES]
         if version not in self._keys:
             raise KeyRetired(f"identity key version {version} is not configured")
-        place = f"file/{name}".encode()
-        return self._keys[version].decrypt(nonce, sealed[4 + _NONCE_BYTES :], place)
+        associated_data = f"file/{name}".encode()
+        return self._keys[version].decrypt(nonce, encrypted[4 + _NONCE_BYTES :], associated_data)
 
     def index_versions(self) -> set[str]:
-        """The active versions of the index key, as they begin an index."""
+        """Return the active index key versions as they appear in index prefixes."""
         return {str(version) for version in self._index_keys}
 
-    def is_current(self, sealed: Mapping[str, Any]) -> bool:
-        """Whether a record is sealed with the newest key and indexed under all active ones."""
-        stored = {index.split(":", 1)[0] for index in sealed["indexes"]}
-        return sealed["key_version"] == self.version and stored == self.index_versions()
+    def is_current(self, encrypted: Mapping[str, Any]) -> bool:
+        """Return whether a record uses the newest encryption key and all active index keys."""
+        stored = {index.split(":", 1)[0] for index in encrypted["indexes"]}
+        return encrypted["key_version"] == self.version and stored == self.index_versions()
 
 
 def _place(person_id: str, version: int) -> bytes:

@@ -1,9 +1,9 @@
-"""One-time codes (RFC 6238) beside the password: in the field ``second_factor`` of a person.
+"""TOTP secrets (RFC 6238), stored in the volunteer's ``second_factor`` field.
 
-sealed       the secret, sealed as files are (``sealing.py``)
-key_version  of the identity key it is sealed with
-since        when it was confirmed; None: it was offered, and nobody has shown a code of it yet
-last         the step of the last code that was taken: each is good once
+sealed       the secret, encrypted by the Vault in its file format
+key_version  the version of the identity key that encrypted it
+since        when it was confirmed, or None while set-up is pending
+last         the time step of the last accepted code, to prevent replay
 """
 
 import secrets
@@ -24,33 +24,33 @@ _SECRET_BYTES, _DIGITS, _STEP_SECONDS = 20, 6, 30
 
 
 class SecondFactors:
-    """Secrets are made here, and leave once: to the phone that shows the codes."""
+    """The TOTP secret store. A secret is revealed only once, during set-up."""
 
     def __init__(self, people: People, vault: Vault) -> None:
         self._rows, self._vault = people.collection, vault
 
     def offer(self, person: Document) -> str:
-        """A new secret in base32; what was confirmed before holds until this one is."""
+        """Store a pending secret and return it in base32. Any active secret stays valid for now."""
         secret = secrets.token_bytes(_SECRET_BYTES)
-        kept = {**self._sealed(secret, person["_id"]), "since": None, "last": 0}
-        self._rows.update_one({"_id": person["_id"]}, {"$set": {"second_factor_offered": kept}})
+        factor = {**self._sealed(secret, person["_id"]), "since": None, "last": 0}
+        self._rows.update_one({"_id": person["_id"]}, {"$set": {"second_factor_offered": factor}})
         return b32encode(secret).decode()
 
     def confirm(self, person: Document, code: str, at: datetime, session: ClientSession) -> bool:
-        """Whether ``code`` is of the secret that was offered: it is asked for from now on."""
-        offered: Document = person.get("second_factor_offered") or {}
-        step = self._step_of(offered, person["_id"], code, at) if offered else None
+        """Activate the pending secret if ``code`` matches it, and return whether it did."""
+        pending: Document = person.get("second_factor_offered") or {}
+        step = self._step_of(pending, person["_id"], code, at) if pending else None
         if step is None:
             return False
         change: Document = {
-            "$set": {"second_factor": {**offered, "since": at, "last": step}},
+            "$set": {"second_factor": {**pending, "since": at, "last": step}},
             "$unset": {"second_factor_offered": ""},
         }
-        same = {"_id": person["_id"], "second_factor_offered.sealed": offered["sealed"]}
-        return bool(self._rows.update_one(same, change, session=session).matched_count)
+        unchanged = {"_id": person["_id"], "second_factor_offered.sealed": pending["sealed"]}
+        return bool(self._rows.update_one(unchanged, change, session=session).matched_count)
 
     def take(self, person: Document, code: str, at: datetime) -> bool:
-        """Whether ``code`` is one of now, and comes for the first time."""
+        """Consume a code and return whether it was valid and unused."""
         step = self._step_of(person["second_factor"], person["_id"], code, at)
         if step is None:
             return False
@@ -60,37 +60,37 @@ class SecondFactors:
         )
 
     def renew_keys(self) -> int:
-        """Seal secrets with the newest identity key; returns how many."""
-        done, version = 0, self._vault.version
+        """Re-encrypt secrets with the newest identity key and return the count."""
+        count, version = 0, self._vault.version
         for name in ("second_factor", "second_factor_offered"):
-            other = {f"{name}.key_version": {"$exists": True, "$ne": version}}
-            for one in self._rows.find(other, {name: 1}):
-                secret = self._vault.open_file(one[name]["sealed"], _name(one["_id"]))
-                new = {
+            outdated = {f"{name}.key_version": {"$exists": True, "$ne": version}}
+            for person in self._rows.find(outdated, {name: 1}):
+                secret = self._vault.open_file(person[name]["sealed"], _name(person["_id"]))
+                updates = {
                     f"{name}.{key}": value
-                    for key, value in self._sealed(secret, one["_id"]).items()
+                    for key, value in self._sealed(secret, person["_id"]).items()
                 }
-                same = {"_id": one["_id"], f"{name}.sealed": one[name]["sealed"]}
-                done += self._rows.update_one(same, {"$set": new}).modified_count
-        return done
+                unchanged = {"_id": person["_id"], f"{name}.sealed": person[name]["sealed"]}
+                count += self._rows.update_one(unchanged, {"$set": updates}).modified_count
+        return count
 
     def _sealed(self, secret: bytes, person_id: str) -> dict[str, Any]:
         sealed = self._vault.seal_file(secret, _name(person_id))
         return {"sealed": sealed, "key_version": self._vault.version}
 
-    def _step_of(self, kept: Document, person_id: str, code: str, at: datetime) -> int | None:
-        """The step whose code this is: that of now or, as phones' clocks differ, its neighbours."""
-        secret = self._vault.open_file(kept["sealed"], _name(person_id))
-        codes = TOTP(secret, _DIGITS, SHA1(), _STEP_SECONDS)  # noqa: S303 (what phones know)
+    def _step_of(self, factor: Document, person_id: str, code: str, at: datetime) -> int | None:
+        """Return the time step that matches the code, allowing one step of clock drift."""
+        secret = self._vault.open_file(factor["sealed"], _name(person_id))
+        totp = TOTP(secret, _DIGITS, SHA1(), _STEP_SECONDS)  # noqa: S303 (apps expect SHA-1)
         now = int(at.timestamp()) // _STEP_SECONDS
         for step in (now, now - 1, now + 1):
-            if secrets.compare_digest(codes.generate(step * _STEP_SECONDS), code.encode()):
+            if secrets.compare_digest(totp.generate(step * _STEP_SECONDS), code.encode()):
                 return step
         return None
 
 
 def address_of(secret: str, number: str) -> str:
-    """What the phone reads from the QR."""
+    """Build the otpauth URI that an authenticator app reads from the QR code."""
     label = quote(f"爱心计时 Kindhours:{number}")
     return f"otpauth://totp/{label}?secret={secret}&issuer=Kindhours"
 

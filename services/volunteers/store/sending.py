@@ -1,7 +1,7 @@
-"""The collection ``sending``: our copy of what notifications tells of the ways it sends by.
+"""The ``sending`` collection: a replica of the notifications service's channel settings.
 
-_id = "email" | "sms" | "group", codes: whether codes for forgotten passwords can go out by it,
-by: who set it up, revision
+Fields: _id ("email", "sms" or "group"), codes (whether it can deliver password reset codes), by
+(who configured it), revision.
 """
 
 from shared.copies import Copy
@@ -9,11 +9,11 @@ from shared.storage.mongo import Db
 
 
 class Sending(Copy):
-    """Each method is one round trip."""
+    """The replica of notification channel settings."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, "sending", "channel", ("codes", "by"))
 
     def codes(self) -> dict[str, bool]:
-        """By channel, as far as the office has set them up."""
+        """Map each configured channel to whether it can deliver reset codes."""
         return {row["_id"]: row["codes"] for row in self.rows.find()}

@@ -1,4 +1,4 @@
-"""The collection ``sessions``: refresh tokens as hashes, each good for one use."""
+"""The ``sessions`` collection: hashed, single-use refresh tokens."""
 
 import base64
 import hashlib
@@ -24,10 +24,11 @@ _HALF = 16  # bytes
 
 
 class Sessions:
-    """A refresh token is "<session id>.<secret>"; of the secret that is due the SHA-256 is kept.
+    """The session repository. A refresh token has the form "<session id>.<secret>".
 
-    A secret is 16 random bytes and as many that prove, under ``key``, that this session had it. So
-    a spent one betrays itself however old it is, and nothing is kept of it.
+    Only the SHA-256 of the current secret is stored. A secret is 16 random bytes and a 16-byte HMAC
+    under ``key`` that binds it to the session, so reuse of any old token can be detected without
+    storing it.
     """
 
     def __init__(self, database: Db, days: int, key: str, endings: Endings) -> None:
@@ -37,7 +38,7 @@ class Sessions:
         self._endings = endings
 
     def begin(self, volunteer_id: str, device: str, at: datetime) -> str:
-        """A new session on ``device``; returns its first refresh token."""
+        """Create a session and return its first refresh token."""
         session_id = new_id()
         secret = self._secret(session_id, secrets.token_bytes(_HALF))
         self.collection.insert_one(
@@ -54,48 +55,50 @@ class Sessions:
         return f"{session_id}.{secret}"
 
     def rotate(self, token: str, at: datetime) -> tuple[Document, str] | None:
-        """The session and its next token; None when ``token`` is not the one that is due.
+        """Return the session and its next token, or None if ``token`` is not current.
 
-        A command whose answer was lost may ask again for seconds: it gets the same next token.
+        An idempotent retry within 30 seconds gets the same next token.
         """
         session_id, _, secret = token.partition(".")
-        following = self._following(session_id, secret)
-        alive: Document = {"_id": session_id, "expires_at": {"$gt": at}}
-        change: Document = {"$set": {"secret": _hash(following), "rotated_at": at}}
-        if not self._is_own(session_id, secret):  # of the first release, whose prove nothing
+        next_secret = self._following(session_id, secret)
+        active: Document = {"_id": session_id, "expires_at": {"$gt": at}}
+        change: Document = {"$set": {"secret": _hash(next_secret), "rotated_at": at}}
+        if not self._is_own(session_id, secret):  # first-release tokens have no HMAC
             change["$push"] = {"spent": _hash(secret)}
-        found = self.collection.find_one_and_update(
-            {**alive, "secret": _hash(secret)}, change
+        record = self.collection.find_one_and_update(
+            {**active, "secret": _hash(secret)}, change
         ) or self.collection.find_one(
-            {**alive, "secret": _hash(following), "rotated_at": {"$gte": at - _ANSWER_LOST}}
+            {**active, "secret": _hash(next_secret), "rotated_at": {"$gte": at - _ANSWER_LOST}}
         )
-        return (found, f"{session_id}.{following}") if found else None
+        return (record, f"{session_id}.{next_secret}") if record else None
 
     def of(self, token: str) -> Document | None:
-        """The session that has, or ever had, this token."""
+        """Return the session that issued this token, even if it has since been rotated."""
         session_id, _, secret = token.partition(".")
-        known = {"$or": [{"secret": _hash(secret)}, {"spent": _hash(secret)}]}
+        hash_filter = {"$or": [{"secret": _hash(secret)}, {"spent": _hash(secret)}]}
         return self.collection.find_one(
-            {"_id": session_id, **({} if self._is_own(session_id, secret) else known)}
+            {"_id": session_id, **({} if self._is_own(session_id, secret) else hash_filter)}
         )
 
     def began(self, session_id: str) -> datetime | None:
-        """When somebody signed in there; None where the session is over."""
-        found = self.collection.find_one({"_id": session_id}, {"began_at": 1})
-        return found["began_at"] if found else None
+        """Return the session's sign-in time, or None if it has ended."""
+        record = self.collection.find_one({"_id": session_id}, {"began_at": 1})
+        return record["began_at"] if record else None
 
     def of_person(self, volunteer_id: str, at: datetime) -> list[Document]:
-        """Where a volunteer is signed in, the latest used first."""
-        alive = {"volunteer_id": volunteer_id, "expires_at": {"$gt": at}}
-        return list(self.collection.find(alive, {"secret": 0, "spent": 0}).sort("rotated_at", -1))
+        """List a volunteer's active sessions, most recently used first."""
+        active = {"volunteer_id": volunteer_id, "expires_at": {"$gt": at}}
+        return list(self.collection.find(active, {"secret": 0, "spent": 0}).sort("rotated_at", -1))
 
-    def end(self, ended: Document, at: datetime, session: ClientSession) -> None:
+    def end(self, user_session: Document, at: datetime, session: ClientSession) -> None:
         """End a session and its access tokens."""
-        self.collection.delete_one({"_id": ended["_id"]}, session=session)
-        self._endings.note(ended["volunteer_id"], at, session, session_id=ended["_id"])
+        self.collection.delete_one({"_id": user_session["_id"]}, session=session)
+        self._endings.note(
+            user_session["volunteer_id"], at, session, session_id=user_session["_id"]
+        )
 
     def end_all(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
-        """End all sessions of a volunteer and all her access tokens."""
+        """End all of a volunteer's sessions and revoke their access tokens."""
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
         self._endings.note(volunteer_id, at, session)
 
@@ -108,28 +111,28 @@ class Sessions:
             self.end(other, at, session)
 
     def _following(self, session_id: str, secret: str) -> str:
-        """The next secret: random, or the same again for the same secret and command."""
-        chance = secrets.token_bytes(_HALF)
+        """Generate the next secret, deterministically if there is an idempotency key."""
+        nonce = secrets.token_bytes(_HALF)
         if command := command_key.get():
-            chance = self._proof(f"refresh\x1f{secret}\x1f{command}".encode())
-        return self._secret(session_id, chance)
+            nonce = self._proof(f"refresh\x1f{secret}\x1f{command}".encode())
+        return self._secret(session_id, nonce)
 
-    def _secret(self, session_id: str, chance: bytes) -> str:
-        proof = self._proof(f"session\x1f{session_id}\x1f".encode() + chance)
-        return base64.urlsafe_b64encode(chance + proof).decode().rstrip("=")
+    def _secret(self, session_id: str, nonce: bytes) -> str:
+        mac = self._proof(f"session\x1f{session_id}\x1f".encode() + nonce)
+        return base64.urlsafe_b64encode(nonce + mac).decode().rstrip("=")
 
     def _is_own(self, session_id: str, secret: str) -> bool:
-        """Whether this session was given this secret at any time."""
+        """Return whether the secret's HMAC shows that it was issued for this session."""
         try:
-            chance = base64.urlsafe_b64decode(secret + "=")[:_HALF]
+            nonce = base64.urlsafe_b64decode(secret + "=")[:_HALF]
         except ValueError:
             return False
-        return hmac.compare_digest(self._secret(session_id, chance).encode(), secret.encode())
+        return hmac.compare_digest(self._secret(session_id, nonce).encode(), secret.encode())
 
-    def _proof(self, told: bytes) -> bytes:
-        return hmac.digest(self._key, told, "sha256")[:_HALF]
+    def _proof(self, message: bytes) -> bytes:
+        return hmac.digest(self._key, message, "sha256")[:_HALF]
 
 
 def _hash(secret: str) -> str:
-    """A fast hash is enough: the secret is 128 random bits."""
+    """Hash a secret. A fast hash is enough for 128 random bits."""
     return hashlib.sha256(secret.encode()).hexdigest()

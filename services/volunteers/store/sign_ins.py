@@ -1,7 +1,7 @@
-"""The collection ``sign_ins``: who tried to sign in, from where, and whether it went well.
+"""The ``sign_ins`` collection: sign-in attempts, retained for six months.
 
-_id, volunteer_id, at, went_well, place (the address as a keyed hash), device (what the browser or
-program says it is). Kept for half a year.
+Fields: _id, volunteer_id, at, went_well (success), place (keyed hash of the IP address), device
+(User-Agent).
 """
 
 from collections.abc import Iterable
@@ -22,26 +22,35 @@ INDEXES = [
 
 
 class SignIns:
-    """The trace of each try at an account that there is."""
+    """The sign-in history of existing accounts."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
     def note(
-        self, whose: Iterable[str], place: str, device: str, at: datetime, *, went_well: bool
+        self,
+        volunteer_ids: Iterable[str],
+        ip_hash: str,
+        device: str,
+        at: datetime,
+        *,
+        went_well: bool,
     ) -> None:
-        """One try; at a phone that a family shares it was one at each of them."""
-        told = {"at": at, "place": place, "device": device, "went_well": went_well}
-        rows = [{"_id": new_id(), "volunteer_id": one, **told} for one in whose]
+        """Record an attempt against each account that shares the phone number."""
+        attempt = {"at": at, "place": ip_hash, "device": device, "went_well": went_well}
+        rows = [
+            {"_id": new_id(), "volunteer_id": volunteer_id, **attempt}
+            for volunteer_id in volunteer_ids
+        ]
         if rows:
             self.collection.insert_many(rows)
 
-    def latest(self, volunteer_id: str, most: int) -> list[Document]:
-        """The last tries at her account, the latest first."""
-        found = self.collection.find({"volunteer_id": volunteer_id})
-        return list(found.sort("_id", -1).limit(most))
+    def latest(self, volunteer_id: str, limit: int) -> list[Document]:
+        """Return a volunteer's most recent attempts, newest first."""
+        cursor = self.collection.find({"volunteer_id": volunteer_id})
+        return list(cursor.sort("_id", -1).limit(limit))
 
-    def was_there(self, whose: Iterable[str], place: str) -> bool:
-        """Whether one of them has signed in from this place before."""
-        wanted = {"volunteer_id": {"$in": list(whose)}, "place": place, "went_well": True}
-        return self.collection.find_one(wanted, {"_id": 1}) is not None
+    def was_there(self, volunteer_ids: Iterable[str], ip_hash: str) -> bool:
+        """Return whether any of these volunteers has signed in from this IP address before."""
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "place": ip_hash, "went_well": True}
+        return self.collection.find_one(query, {"_id": 1}) is not None

@@ -1,9 +1,9 @@
-"""The collection ``site``: its one record says whose site this is.
+"""The ``site`` collection: a single document with the site's name, branding and texts.
 
 _id           "site"
-name …        the texts of shared.site.TOLD
-privacy       str, how personal data is handled, in the office's own words; may be empty
-logo          str, PNG in base64, or None; logo_version: str, made of it
+name …        the published text fields defined in shared.site
+privacy       str, the organisation's own privacy text; may be empty
+logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
 revision, outbox
 """
 
@@ -34,7 +34,7 @@ NEW: Document = {
 
 
 class Sites:
-    """The record, as it stands or as it begins."""
+    """The site settings repository, which returns defaults until settings are saved."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -49,7 +49,7 @@ class Sites:
         at: datetime,
         session: ClientSession | None = None,
     ) -> None:
-        """Save with site_changed in one write. Raises Changed when somebody was quicker."""
+        """Save with site_changed in one write. Raises Changed on a write conflict."""
         after = {**before, **changes, "revision": before["revision"] + 1}
         event = _event(after, at)
         if before["revision"]:
@@ -62,5 +62,5 @@ class Sites:
 
 
 def _event(site: Document, at: datetime) -> Fact:
-    told = {name: site[name] for name in (*TOLD, "logo", "logo_version", "revision")}
-    return fact(SiteChanged, ID, {"site_id": ID, **told}, at=at)
+    payload = {name: site[name] for name in (*TOLD, "logo", "logo_version", "revision")}
+    return fact(SiteChanged, ID, {"site_id": ID, **payload}, at=at)

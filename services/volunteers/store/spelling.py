@@ -1,4 +1,4 @@
-"""How a Chinese name is typed on a keyboard: all its readings in pinyin, and their initials."""
+"""Generate pinyin spellings and initials of names for searching and sorting."""
 
 import os
 import re
@@ -11,7 +11,7 @@ from services.volunteers.domain.names import pieces
 from shared.storage.names import letters
 
 _MOST_READINGS = 24
-# Surnames read otherwise than the same character elsewhere; for the order of lists.
+# Characters with a special reading as surnames, which determines the sort order.
 _SURNAMES = {
     "单": "shan", "仇": "qiu", "解": "xie", "曾": "zeng", "区": "ou", "查": "zha", "朴": "piao",
     "盖": "ge", "任": "ren", "翟": "zhai", "冼": "xian", "缪": "miao", "晁": "chao", "员": "yun",
@@ -21,15 +21,15 @@ _SURNAMES = {
 
 
 def readings(name: str) -> list[str]:
-    """All spellings of a name, the likeliest first: each reading joined, then its initials.
+    """Return each reading of a name, joined and as initials, with the likeliest first.
 
-    王小芳 gives wangxiaofang and wxf; 单于 gives shanyu, sy, chanyu, cy, …. Names in other
-    letters give their letters without accents and their words' initials.
+    王小芳 gives wangxiaofang and wxf; 单于 gives shanyu, sy, chanyu, cy, …. Non-Chinese names give
+    their letters without accents, and their initials.
     """
-    spelt: list[str] = []
+    variants: list[str] = []
     for reading in _syllables(name):
-        spelt += ["".join(reading), "".join(syllable[:1] for syllable in reading)]
-    return list(dict.fromkeys(spelt))
+        variants += ["".join(reading), "".join(syllable[:1] for syllable in reading)]
+    return list(dict.fromkeys(variants))
 
 
 def spellings(name: str) -> list[tuple[str, ...]]:
@@ -38,38 +38,37 @@ def spellings(name: str) -> list[tuple[str, ...]]:
 
 
 def _syllables(name: str) -> list[tuple[str, ...]]:
-    choices = [_readings_of(piece, first=at == 0) for at, piece in enumerate(_pieces(name))]
+    choices = [_readings_of(piece, first=index == 0) for index, piece in enumerate(_pieces(name))]
     return list(islice(product(*choices), _MOST_READINGS))
 
 
 def name_found_by(name: str) -> dict[str, Any]:
-    """What a record keeps to be found by its name: spellings, the one of lists, and its pieces as
-    they are written and in letters alone."""
-    spelt, written = readings(name), pieces(name)
-    found = list(dict.fromkeys([*written, *map(letters, written)]))
-    return {"pinyin": spelt, "sort_name": spelt[0], "name_pieces": found}
+    """Build a name's search fields: pinyin spellings, sort key and suffixes."""
+    variants, suffixes = readings(name), pieces(name)
+    terms = list(dict.fromkeys([*suffixes, *map(letters, suffixes)]))
+    return {"pinyin": variants, "sort_name": variants[0], "name_pieces": terms}
 
 
 def _pieces(name: str) -> list[str]:
-    """Chinese characters one by one; other letters by words."""
+    """Split a name into Chinese characters and non-Chinese words."""
     return re.findall(r"[㐀-鿿\U00020000-\U0003ffff]|[^\s·\-.㐀-鿿]+", name)
 
 
 @cache
 def _pinyin() -> Callable[[str], list[str]]:
-    """The readings of one character; loaded when the first name is spelt (11 MB).
+    """Lazily load pypinyin (11 MB) and return a function giving a character's readings.
 
-    Phrases are of no use for names and would cost another 45 MB.
+    The phrase dictionary is skipped: names do not need it and it takes another 45 MB.
     """
     os.environ.setdefault("PYPINYIN_NO_PHRASES", "true")
     from pypinyin import Style, pinyin
 
-    return lambda sign: pinyin(sign, style=Style.NORMAL, heteronym=True)[0]
+    return lambda character: pinyin(character, style=Style.NORMAL, heteronym=True)[0]
 
 
 def _readings_of(piece: str, *, first: bool) -> list[str]:
-    found = _pinyin()(piece) if len(piece) == 1 else [piece]
-    spelt = [letters(reading) or reading for reading in found]
+    raw_readings = _pinyin()(piece) if len(piece) == 1 else [piece]
+    variants = [letters(reading) or reading for reading in raw_readings]
     if first and piece in _SURNAMES:
-        spelt.insert(0, _SURNAMES[piece])
-    return list(dict.fromkeys(spelt))
+        variants.insert(0, _SURNAMES[piece])
+    return list(dict.fromkeys(variants))

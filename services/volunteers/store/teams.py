@@ -1,4 +1,4 @@
-"""The collection ``teams``. Who belongs to a team stands in each volunteer's record."""
+"""The ``teams`` collection. Membership is stored on each volunteer's record."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -34,46 +34,46 @@ INDEXES = [
 class UnknownTeam(NotFound):
     """Raised when there is no such team."""
 
-    zh = "没有这支队伍。"
-    en = "There is no such team."
+    zh = "该服务队不存在。"
+    en = "Team not found."
 
 
 class Teams:
-    """Teams' records."""
+    """The team repository."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
     def get(self, team_id: str, session: ClientSession | None = None) -> Document:
-        """The record without its outbox. Raises UnknownTeam."""
-        found = self.find(team_id, session)
-        if found is None:
+        """Return the team without its outbox. Raises UnknownTeam."""
+        team = self.find(team_id, session)
+        if team is None:
             raise UnknownTeam()
-        return found
+        return team
 
     def find(self, team_id: str, session: ClientSession | None = None) -> Document | None:
-        """The record without its outbox, or None."""
+        """Return the team without its outbox, or None."""
         return self.collection.find_one({"_id": team_id}, HIDDEN, session=session)
 
     def led_by(self, volunteer_id: str, session: ClientSession | None = None) -> list[Document]:
-        """The teams somebody leads."""
+        """Return the teams that a volunteer leads."""
         return list(self.collection.find({"leader_ids": volunteer_id}, HIDDEN, session=session))
 
     def called(self, name: str, scope: str) -> list[Document]:
-        """The active teams of this name within the subtree ``scope``."""
-        wanted = {"organisation_path": beginning(scope), "name": name, "status": "active"}
-        return list(self.collection.find(wanted, HIDDEN))
+        """Return the active teams with this name under ``scope``."""
+        query = {"organisation_path": beginning(scope), "name": name, "status": "active"}
+        return list(self.collection.find(query, HIDDEN))
 
     def below(self, path: str) -> Iterator[Document]:
-        """Teams whose record still has this path or one below it."""
+        """Yield the teams whose stored path is at or below ``path``."""
         yield from self.collection.find({"organisation_path": beginning(path)}, HIDDEN)
 
     def insert(self, team: Document, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""
-        whole = {**team, "ancestors": ids_of(team["organisation_path"])}
+        record = {**team, "ancestors": ids_of(team["organisation_path"])}
         event = fact(TeamChanged, team["_id"], state_of(team), at=at)
         try:
-            self.collection.insert_one({**whole, "outbox": [event]}, session=session)
+            self.collection.insert_one({**record, "outbox": [event]}, session=session)
         except DuplicateKeyError:
             raise TeamExists(field="name") from None
 

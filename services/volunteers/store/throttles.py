@@ -1,4 +1,4 @@
-"""The collection ``throttles``: tries at a sign-in, by who and from where."""
+"""The ``throttles`` collection: attempt counters for rate-limiting sign-ins and codes."""
 
 import hashlib
 from datetime import datetime, timedelta
@@ -21,14 +21,14 @@ _RACES = 5
 
 
 class TooManyTries(TooMany):
-    """Raised when the next try comes before its time."""
+    """Raised when an attempt is made before the backoff delay has passed."""
 
     zh = "尝试次数过多，请在{seconds}秒后再试。"
-    en = "Too many tries. Please wait {seconds} s."
+    en = "Too many attempts. Try again in {seconds} s."
 
 
 class Throttles:
-    """Waiting times. A key is who signs in and from where, or an address alone."""
+    """Rate limits with exponential backoff, keyed by account, IP address or both."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
@@ -36,64 +36,64 @@ class Throttles:
     def count(
         self, *key: str, at: datetime, free: int = FREE_TRIES, longest: int = LONGEST_SECONDS
     ) -> None:
-        """Count a try before the password is looked at, so that parallel guesses count too.
+        """Count an attempt before the password is verified, so that parallel guesses count too.
 
-        Raises TooManyTries when its time has not come.
+        Raises TooManyTries during the backoff delay.
         """
-        name = _name(key)
+        key_hash = _name(key)
         for _ in range(_RACES):
-            tries = self._allowed(name, at)
-            if self._add(name, tries, _times(tries + 1, at, free, longest)):
+            tries = self._allowed(key_hash, at)
+            if self._add(key_hash, tries, _times(tries + 1, at, free, longest)):
                 return
         raise TooManyTries(seconds=1)
 
     def check(self, *key: str, at: datetime) -> None:
-        """Raises TooManyTries when this key has to wait; counts nothing."""
+        """Raise TooManyTries during the backoff delay, without counting an attempt."""
         self._allowed(_name(key), at)
 
     def failed(self, *key: str, at: datetime, free: int) -> None:
-        """Count a failure only: for a key many share, where parallel tries are no sign."""
-        name = _name(key)
-        found = self.collection.find_one_and_update(
-            {"_id": name},
+        """Count a failure after the fact, for shared keys where parallel attempts are normal."""
+        key_hash = _name(key)
+        counter = self.collection.find_one_and_update(
+            {"_id": key_hash},
             {"$inc": {"tries": 1}, "$setOnInsert": {"next_at": at}},
             upsert=True,
             return_document=ReturnDocument.AFTER,
         )
-        tries = int(found["tries"]) if found else 1
-        self.collection.update_one({"_id": name}, {"$set": _times(tries, at, free)})
+        tries = int(counter["tries"]) if counter else 1
+        self.collection.update_one({"_id": key_hash}, {"$set": _times(tries, at, free)})
 
     def succeeded(self, *key: str) -> None:
-        """Forget the tries: this was the right person."""
+        """Reset the counter after a successful attempt."""
         self.collection.delete_one({"_id": _name(key)})
 
     def take_back(self, *key: str, at: datetime) -> None:
-        """Uncount one try, which was right; those that failed before it stay counted."""
+        """Deduct one successful attempt, leaving earlier failures counted."""
         self.collection.update_one(
             {"_id": _name(key), "tries": {"$gt": 0}},
             {"$inc": {"tries": -1}, "$set": {"next_at": at}},
         )
 
-    def _allowed(self, name: str, at: datetime) -> int:
-        """How many tries there were; MongoDB forgets them after a day of rest."""
-        found = self.collection.find_one({"_id": name})
-        if found is None:
+    def _allowed(self, key_hash: str, at: datetime) -> int:
+        """Return the attempt count, which expires after an idle day. Raises TooManyTries."""
+        counter = self.collection.find_one({"_id": key_hash})
+        if counter is None:
             return 0
-        if found["next_at"] > at:
-            left = (found["next_at"] - at).total_seconds()
-            raise TooManyTries(seconds=int(left) + 1)
-        return int(found["tries"])
+        if counter["next_at"] > at:
+            remaining = (counter["next_at"] - at).total_seconds()
+            raise TooManyTries(seconds=int(remaining) + 1)
+        return int(counter["tries"])
 
-    def _add(self, name: str, before: int, times: dict[str, datetime]) -> bool:
-        """Count from ``before`` to the next; False when a parallel try was quicker."""
+    def _add(self, key_hash: str, before: int, times: dict[str, datetime]) -> bool:
+        """Increment the counter if it still equals ``before``; return whether it did."""
         fields = {"tries": before + 1, **times}
         try:
-            found = self.collection.update_one(
-                {"_id": name, "tries": before}, {"$set": fields}, upsert=before == 0
+            result = self.collection.update_one(
+                {"_id": key_hash, "tries": before}, {"$set": fields}, upsert=before == 0
             )
         except DuplicateKeyError:
             return False
-        return bool(found.matched_count or found.upserted_id)
+        return bool(result.matched_count or result.upserted_id)
 
 
 def _times(
@@ -106,5 +106,5 @@ def _times(
 
 
 def _name(key: tuple[str, ...]) -> str:
-    """Phones and addresses are not kept in clear only to count."""
+    """Hash a key, so that phone numbers and IP addresses are not stored in plain text."""
     return hashlib.sha256("\x1f".join(key).encode()).hexdigest()

@@ -1,4 +1,4 @@
-"""Who holds which role, as coordinators may see it for their subtrees."""
+"""List and serialise the role holders within a coordinator's scope."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -11,29 +11,29 @@ from shared.storage.mongo import Document
 
 
 def grants(store: Store, *, paths: Sequence[str], cursor: str | None, limit: int) -> dict[str, Any]:
-    """A page of people with their roles within ``paths``, by id. Raises CursorInvalid."""
-    anywhere = [{"grants.organisation_path": beginning(path)} for path in paths]
-    conditions: list[dict[str, Any]] = [{"$or": anywhere}]
+    """Return a page of role holders within ``paths``, ordered by ID. Raises CursorInvalid."""
+    in_scope = [{"grants.organisation_path": beginning(path)} for path in paths]
+    conditions: list[dict[str, Any]] = [{"$or": in_scope}]
     if cursor:
         conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
-    found = store.people.collection.find(
+    results = store.people.collection.find(
         {"$and": conditions}, {"number": 1, "name": 1, "grants": 1}
     )
-    rows = list(found.sort("_id", 1).limit(limit + 1))
-    more, rows = len(rows) > limit, rows[:limit]
+    rows = list(results.sort("_id", 1).limit(limit + 1))
+    has_more, rows = len(rows) > limit, rows[:limit]
     items = [holder(row, paths) for row in rows]
-    return {"items": items, "next_cursor": paging.encode([rows[-1]["_id"]]) if more else None}
+    return {"items": items, "next_cursor": paging.encode([rows[-1]["_id"]]) if has_more else None}
 
 
 def holder(person: Document, paths: Sequence[str]) -> dict[str, Any]:
-    """Somebody with those of her roles that lie within ``paths``."""
+    """Serialise a volunteer with their roles within ``paths``."""
     return {
         "volunteer_id": person["_id"],
         "number": person["number"],
         "name": person["name"],
         "roles": [
-            shown_grant(one)
-            for one in person["grants"]
-            if any(one["organisation_path"].startswith(path) for path in paths)
+            shown_grant(grant)
+            for grant in person["grants"]
+            if any(grant["organisation_path"].startswith(path) for path in paths)
         ],
     }

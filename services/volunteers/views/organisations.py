@@ -1,4 +1,4 @@
-"""The organisation tree, as everybody may see it."""
+"""List, search and serialise organisations."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ _SHOWN = ("name", "level", "code", "parent_id", "path", "status", "revision")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
-    """``under`` is the id of the node whose whole subtree is listed; ``parent_id`` its children."""
+    """List filters. ``under`` selects a whole subtree and ``parent_id`` only direct children."""
 
     parent_id: str | None = None
     under: str | None = None
@@ -28,54 +28,52 @@ class Listing:
 
 
 def shown(node: Document) -> dict[str, Any]:
-    """An organisation."""
     return {"organisation_id": node["_id"], **{key: node[key] for key in _SHOWN}}
 
 
-def organisations(asked: Listing, store: Store) -> dict[str, Any]:
-    """A page of the tree in its own order, parents before children. Raises UnknownOrganisation."""
-    wanted: dict[str, Any] = {
+def organisations(filters: Listing, store: Store) -> dict[str, Any]:
+    """Return a page of organisations, parents before children. Raises UnknownOrganisation."""
+    query: dict[str, Any] = {
         key: value
         for key, value in (
-            ("parent_id", asked.parent_id),
-            ("level", asked.level),
-            ("code", asked.code),
-            ("status", asked.status),
+            ("parent_id", filters.parent_id),
+            ("level", filters.level),
+            ("code", filters.code),
+            ("status", filters.status),
         )
         if value is not None
     }
-    conditions: list[dict[str, Any]] = [wanted]
-    if asked.under:
-        conditions.append({"path": beginning(store.organisations.get(asked.under)["path"])})
-    if asked.q:
-        conditions.append({"name": beginning(asked.q)})
-    if asked.cursor:
-        conditions.append({"path": {"$gt": str(paging.decode(asked.cursor, 1)[0])}})
-    found = store.organisations.collection.find({"$and": conditions}, {"outbox": 0})
-    rows = list(found.sort("path", 1).limit(asked.limit + 1))
-    more, rows = len(rows) > asked.limit, rows[: asked.limit]
-    following = paging.encode([rows[-1]["path"]]) if more else None
-    return {"items": [shown(row) for row in rows], "next_cursor": following}
+    conditions: list[dict[str, Any]] = [query]
+    if filters.under:
+        conditions.append({"path": beginning(store.organisations.get(filters.under)["path"])})
+    if filters.q:
+        conditions.append({"name": beginning(filters.q)})
+    if filters.cursor:
+        conditions.append({"path": {"$gt": str(paging.decode(filters.cursor, 1)[0])}})
+    results = store.organisations.collection.find({"$and": conditions}, {"outbox": 0})
+    rows = list(results.sort("path", 1).limit(filters.limit + 1))
+    has_more, rows = len(rows) > filters.limit, rows[: filters.limit]
+    next_cursor = paging.encode([rows[-1]["path"]]) if has_more else None
+    return {"items": [shown(row) for row in rows], "next_cursor": next_cursor}
 
 
 def branches(store: Store, ids: Sequence[str] | None, *, most: int) -> list[dict[str, Any]]:
-    """The open organisations of these subtrees (None: of all), each below its parent."""
+    """Return the active organisations in these subtrees (None for all), in tree order."""
     rows: list[dict[str, Any]] = []
-    for one in [None] if ids is None else ids:
-        left = most - len(rows)
-        if left > 0:
-            rows += organisations(Listing(under=one, limit=left), store)["items"]
+    for root_id in [None] if ids is None else ids:
+        remaining = most - len(rows)
+        if remaining > 0:
+            rows += organisations(Listing(under=root_id, limit=remaining), store)["items"]
     unique = {row["path"]: row for row in rows}
     return [unique[path] for path in sorted(unique)]
 
 
 def found(
-    store: Store, typed: str, paths: Sequence[str] | None, *, most: int
+    store: Store, term: str, paths: Sequence[str] | None, *, most: int
 ) -> list[dict[str, Any]]:
-    """Open organisations within ``paths`` (None: anywhere) whose name begins with what was typed,
-    or that have it as their area code."""
+    """Search active organisations by name prefix or area code, within ``paths`` if given."""
     conditions: list[dict[str, Any]] = [
-        {"status": "active", "$or": [{"name": beginning(typed)}, {"code": typed}]}
+        {"status": "active", "$or": [{"name": beginning(term)}, {"code": term}]}
     ]
     if paths is not None:
         conditions.append({"$or": [{"path": beginning(path)} for path in paths]})
@@ -84,25 +82,25 @@ def found(
 
 
 def named(store: Store, ids: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """These organisations by id; those that are not there are left out."""
-    wanted = {"_id": {"$in": list(set(ids))}}
-    rows = store.organisations.collection.find(wanted, {"outbox": 0})
+    """Map IDs to serialised organisations, skipping unknown IDs."""
+    query = {"_id": {"$in": list(set(ids))}}
+    rows = store.organisations.collection.find(query, {"outbox": 0})
     return {row["_id"]: shown(row) for row in rows}
 
 
 def trails(store: Store, nodes: Sequence[dict[str, Any]]) -> dict[str, str]:
-    """Each organisation's name after those above it: 试点市 › 东区 › 东一镇."""
-    above = named(store, [one for node in nodes for one in ids_of(node["path"])])
+    """Map each organisation's ID to its breadcrumb, such as 试点市 › 东区 › 东一镇."""
+    ancestors = named(store, [key for node in nodes for key in ids_of(node["path"])])
     return {
         node["organisation_id"]: " › ".join(
-            above[one]["name"] for one in ids_of(node["path"]) if one in above
+            ancestors[key]["name"] for key in ids_of(node["path"]) if key in ancestors
         )
         for node in nodes
     }
 
 
 def tops(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
-    """Where these subtrees begin; the root of the tree for the whole of it."""
+    """Return the root organisation of each subtree in ``paths``."""
     if "/" in paths:
         rows = store.organisations.collection.find({"parent_id": None}, {"outbox": 0})
         return [shown(row) for row in rows]
@@ -110,28 +108,30 @@ def tops(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
 
 
 def children(store: Store, parent_id: str, status: str, most: int = 500) -> list[dict[str, Any]]:
-    """Those right below an organisation."""
-    found: list[dict[str, Any]] = organisations(
+    """Return an organisation's direct children with this status."""
+    nodes: list[dict[str, Any]] = organisations(
         Listing(parent_id=parent_id, status=status, limit=most), store
     )["items"]
-    return found
+    return nodes
 
 
 def with_people(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
-    """Where these subtrees begin, with those right below a single one, and how many active
-    volunteers (``people``) each has with all below it."""
-    found = tops(store, paths)
-    if len(found) == 1:
-        found += children(store, found[0]["organisation_id"], "active", most=100)
+    """Return the subtree roots, plus the children of a single root, with volunteer counts.
+
+    ``people`` counts active volunteers, including those in sub-organisations.
+    """
+    nodes = tops(store, paths)
+    if len(nodes) == 1:
+        nodes += children(store, nodes[0]["organisation_id"], "active", most=100)
     count = store.people.collection.count_documents
     return [
-        one | {"people": count({"ancestors": one["organisation_id"], "status": "active"})}
-        for one in found
+        node | {"people": count({"ancestors": node["organisation_id"], "status": "active"})}
+        for node in nodes
     ]
 
 
 def above(store: Store, node: dict[str, Any]) -> list[dict[str, Any]]:
-    """Those above an organisation, the root first."""
+    """Return an organisation's ancestors, root first."""
     ids = ids_of(node["path"])[:-1]
     nodes = named(store, ids)
-    return [nodes[one] for one in ids if one in nodes]
+    return [nodes[key] for key in ids if key in nodes]

@@ -1,4 +1,4 @@
-"""What is shown of volunteers. The identity number and all secrets are in none of it."""
+"""Search and serialise volunteers. ID numbers and secrets are never included."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -34,7 +34,7 @@ _SORTS = {"name": ("sort_name", 1), "newest": ("created_at", -1)}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Search:
-    """What a coordinator looks for; ``paths`` are the subtrees she may see."""
+    """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
 
     paths: Sequence[str]
     organisation_path: str | None = None
@@ -51,7 +51,7 @@ class Search:
 
 
 def details(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
-    """All a volunteer or those in charge of her may see."""
+    """Serialise a full profile for the volunteer or their coordinator."""
     today = at.astimezone(ZoneInfo(own.timezone)).date()
     ages = Ages(own.minimum_age, own.accompanied_age, own.guardian_age)
     born = date.fromisoformat(person["birth_date"])
@@ -61,7 +61,7 @@ def details(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
         **said(FIELDS, person),
         "identity_kind": person["identity"]["kind"],
         "must_be_accompanied": must_be_accompanied(born, today, ages),
-        "roles": [shown_grant(one) for one in person["grants"]],
+        "roles": [shown_grant(grant) for grant in person["grants"]],
         "role_history": history(person),
         "can_sign_in": person["password_hash"] is not None,
         "second_factor": bool(person.get("second_factor")),
@@ -70,7 +70,7 @@ def details(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
 
 
 def brief(person: Document) -> Answer:
-    """A line of a list: the phone's middle is hidden."""
+    """Serialise a volunteer for a list, with the phone number masked."""
     return {
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _BRIEF},
@@ -79,64 +79,63 @@ def brief(person: Document) -> Answer:
 
 
 def shown_grant(grant: Mapping[str, Any]) -> Answer:
-    """A role as it is shown."""
     return {key: grant[key] for key in ("role", "organisation_id", "organisation_path")}
 
 
-def search(asked: Search, store: Store) -> Answer:
-    """A page of volunteers: {"items", "next_cursor", "total"}.
+def search(filters: Search, store: Store) -> Answer:
+    """Return a page of volunteers as {"items", "next_cursor", "total"}.
 
-    Found by the beginning of any piece of a name, by pinyin or its initials, by the phone's end,
-    by number. Raises CursorInvalid.
+    Matches part of a name, pinyin or its initials, a phone suffix or a volunteer number. Raises
+    CursorInvalid.
     """
-    wanted = _conditions(asked)
-    total = store.people.collection.count_documents({"$and": wanted})
-    field, direction = _SORTS[asked.sort]
-    if asked.cursor:
-        wanted.append(_after(paging.decode(asked.cursor, 2), field, direction))
+    conditions = _conditions(filters)
+    total = store.people.collection.count_documents({"$and": conditions})
+    field, direction = _SORTS[filters.sort]
+    if filters.cursor:
+        conditions.append(_after(paging.decode(filters.cursor, 2), field, direction))
     rows = list(
-        store.people.collection.find({"$and": wanted}, {"outbox": 0})
+        store.people.collection.find({"$and": conditions}, {"outbox": 0})
         .sort([(field, direction), ("_id", direction)])
-        .limit(asked.limit + 1)
+        .limit(filters.limit + 1)
     )
-    more = len(rows) > asked.limit
-    rows = rows[: asked.limit]
-    following = paging.encode([rows[-1][field], rows[-1]["_id"]]) if more else None
-    return {"items": [brief(row) for row in rows], "next_cursor": following, "total": total}
+    has_more = len(rows) > filters.limit
+    rows = rows[: filters.limit]
+    next_cursor = paging.encode([rows[-1][field], rows[-1]["_id"]]) if has_more else None
+    return {"items": [brief(row) for row in rows], "next_cursor": next_cursor, "total": total}
 
 
-def _conditions(asked: Search) -> list[dict[str, Any]]:
-    """Exact words and anchored beginnings only: each has its index."""
-    wanted: list[dict[str, Any]] = [{}]
-    if "/" not in asked.paths:
-        wanted.append({"ancestors": {"$in": [ids_of(path)[-1] for path in asked.paths]}})
-    if asked.organisation_path:
-        wanted.append({"ancestors": ids_of(asked.organisation_path)[-1]})
-    if asked.q:
-        wanted.append(_named(asked.q))
-    if asked.phone_tail:
-        wanted.append({"phone_reversed": beginning(asked.phone_tail[::-1])})
-    if asked.unverified:
-        wanted.append({"identity.kind": UNVERIFIED})
-    if asked.provisional:
-        wanted.append(PROVISIONAL)
-    exact = {"number": asked.number, "status": asked.status, "team_ids": asked.team_id}
-    wanted += [{key: value} for key, value in exact.items() if value is not None]
-    return wanted
+def _conditions(filters: Search) -> list[dict[str, Any]]:
+    """Build the query conditions, using only exact and prefix matches so that indexes apply."""
+    conditions: list[dict[str, Any]] = [{}]
+    if "/" not in filters.paths:
+        conditions.append({"ancestors": {"$in": [ids_of(path)[-1] for path in filters.paths]}})
+    if filters.organisation_path:
+        conditions.append({"ancestors": ids_of(filters.organisation_path)[-1]})
+    if filters.q:
+        conditions.append(_named(filters.q))
+    if filters.phone_tail:
+        conditions.append({"phone_reversed": beginning(filters.phone_tail[::-1])})
+    if filters.unverified:
+        conditions.append({"identity.kind": UNVERIFIED})
+    if filters.provisional:
+        conditions.append(PROVISIONAL)
+    exact = {"number": filters.number, "status": filters.status, "team_ids": filters.team_id}
+    conditions += [{key: value} for key, value in exact.items() if value is not None]
+    return conditions
 
 
 def _named(q: str) -> dict[str, Any]:
-    """By letters alone: a number typed into the box for names does not reach the database."""
-    typed = read_search(q)
-    if not typed:
+    """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
+    term = read_search(q)
+    if not term:
         return {"_id": None}
-    plain = letters(typed) or typed
-    ways = [{"name_pieces": beginning(one)} for one in dict.fromkeys((typed, plain))]
-    if not any(is_han(letter) for letter in typed):
-        ways.append({"pinyin": beginning(plain)})
-    return {"$or": ways}
+    folded = letters(term) or term
+    alternatives = [{"name_pieces": beginning(prefix)} for prefix in dict.fromkeys((term, folded))]
+    if not any(is_han(letter) for letter in term):
+        alternatives.append({"pinyin": beginning(folded)})
+    return {"$or": alternatives}
 
 
 def _after(last: list[Any], field: str, direction: int) -> dict[str, Any]:
-    beyond = "$gt" if direction == 1 else "$lt"
-    return {"$or": [{field: {beyond: last[0]}}, {field: last[0], "_id": {beyond: last[1]}}]}
+    operator = "$gt" if direction == 1 else "$lt"
+    return {"$or": [{field: {operator: last[0]}}, {field: last[0], "_id": {operator: last[1]}}]}

@@ -1,4 +1,4 @@
-"""Where somebody is signed in, and who tried."""
+"""List a user's active sessions and recent sign-in attempts."""
 
 from datetime import datetime
 from typing import Any
@@ -8,23 +8,23 @@ from services.volunteers.store import Store
 from shared.auth import Identity
 
 
-def sessions(who: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:
-    """Her sessions, the latest used first; ``current`` is the one that asks."""
+def sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:
+    """Return the user's sessions, most recently used first. ``current`` marks the caller's."""
     return [
         {
-            "session_id": one["_id"],
-            "device": device_name(one.get("device", "")),
-            "began_at": one["began_at"],
-            "used_at": one["rotated_at"],
-            "current": one["_id"] == who.session_id,
+            "session_id": session["_id"],
+            "device": device_name(session.get("device", "")),
+            "began_at": session["began_at"],
+            "used_at": session["rotated_at"],
+            "current": session["_id"] == user.session_id,
         }
-        for one in store.sessions.of_person(who.volunteer_id, at)
+        for session in store.sessions.of_person(user.volunteer_id, at)
     ]
 
 
-def tries(who: Identity, store: Store) -> list[dict[str, Any]]:
-    """The last ten tries to sign in to her account."""
+def tries(user: Identity, store: Store) -> list[dict[str, Any]]:
+    """Return the user's last ten sign-in attempts."""
     return [
-        {"at": one["at"], "device": device_name(one["device"]), "went_well": one["went_well"]}
-        for one in store.sign_ins.latest(who.volunteer_id, 10)
+        {"at": entry["at"], "device": device_name(entry["device"]), "went_well": entry["went_well"]}
+        for entry in store.sign_ins.latest(user.volunteer_id, 10)
     ]

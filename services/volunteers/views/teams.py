@@ -1,4 +1,4 @@
-"""Teams, as everybody signed in may see them."""
+"""List, search and serialise teams."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -13,7 +13,6 @@ _SHOWN = ("name", "organisation_id", "organisation_path", "leader_ids", "status"
 
 
 def shown(team: Document) -> dict[str, Any]:
-    """A team."""
     return {"team_id": team["_id"], **{key: team[key] for key in _SHOWN}}
 
 
@@ -26,8 +25,10 @@ def teams(
     limit: int,
     paths: Sequence[str] = ("/",),
 ) -> dict[str, Any]:
-    """A page of teams of an organisation and all below it, by name; only those within ``paths``.
-    Raises CursorInvalid."""
+    """Return a page of teams in an organisation's subtree and within ``paths``, by name.
+
+    Raises CursorInvalid.
+    """
     conditions: list[dict[str, Any]] = [{}]
     if "/" not in paths:
         conditions.append({"ancestors": {"$in": [ids_of(path)[-1] for path in paths]}})
@@ -39,22 +40,22 @@ def teams(
     if cursor:
         name, last = paging.decode(cursor, 2)
         conditions.append({"$or": [{"name": {"$gt": name}}, {"name": name, "_id": {"$gt": last}}]})
-    found = store.teams.collection.find({"$and": conditions}, {"outbox": 0})
-    rows = list(found.sort([("name", 1), ("_id", 1)]).limit(limit + 1))
-    more, rows = len(rows) > limit, rows[:limit]
-    following = paging.encode([rows[-1]["name"], rows[-1]["_id"]]) if more else None
-    return {"items": [shown(row) for row in rows], "next_cursor": following}
+    results = store.teams.collection.find({"$and": conditions}, {"outbox": 0})
+    rows = list(results.sort([("name", 1), ("_id", 1)]).limit(limit + 1))
+    has_more, rows = len(rows) > limit, rows[:limit]
+    next_cursor = paging.encode([rows[-1]["name"], rows[-1]["_id"]]) if has_more else None
+    return {"items": [shown(row) for row in rows], "next_cursor": next_cursor}
 
 
-def found(store: Store, typed: str, paths: Sequence[str], *, most: int) -> list[dict[str, Any]]:
-    """Teams within ``paths`` whose name begins with what was typed."""
+def found(store: Store, term: str, paths: Sequence[str], *, most: int) -> list[dict[str, Any]]:
+    """Search the active teams within ``paths`` by name prefix."""
     within = {"$in": [ids_of(path)[-1] for path in paths]}
-    wanted = {"ancestors": within, "name": beginning(typed), "status": "active"}
-    rows = store.teams.collection.find(wanted, {"outbox": 0})
+    query = {"ancestors": within, "name": beginning(term), "status": "active"}
+    rows = store.teams.collection.find(query, {"outbox": 0})
     return [shown(row) for row in rows.sort("name", 1).limit(most)]
 
 
 def names(store: Store, ids: Iterable[str]) -> dict[str, str]:
-    """What these teams are called, by id; a dissolved one is left out."""
-    wanted = {"_id": {"$in": list(ids)}, "status": "active"}
-    return {row["_id"]: row["name"] for row in store.teams.collection.find(wanted, {"name": 1})}
+    """Map team IDs to names, skipping dissolved teams."""
+    query = {"_id": {"$in": list(ids)}, "status": "active"}
+    return {row["_id"]: row["name"] for row in store.teams.collection.find(query, {"name": 1})}

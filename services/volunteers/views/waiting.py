@@ -1,4 +1,4 @@
-"""What waits for a coordinator's decision in this service."""
+"""Count the items on a coordinator's to-do list."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -14,19 +14,18 @@ _MOST = 1000
 
 
 def waiting(store: Store, paths: Sequence[str], at: datetime) -> dict[str, int]:
-    """How many within ``paths``, counted up to 1,000: {"imports", "suspended", "unverified",
-    "provisional"}.
+    """Count pending items within ``paths``, up to 1,000 each.
 
-    imports: lists that were looked at and not decided upon. unverified: people of another system's
-    list whose document nobody has seen. provisional: passwords by a code nobody has vouched for.
+    The keys are "imports" (previewed but not confirmed), "suspended", "unverified" (no ID document)
+    and "provisional" (password set by code and not yet confirmed).
     """
     scope: Document = {}
     if "/" not in paths:
         scope = {"ancestors": {"$in": [ids_of(path)[-1] for path in paths]}}
     people = store.people.collection
 
-    def count(**wanted: object) -> int:
-        return people.count_documents({**scope, **wanted}, limit=_MOST)
+    def count(**filters: object) -> int:
+        return people.count_documents({**scope, **filters}, limit=_MOST)
 
     return {
         "imports": jobs.undecided(store.database, "volunteers", paths, at),
