@@ -8,15 +8,17 @@ from shared.messaging.batch import Batch, Handler
 
 
 def handlers(context: Context) -> dict[str, Handler]:
-    """The handlers by their names in the catalogue. Idempotent by the person's id and by
-    revision: no inbox."""
+    """Return the event handlers by catalogue name.
 
-    def entered(batch: Batch) -> None:
+    They are idempotent by volunteer ID or revision, so no inbox is needed.
+    """
+
+    def register_batch(batch: Batch) -> None:
         for event in batch.events:
             register_entered(event["data"], context=context)
 
     return {
-        "volunteers.register_entered": Handler(entered),
+        "volunteers.register_entered": Handler(register_batch),
         "volunteers.log_hours_read": Handler(
             lambda batch: log_hours_read(batch.events, context=context)
         ),

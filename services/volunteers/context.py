@@ -1,4 +1,4 @@
-"""What this service's routes, pages, operations and views work with."""
+"""The dependencies passed to this service's routes, pages, operations and views."""
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store

@@ -1,4 +1,4 @@
-"""Settings of volunteers beyond those every service has."""
+"""Settings specific to the volunteers service."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -10,45 +10,47 @@ from shared.settings import Keys, environment, keys_in
 
 @dataclass(frozen=True, slots=True)
 class VolunteerSettings:
-    """Keys are 32 bytes by version; the highest version is the one new records are sealed with."""
+    """The service's settings. Keys are 32 bytes and versioned; the newest encrypts new records."""
 
     token_private_key: str = field(repr=False)
     identity_keys: Keys = field(repr=False)
     blind_index_keys: Keys = field(repr=False)
     password_profile: str = "standard"  # noqa: S105 (a name, no password)
     password_workers: int = 2
-    """How many passwords are hashed at once in a process; each takes 19 MiB meanwhile."""
+    """Maximum concurrent password hashes per process. Each uses 19 MiB."""
     access_token_minutes: int = 15
     session_days: int = 30
     office_idle_hours: int = 12
-    """After so long without use a coordinator's or administrator's session ends; 0: never."""
+    """Idle timeout for coordinator and administrator sessions; 0 disables it."""
     sign_in_code_days: int = 7
     codes_by: Mapping[str, bool] = field(default_factory=dict)
-    """Whether codes for forgotten passwords can go by "sms", by "email", where the environment says
-    it; else notifications tells what the office has set up."""
+    """Whether "sms" and "email" can deliver reset codes, according to the environment. For other
+    channels, the configuration published by the notifications service applies.
+    """
     consent_version: str = "1"
     consent_changes: Mapping[str, str] = field(default_factory=dict)
-    """What is new in this version, by language (zh, en): for those who agreed to an earlier one."""
+    """Summary of changes in this privacy notice version, by language (zh, en)."""
     minimum_age: int = 6
     accompanied_age: int = 10
     guardian_age: int = 14
     phone_region: str = "CN"
     phone_accounts: int = 5
-    """How many volunteers may share a phone; families do."""
+    """Maximum accounts per phone number, which families may share."""
     accesses_days: int = 1095
-    """How long it is kept who looked at whose data (three years)."""
+    """Retention period of the access log (three years)."""
     past_states_days: int = 35
-    """How long the outbox history keeps what was told of a person and holds no more; as long as
-    an inbox remembers. No refill needs it."""
+    """Retention period of superseded volunteer states in the outbox history. It matches inbox
+    retention; event replay does not need these states.
+    """
     timezone: str = "Asia/Shanghai"
-    """Where ages are counted: a birthday begins at its midnight."""
+    """The time zone used to calculate ages."""
 
 
 def read() -> VolunteerSettings:
-    """From the environment. Raises EnvValidationError that lists all that is wrong."""
+    """Load the settings from the environment. Raises EnvValidationError listing all problems."""
     env = environment()
     profiles = validate.OneOf(("standard", "quick"))
-    found = VolunteerSettings(
+    settings = VolunteerSettings(
         token_private_key=env.str("TOKEN_PRIVATE_KEY"),
         identity_keys=keys_in(env, "IDENTITY_KEYS"),
         blind_index_keys=keys_in(env, "BLIND_INDEX_KEYS"),
@@ -74,13 +76,13 @@ def read() -> VolunteerSettings:
         timezone=env.str("TIMEZONE", "Asia/Shanghai"),
     )
     env.seal()
-    return found
+    return settings
 
 
 def _codes_by(env: Env) -> dict[str, bool]:
-    found = {}
+    channels = {}
     if env.str("SMS_APP_ID", ""):
-        found["sms"] = bool(env.str("SMS_CODE_TEMPLATE", ""))
+        channels["sms"] = bool(env.str("SMS_CODE_TEMPLATE", ""))
     if env.str("SMTP_HOST", ""):
-        found["email"] = True
-    return found
+        channels["email"] = True
+    return channels

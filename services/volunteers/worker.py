@@ -1,4 +1,4 @@
-"""The main of the relay and the jobs: ``python -m services.volunteers.worker``."""
+"""Background worker entry point: ``python -m services.volunteers.worker``."""
 
 from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
 
@@ -19,9 +19,9 @@ from shared.storage.mongo import connect
 
 
 def build(general: Settings) -> Parts:
-    """What this service hears, publishes and does by the clock."""
-    own = settings.read()
-    context = Context.of(general, Store(connect(general), own), own)
+    """Assemble the service's event handlers, outboxes and scheduled jobs."""
+    config = settings.read()
+    context = Context.of(general, Store(connect(general), config), config)
     context.store.prepare()
     if link := issue_setup_link(general.public_url, context=context):
         logger().info("no administrator yet: open this link to set up Kindhours", setup_link=link)

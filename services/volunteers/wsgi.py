@@ -23,7 +23,7 @@ _FOLDER = Path(__file__).parent
 def create(
     settings: Settings, *, clock: Clock | None = None, own: VolunteerSettings | None = None
 ) -> Flask:
-    """The app on its own database. Tests pass a clock and the service's own settings."""
+    """Create the Flask app. Tests can inject a clock and service settings (``own``)."""
     own = own or read_own()
     context = Context.of(settings, Store(connect(settings), own), own, clock)
     app = create_app(
@@ -34,13 +34,13 @@ def create(
         clock=context.clock,
     )
     put_up(app, pages.blueprints(context), service="volunteers", folder=_FOLDER)
-    # Sign-in counts tries by address: the one that nginx in front of us names.
+    # Sign-in rate limits need the client's IP address, which nginx forwards.
     app.wsgi_app = ProxyFix(app.wsgi_app, x_for=1)  # type: ignore[method-assign]
     return app
 
 
 def __getattr__(name: str) -> Flask:
-    """``app`` is made when gunicorn asks for it, so that importing needs no environment."""
+    """Create ``app`` lazily, so that importing this module needs no environment variables."""
     if name != "app":
         raise AttributeError(name)
     return served(create(read("volunteers")), FORMAT)

@@ -1,4 +1,4 @@
-"""The pages of the volunteers: one file a subject, thin: form → schema → operation or view."""
+"""Web pages of the volunteers service. Each validates input and calls an operation or view."""
 
 from services.volunteers.context import Context
 from services.volunteers.pages import (
@@ -29,7 +29,7 @@ from shared.pages import Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
-    """All pages of this service."""
+    """Return the service's page blueprints."""
     return [
         setup.pages(context),
         sign_in.pages(context),

@@ -1,4 +1,4 @@
-"""Choosing an organisation without JavaScript: one list where the tree is small, else by search."""
+"""An organisation picker that needs no JavaScript: a full list for small trees, else a search."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
@@ -16,8 +16,9 @@ _FOUND = 50
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """``options``: ids and labels. ``searched`` says that they are what a search found, because
-    the whole tree would be too long a list; ``typed`` is what was searched for."""
+    """The picker's state. ``options`` are (ID, label) pairs. If the tree is too large to list,
+    ``searched`` is set and they are the results for the query ``typed``.
+    """
 
     options: list[tuple[str, str]]
     searched: bool = False
@@ -25,39 +26,38 @@ class Choice:
 
 
 def organisations(store: Store, form: Form, paths: Sequence[str] | None = None) -> Choice:
-    """The open organisations within ``paths`` (None: all) to choose one from."""
+    """Build a picker of the active organisations within ``paths`` (None for all)."""
     ids = None if paths is None or "/" in paths else [path.rsplit("/", 2)[1] for path in paths]
-    whole = views.branches(store, ids, most=MOST)
-    if len(whole) < MOST:
-        return Choice(_indented(whole))
-    typed = request.values.get("organisation_q", "").strip()[:100]
-    found = views.found(store, typed, paths, most=_FOUND) if typed else []
-    chosen = form.value("organisation_id")
-    if chosen and all(row["organisation_id"] != chosen for row in found):
-        found = [*views.named(store, [chosen]).values(), *found]
-    names = views.trails(store, found)
-    return Choice([(one, names[one]) for one in names], searched=True, typed=typed)
+    tree = views.branches(store, ids, most=MOST)
+    if len(tree) < MOST:
+        return Choice(_indented(tree))
+    query = request.values.get("organisation_q", "").strip()[:100]
+    matches = views.found(store, query, paths, most=_FOUND) if query else []
+    selected_id = form.value("organisation_id")
+    if selected_id and all(row["organisation_id"] != selected_id for row in matches):
+        matches = [*views.named(store, [selected_id]).values(), *matches]
+    names = views.trails(store, matches)
+    return Choice([(key, names[key]) for key in names], searched=True, typed=query)
 
 
 def carried_out(form: Form, action: Callable[[], Any]) -> bool:
-    """Whether what the form asks for is done now; one sent only to look for organisations asks
-    for nothing."""
+    """Run ``action`` for a submitted form, unless it is a search; return whether it succeeded."""
     return form.sent and not _looks() and form.attempt(action)
 
 
 def _looks() -> bool:
-    """Whether the button of the search was pressed, or Enter after a new word was typed for it."""
-    typed = request.form.get("organisation_q", "").strip()
-    new = typed != request.form.get("organisation_found", "").strip()
-    chosen = request.form.get("organisation_id")
-    return "find" in request.form or bool(typed and new and not chosen)
+    """Return whether the user pressed Search, or Enter after changing the query."""
+    query = request.form.get("organisation_q", "").strip()
+    query_changed = query != request.form.get("organisation_found", "").strip()
+    selected_id = request.form.get("organisation_id")
+    return "find" in request.form or bool(query and query_changed and not selected_id)
 
 
 def _indented(rows: Iterable[dict[str, str]]) -> list[tuple[str, str]]:
-    """Names one below the other, further in by their depth in the tree."""
+    """Return options with labels indented by depth in the tree."""
     rows = list(rows)
-    least = min((row["path"].count("/") for row in rows), default=0)
+    min_depth = min((row["path"].count("/") for row in rows), default=0)
     return [
-        (row["organisation_id"], "　" * (row["path"].count("/") - least) + row["name"])
+        (row["organisation_id"], "　" * (row["path"].count("/") - min_depth) + row["name"])
         for row in rows
     ]

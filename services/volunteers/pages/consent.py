@@ -1,8 +1,8 @@
-"""/me/consent : the statement on personal data has changed; agree to it, or leave.
+"""The /me/consent page, which asks volunteers to accept an updated privacy notice.
 
-Asked at each sign-in, and when a session is renewed on the way to a page (each quarter of an
-hour), until it is answered. Never in the queue before a code that is over in half a minute, never
-between a form and its answer. Nothing is barred meanwhile: records of service are kept by law.
+The prompt appears at sign-in and on session refresh (every 15 minutes) until accepted. It never
+interrupts a form submission or check-in, whose codes expire in 30 seconds. Nothing is blocked
+meanwhile, because service records must be kept by law.
 """
 
 from datetime import date
@@ -22,38 +22,38 @@ from shared.web import allow, current
 _NOT_NOW = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
 
 
-def way(there: str, volunteer_id: str, context: Context) -> str:
-    """``there``, or the question that stands before it."""
-    path = there.partition("?")[0]
-    if any(path == one or path.startswith(f"{one}/") for one in _NOT_NOW):
-        return there
+def way(next_url: str, volunteer_id: str, context: Context) -> str:
+    """Return ``next_url``, routed through the consent page if consent is outstanding."""
+    path = next_url.partition("?")[0]
+    if any(path == prefix or path.startswith(f"{prefix}/") for prefix in _NOT_NOW):
+        return next_url
     person = context.store.people.get(volunteer_id)
-    provisional = person.get("provisional_by") is not None  # nobody vouched for her yet
+    provisional = person.get("provisional_by") is not None  # identity not yet confirmed
     if provisional or has_agreed(person, context.settings.consent_version):
-        return there
-    return f"/me/consent?next={inside(there)}"
+        return next_url
+    return f"/me/consent?next={inside(next_url)}"
 
 
 def pages(context: Context) -> Pages:
-    """The question, and what was agreed to already."""
+    """Build the consent blueprint."""
     routes = Pages("consent", __name__, url_prefix="/me")
 
     @routes.route("/consent", methods=["GET", "POST"])
     @allow("volunteer")
     def consent() -> Response:
-        """The statement as it now reads and what is new in it."""
-        there = own(request.args.get("next", "/me"))
+        """Show the current privacy notice and its changes, and record consent."""
+        next_url = own(request.args.get("next", "/me"))
         form = Form()
         if form.sent and form.attempt(lambda: _agree(form, context)):
-            return done(there, "谢谢，您的同意已记录。", "Thank you. Your consent is recorded.")
+            return done(next_url, "谢谢，您的同意已记录。", "Your consent has been recorded.")
         if "consent_version" in form.errors and not request.form.get("consent_version"):
-            form.errors["consent_version"] = [t("请阅读并勾选同意。", "Please read this and tick.")]
+            form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
         person = context.store.people.get(current().volunteer_id)
         return show(
             "volunteers/consent.html",
-            title=t("个人信息处理说明", "Statement on personal data"),
+            title=t("个人信息处理说明", "Privacy notice"),
             status=form.status,
-            back=("/me#consents", t("我的资料", "My record")),
+            back=("/me#consents", t("我的资料", "My profile")),
             form=form,
             own=context.settings,
             last=person["consents"][-1] if person["consents"] else None,
@@ -70,7 +70,7 @@ def _agree(form: Form, context: Context) -> Document:
 
 
 def _guardian(person: Document, context: Context) -> str | None:
-    """Who agrees with a child."""
+    """Return the guardian's name if the volunteer is a child."""
     age = age_on(date.fromisoformat(person["birth_date"]), context.today)
-    young = age < context.settings.guardian_age
-    return person["guardian"]["name"] if young and person["guardian"] else None
+    is_child = age < context.settings.guardian_age
+    return person["guardian"]["name"] if is_child and person["guardian"] else None

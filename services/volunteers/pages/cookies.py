@@ -1,4 +1,4 @@
-"""A session as the browser keeps it: begun, renewed and ended here only."""
+"""Set and clear the browser's session cookies."""
 
 from flask import Response
 
@@ -9,28 +9,32 @@ from shared.tokens import short
 from shared.web.problems import language
 
 RENEWAL_PATH = "/session"
-"""The one place that needs the refresh token, so the only one it is sent to."""
+"""The only path to which the browser sends the refresh token."""
 
 
-def keep(response: Response, signed: Signed, own: VolunteerSettings) -> Response:
-    """Start a session in the language being read, which the account's would otherwise replace."""
+def keep(response: Response, tokens: Signed, settings: VolunteerSettings) -> Response:
+    """Set the session cookies and keep the current page language instead of the account's."""
     cookies.remember_language(response, language())
-    return set_tokens(response, signed, own)
+    return set_tokens(response, tokens, settings)
 
 
-def set_tokens(response: Response, signed: Signed, own: VolunteerSettings) -> Response:
-    """Store a session's tokens. The access token is over long before its cookie: so a page can
-    tell "over, renew it" from "never signed in"."""
-    seconds = own.session_days * 24 * 3600
-    cookies.put(response, cookies.SESSION, short(signed.access_token), seconds=seconds)
+def set_tokens(response: Response, tokens: Signed, settings: VolunteerSettings) -> Response:
+    """Store the tokens in cookies.
+
+    The cookie outlives the access token, so pages can distinguish an expired token from no session.
+    """
+    seconds = settings.session_days * 24 * 3600
+    cookies.put(response, cookies.SESSION, short(tokens.access_token), seconds=seconds)
     cookies.put(response, cookies.SIGNED, "1", seconds=seconds)
-    cookies.put(response, cookies.RENEWAL, signed.refresh_token, seconds=seconds, path=RENEWAL_PATH)
+    cookies.put(response, cookies.RENEWAL, tokens.refresh_token, seconds=seconds, path=RENEWAL_PATH)
     return response
 
 
 def forget(response: Response) -> Response:
-    """Take the session out of the browser, and the mark of its forms: on a phone that several use
-    no form that was left open is sent in the name of the next."""
+    """Clear the session cookies and the CSRF token.
+
+    On a shared device, a form left open then cannot be submitted as the next user.
+    """
     for name in (cookies.SESSION, cookies.SIGNED, cookies.CSRF):
         cookies.drop(response, name)
     cookies.drop(response, cookies.RENEWAL, path=RENEWAL_PATH)

@@ -1,4 +1,4 @@
-"""/sign-in/forgotten: a code by SMS or e-mail, and a new password with it."""
+"""Password reset pages under /sign-in/forgotten, using a code sent by SMS or email."""
 
 from flask import Response
 
@@ -15,19 +15,19 @@ from shared.web.caller import household
 
 
 class OwnCodePage(OwnCodeInput):
-    """The code, and the new password typed twice."""
+    """The reset form: code, new password and password confirmation."""
 
     password_again = Secret(required=True)
 
 
 def pages(context: Context) -> Pages:
-    """Two forms, the second of which keeps the phone typed into the first."""
+    """Build the blueprint for requesting a code and resetting the password."""
     routes = Pages("forgotten", __name__)
 
     @routes.route("/sign-in/forgotten", methods=["GET", "POST"])
     @allow("public", secret=True)
     def ask() -> Response:
-        """Whoever asks sees the same, whether there is such a person or not."""
+        """Request a reset code. The response does not reveal whether the account exists."""
         form = Form()
 
         def send() -> None:
@@ -41,11 +41,15 @@ def pages(context: Context) -> Pages:
     @routes.route("/sign-in/forgotten/code", methods=["GET", "POST"])
     @allow("public", secret=True)
     def set_anew() -> Response:
-        """A new password; signed in at once, but where a one-time code is asked for too."""
+        """Set the new password and sign in, unless two-step verification is on."""
         form = Form()
         if form.sent and form.attempt(lambda: _recover(form, context)):
             if form.result is None:
-                return done("/sign-in", "密码已设置，请登录。", "It is set. Please sign in.")
+                return done(
+                    "/sign-in",
+                    "密码已设置，请登录。",
+                    "Your password has been set. You can now sign in.",
+                )
             return go_on("/", form.result, context)
         return _shown("forgotten_code", form)
 
@@ -53,7 +57,7 @@ def pages(context: Context) -> Pages:
 
 
 def _recover(form: Form, context: Context) -> Signed | None:
-    """None: she signs in with a one-time code beside the new password."""
+    """Reset the password and return session tokens, or None if a one-time code is required."""
     fields = form.load(OwnCodePage())
     check_twice(fields, "new_password")
     phone, code, new = fields["phone"], fields["code"], fields["new_password"]
@@ -65,5 +69,5 @@ def _recover(form: Form, context: Context) -> Signed | None:
 
 
 def _shown(name: str, form: Form) -> Response:
-    title = t("忘记密码", "Forgot the password")
+    title = t("忘记密码", "Reset your password")
     return show(f"volunteers/{name}.html", title=title, form=form, status=form.status)

@@ -1,4 +1,4 @@
-"""Roles: who holds which where; give one, take one back."""
+"""Pages for listing, assigning and removing roles."""
 
 from urllib.parse import urlencode
 
@@ -28,7 +28,7 @@ from shared.web.schemas import CursorArgs, Id, Input, Text
 
 
 class GivingPage(Input):
-    """Whom by her number or name, what, and where."""
+    """The role assignment form. ``number`` accepts a volunteer number or name."""
 
     number = Text(required=True, max=60)
     role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
@@ -36,7 +36,7 @@ class GivingPage(Input):
 
 
 def pages(context: Context) -> Pages:
-    """/office/grants."""
+    """Build the /office/grants blueprint."""
     routes = Pages("grants", __name__, url_prefix="/office/grants")
     _listing(routes, context.store)
     _uses(routes, context)
@@ -49,29 +49,31 @@ def _listing(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def every() -> Response:
-        """Who holds a role within my scope."""
+        """List the role holders in the caller's scope."""
         args = query(GrantsArgs(), "organisation_id", "cursor")
-        chosen = args.pop("organisation_id")
+        organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
-        if chosen:
-            path = store.organisations.get(chosen)["path"]
+        if organisation_id:
+            path = store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        found = views.grants(store, paths=paths, **args)
-        held = [one["organisation_id"] for item in found["items"] for one in item["roles"]]
-        more = {"organisation_id": chosen or "", "cursor": found["next_cursor"]}
+        results = views.grants(store, paths=paths, **args)
+        organisation_ids = [
+            grant["organisation_id"] for item in results["items"] for grant in item["roles"]
+        ]
+        next_params = {"organisation_id": organisation_id or "", "cursor": results["next_cursor"]}
         form = Form(request.args.to_dict())
         return show(
             "volunteers/grants.html",
-            title=t("谁管什么", "Who does what"),
+            title=t("权限管理", "Roles and permissions"),
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
-            found=found,
-            places=organisations.named(store, held),
+            found=results,
+            places=organisations.named(store, organisation_ids),
             names=words.ROLES,
             may_take=_may_give(current()),
             choice=choosing.organisations(store, form, current().paths("coordinator")),
-            following="?" + urlencode(more) if found["next_cursor"] else "",
+            following="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
 
@@ -79,15 +81,17 @@ def _uses(routes: Pages, context: Context) -> None:
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
     def uses(volunteer_id: str) -> Response:
-        """Whom somebody looked at by her roles."""
-        who, args = current(), query(CursorArgs(), "cursor")
-        person = look_at_uses(volunteer_id, actor=who, context=context)
-        found = accesses.uses(volunteer_id, context.store, paths=who.paths("coordinator"), **args)
+        """List the volunteer data that a role holder has accessed."""
+        actor, args = current(), query(CursorArgs(), "cursor")
+        person = look_at_uses(volunteer_id, actor=actor, context=context)
+        results = accesses.uses(
+            volunteer_id, context.store, paths=actor.paths("coordinator"), **args
+        )
         return show(
             "volunteers/uses.html",
-            title=t(f"{person['name']}看过谁", f"Whom {person['name']} looked at"),
+            title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
             back=(f"/office/people/{volunteer_id}", person["name"]),
-            found=found,
+            found=results,
             uses=words.USES,
         )
 
@@ -96,59 +100,59 @@ def _giving(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
-        """Give a role; it is hers within a quarter of an hour, at her next token."""
-        several: list[Document] = []
+        """Assign a role, effective from the holder's next token (within 15 minutes)."""
+        candidates: list[Document] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
-        if choosing.carried_out(form, lambda: _give(form, several)):
+        if choosing.carried_out(form, lambda: _grant(form, candidates)):
             name = form.result["name"]
             return done(
                 "/office/grants",
                 f"已授予 {name}，15分钟内生效；本人重新登录立即生效。",
-                f"{name} has the role within 15 minutes, or at once when she signs in again.",
+                f"{name} will have the role within 15 minutes, or as soon as they sign in again.",
             )
-        shown_ids = [candidate["volunteer_id"] for candidate in several]
-        look_through_list(shown_ids, actor=current(), context=context)
+        candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
+        look_through_list(candidate_ids, actor=current(), context=context)
         return show(
             "volunteers/grant_new.html",
-            title=t("授予角色", "Give a role"),
+            title=t("授予角色", "Assign a role"),
             status=form.status,
-            back=("/office/grants", t("谁管什么", "Who does what")),
+            back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
-            several=several,
+            several=candidates,
             roles=words.options(words.ROLES, _may_give(current())),
             choice=choosing.organisations(context.store, form, current().paths("coordinator")),
         )
 
-    def _give(form: Form, several: list[Document]) -> Document:
-        asked = form.load(GivingPage())
-        volunteer_id = find_volunteer_id(asked.pop("number"), "number", several, context)
-        giving = Giving(volunteer_id=volunteer_id, **asked)
-        return grant_role(giving, actor=current(), context=context)
+    def _grant(form: Form, candidates: list[Document]) -> Document:
+        values = form.load(GivingPage())
+        volunteer_id = find_volunteer_id(values.pop("number"), "number", candidates, context)
+        assignment = Giving(volunteer_id=volunteer_id, **values)
+        return grant_role(assignment, actor=current(), context=context)
 
 
 def _taking(routes: Pages, context: Context) -> None:
     @routes.post("/withdraw")
     @allow("organiser")
     def withdraw() -> Response:
-        """Take a role back, or lay down one's own."""
+        """Remove a volunteer's role or the caller's own."""
         form = Form()
-        mine = request.form.get("volunteer_id") == current().volunteer_id
-        there = "/me" if mine else "/office/grants"
-        if form.attempt(lambda: _take(form)):
-            return done(there, "角色已收回。", "The role was taken back.")
+        is_own = request.form.get("volunteer_id") == current().volunteer_id
+        next_url = "/me" if is_own else "/office/grants"
+        if form.attempt(lambda: _revoke(form)):
+            return done(next_url, "角色已撤销。", "The role has been removed.")
         return show(
             "volunteers/not_taken.html",
-            title=t("没有收回", "It was not taken back"),
+            title=t("无法撤销角色", "The role could not be removed"),
             status=form.status,
-            back=(there, t("返回", "Back")),
+            back=(next_url, t("返回", "Back")),
             form=form,
         )
 
-    def _take(form: Form) -> Document:
-        asked = Giving(**form.load(GrantInput()))
-        return withdraw_role(asked, actor=current(), context=context)
+    def _revoke(form: Form) -> Document:
+        assignment = Giving(**form.load(GrantInput()))
+        return withdraw_role(assignment, actor=current(), context=context)
 
 
-def _may_give(who: Identity) -> list[str]:
-    """The roles somebody may give somewhere, as her token says; the operation looks closer."""
-    return list(roles.ROLES) if who.has("administrator") else ["organiser"]
+def _may_give(actor: Identity) -> list[str]:
+    """Return the roles to offer, based on the token. The operation does the full check."""
+    return list(roles.ROLES) if actor.has("administrator") else ["organiser"]

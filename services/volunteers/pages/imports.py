@@ -1,4 +1,4 @@
-"""/office/people/import: a list is looked at, decided upon, and comes in."""
+"""Pages under /office/people/import for uploading, previewing and confirming an import."""
 
 from services.volunteers.context import Context
 from services.volunteers.operations.people.import_volunteers import ImportVolunteers
@@ -10,7 +10,7 @@ from shared.web import current
 
 
 def pages(context: Context) -> Pages:
-    """The pages every import has, with the columns of volunteers."""
+    """Build the shared import pages, configured for volunteers."""
 
     def scope_of(organisation_id: str) -> str:
         path: str = context.store.organisations.chosen(organisation_id, field="organisation_id")[
@@ -18,21 +18,21 @@ def pages(context: Context) -> Pages:
         ]
         return path
 
-    def mine() -> list[tuple[str, str]]:
-        """All of my scope; of a large one where it begins, as each row may name its own."""
+    def organisation_options() -> list[tuple[str, str]]:
+        """List the caller's organisations; for a large scope only its roots (rows can override)."""
         paths = current().paths("coordinator")
         choice = choosing.organisations(context.store, Form(), paths)
-        tops = views.tops(context.store, paths) if choice.searched else []
-        return [(one["organisation_id"], one["name"]) for one in tops] or choice.options
+        roots = views.tops(context.store, paths) if choice.searched else []
+        return [(root["organisation_id"], root["name"]) for root in roots] or choice.options
 
-    desk = imports.Desk(
+    config = imports.Desk(
         importer=ImportVolunteers(context),
         href="/office/people/import",
         title=Both("导入志愿者", "Import volunteers"),
         back=("/office/people", Both("志愿者", "Volunteers")),
         scope_of=scope_of,
-        organisations=mine,
+        organisations=organisation_options,
         database=context.store.database,
         clock=context.clock,
     )
-    return imports.pages(desk)
+    return imports.pages(config)

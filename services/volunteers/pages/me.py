@@ -1,4 +1,4 @@
-"""One's own record: what is kept, how to change it, who looked at it, how to leave."""
+"""My profile pages: view and edit details, see the access log and stop volunteering."""
 
 from datetime import timedelta
 from typing import Any
@@ -23,7 +23,7 @@ from shared.web.schemas import CursorArgs, Id, Input
 
 _TOLD_FOR = timedelta(days=60)
 _YEAR = 365 * 24 * 3600
-_WORD_LISTS = ("qualifications", *(one.name for one in FIELDS if one.kind == "texts"))
+_WORD_LISTS = ("qualifications", *(field.name for field in FIELDS if field.kind == "texts"))
 
 
 class ContactPage(OwnFields):
@@ -33,39 +33,39 @@ class ContactPage(OwnFields):
 
 
 class OrganisationPage(Input):
-    """Where to."""
+    """The form for changing organisation."""
 
     organisation_id = Id(required=True)
 
 
 def pages(context: Context) -> Pages:
-    """/me and what is below it, but the password."""
+    """Build the /me profile blueprint."""
     routes = Pages("me", __name__, url_prefix="/me")
 
-    def mine() -> dict[str, Any]:
-        who = current()
-        person = look_at_volunteer(who.volunteer_id, actor=who, context=context)
+    def load_profile() -> dict[str, Any]:
+        actor = current()
+        person = look_at_volunteer(actor.volunteer_id, actor=actor, context=context)
         return people.details(person, context.settings, context.clock())
 
-    _reading(routes, mine, context)
-    _contact(routes, mine, context)
-    _moving(routes, mine, context)
+    _reading(routes, load_profile, context)
+    _contact(routes, load_profile, context)
+    _moving(routes, load_profile, context)
     _leaving(routes, context)
     return routes
 
 
-def _reading(routes: Pages, mine: Any, context: Context) -> None:
+def _reading(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def record() -> Response:
-        """All that is kept of me, but the document's number."""
-        person = mine()
+        """Show the caller's profile, without the ID number."""
+        person = load_profile()
         codes = looks.codes(
             person["volunteer_id"], context.store, after=context.clock() - _TOLD_FOR
         )
         return show(
             "volunteers/me.html",
-            title=t("我的资料", "My record"),
+            title=t("我的资料", "My profile"),
             person=person,
             codes=codes,
             own=context.settings,
@@ -75,114 +75,124 @@ def _reading(routes: Pages, mine: Any, context: Context) -> None:
     @routes.get("/accesses")
     @allow("volunteer")
     def accesses() -> Response:
-        """Who looked at my data, the latest first."""
+        """List who accessed the caller's data, newest first."""
         args = CursorArgs().load({"cursor": request.args.get("cursor")})
-        found = looks.accesses(
+        entries = looks.accesses(
             current().volunteer_id, context.store, cursor=args["cursor"], limit=50
         )
         return show(
             "volunteers/accesses.html",
-            title=t("谁看过我的资料", "Who looked at my record"),
-            back=("/me", t("我的资料", "My record")),
-            found=found,
+            title=t("访问记录", "Access log"),
+            back=("/me", t("我的资料", "My profile")),
+            found=entries,
             looks=words.LOOKS,
         )
 
 
-def _contact(routes: Pages, mine: Any, context: Context) -> None:
+def _contact(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.route("/contact", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def contact() -> Response:
-        """Phone, e-mail, language, skills, kinds of service, area."""
+        """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
-        form = EditForm(as_typed(mine()), record=context.store.people.get(current().volunteer_id))
+        form = EditForm(
+            as_typed(load_profile()), record=context.store.people.get(current().volunteer_id)
+        )
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
         if form.sent and form.attempt(lambda: _change(form, schema, context)):
-            answer = done("/me", "资料已更改。", "Your record was changed.")
-            put(answer, LANGUAGE, form.result["language"], seconds=_YEAR)
-            return answer
+            response = done("/me", "资料已修改。", "Your profile has been updated.")
+            put(response, LANGUAGE, form.result["language"], seconds=_YEAR)
+            return response
         return show(
             "volunteers/contact.html",
-            title=t("更改联系方式和特长", "Change contact and skills"),
+            title=t("修改联系方式和特长", "Edit contact details and skills"),
             status=form.status,
-            back=("/me", t("我的资料", "My record")),
+            back=("/me", t("我的资料", "My profile")),
             form=form,
             said=FIELDS,
             languages=words.options(words.LANGUAGES),
         )
 
 
-def _moving(routes: Pages, mine: Any, context: Context) -> None:
+def _moving(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.route("/organisation", methods=["GET", "POST"])
     @allow("volunteer")
     def organisation() -> Response:
-        """Move to another organisation; the hours go along."""
+        """Move the caller, with their hours, to another organisation."""
         lock_for_edit(current().volunteer_id)
-        form = EditForm(mine())
+        form = EditForm(load_profile())
         if choosing.carried_out(form, lambda: _change(form, OrganisationPage(), context)):
-            return done("/me", "所属组织已更改。", "Your organisation was changed.")
+            return done("/me", "所属组织已更改。", "Your organisation has been changed.")
         return show(
             "volunteers/my_organisation.html",
-            title=t("更换所属组织", "Change my organisation"),
+            title=t("更换所属组织", "Change organisation"),
             status=form.status,
-            back=("/me", t("我的资料", "My record")),
+            back=("/me", t("我的资料", "My profile")),
             form=form,
             choice=choosing.organisations(context.store, form),
         )
 
 
 def _change(form: Form, schema: Input, context: Context) -> Any:
-    who = current()
-    return change_details(who.volunteer_id, form.load(schema), actor=who, context=context)
+    actor = current()
+    return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
 
 
 def _leaving(routes: Pages, context: Context) -> None:
     @routes.route("/leave", methods=["GET", "POST"])
     @allow("volunteer")
     def leave() -> Response:
-        """Leave for good: asked once, and told what stays."""
+        """Confirm that the caller wants to stop volunteering, and close the account."""
         form = Form()
         if form.sent and form.attempt(lambda: _leave(form)):
             return cookies.forget(
-                done("/", "您已退出。感谢您的付出。", "You have left. Thank you for all you gave.")
+                done(
+                    "/",
+                    "您已退出。感谢您的付出。",
+                    "Your account is closed. Thank you for volunteering.",
+                )
             )
         return show(
             "volunteers/leave.html",
-            title=t("退出志愿服务", "Leave"),
+            title=t("退出志愿服务", "Stop volunteering"),
             status=form.status,
-            back=("/me", t("我的资料", "My record")),
+            back=("/me", t("我的资料", "My profile")),
             form=form,
         )
 
     def _leave(form: Form) -> Any:
-        who = current()
+        actor = current()
         reason = form.load(StandingInput())["reason"]
-        return change_standing(who.volunteer_id, "left", reason=reason, actor=who, context=context)
+        return change_standing(
+            actor.volunteer_id, "left", reason=reason, actor=actor, context=context
+        )
 
 
 def around(person: dict[str, Any], store: Store) -> dict[str, Any]:
-    """The names a record needs: of its organisation, its teams and where its roles hold."""
-    held = [one["organisation_id"] for one in (*person["roles"], *person["role_history"])]
-    givers = store.people.names(one["by"] for one in person["role_history"])
-    nodes = organisations.named(store, [person["organisation_id"], *held])
+    """Build a profile's template context: organisation, team and role names, and labels."""
+    role_organisation_ids = [
+        entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
+    ]
+    grantor_names = store.people.names(entry["by"] for entry in person["role_history"])
+    nodes = organisations.named(store, [person["organisation_id"], *role_organisation_ids])
     trails = organisations.trails(store, list(nodes.values()))
     names = teams.names(store, person["team_ids"])
     return {
         "organisation": trails.get(person["organisation_id"], ""),
-        "teams": [names[one] for one in person["team_ids"] if one in names],
+        "teams": [names[team_id] for team_id in person["team_ids"] if team_id in names],
         "roles": [
-            (words.ROLES[one["role"]], trails.get(one["organisation_id"], ""), one)
-            for one in person["roles"]
+            (words.ROLES[grant["role"]], trails.get(grant["organisation_id"], ""), grant)
+            for grant in person["roles"]
         ],
         "role_steps": [
             (
-                words.ROLE_STEPS[one["step"]],
-                words.ROLES[one["role"]],
-                trails.get(one["organisation_id"], ""),
-                givers.get(one["by"]),
-                one["at"],
+                words.ROLE_STEPS[entry["step"]],
+                words.ROLES[entry["role"]],
+                trails.get(entry["organisation_id"], ""),
+                grantor_names.get(entry["by"]),
+                entry["at"],
             )
-            for one in person["role_history"]
+            for entry in person["role_history"]
         ],
         "document": words.document(person["identity_kind"]),
         "said": FIELDS,
@@ -195,6 +205,6 @@ def around(person: dict[str, Any], store: Store) -> dict[str, Any]:
 
 
 def as_typed(person: dict[str, Any]) -> dict[str, Any]:
-    """A record as a form first shows it: lists of words on one line."""
+    """Convert a profile to initial form values, joining each list into one line."""
     lists = {name: value for name, value in person.items() if name in _WORD_LISTS}
     return {**person, **{name: "、".join(value) for name, value in lists.items()}}

@@ -1,4 +1,4 @@
-"""One's password and one's sessions."""
+"""Pages for changing the password and managing signed-in devices."""
 
 from flask import Response, request
 
@@ -16,13 +16,13 @@ from shared.web import allow, current
 
 
 class PasswordPage(PasswordInput):
-    """The old password, and the new one typed twice."""
+    """The change password form, with a confirmation field."""
 
     password_again = Secret(required=True)
 
 
 def pages(context: Context) -> Pages:
-    """/me/password, /me/sessions and /me/sign-out."""
+    """Build the blueprint for /me/password, /me/sessions and /me/sign-out."""
     routes = Pages("my_account", __name__, url_prefix="/me")
     _password(routes, context)
     _sessions(routes, context)
@@ -34,20 +34,20 @@ def _password(routes: Pages, context: Context) -> None:
     @routes.route("/password", methods=["GET", "POST"])
     @allow("volunteer", secret=True, provisional=True)
     def password() -> Response:
-        """Change it; everywhere else I am signed out."""
+        """Change the password and sign out all other devices."""
         form = Form()
         if form.sent and form.attempt(lambda: _change(form)):
-            answer = done(
+            response = done(
                 "/me",
-                "密码已更改，其他手机和电脑上都已退出。",
-                "Your password was changed; you are signed out everywhere else.",
+                "密码已修改，其他设备已退出登录。",
+                "Your password has been changed. Your other devices have been signed out.",
             )
-            return cookies.keep(answer, form.result, context.settings)
+            return cookies.keep(response, form.result, context.settings)
         return show(
             "volunteers/password.html",
-            title=t("更改密码", "Change my password"),
+            title=t("修改密码", "Change password"),
             status=form.status,
-            back=("/me", t("我的资料", "My record")),
+            back=("/me", t("我的资料", "My profile")),
             form=form,
         )
 
@@ -63,33 +63,33 @@ def _sessions(routes: Pages, context: Context) -> None:
     @routes.get("/sessions")
     @allow("volunteer")
     def where() -> Response:
-        """Where I am signed in, and who tried to be."""
-        who = current()
+        """List the caller's sessions and recent sign-in attempts."""
+        actor = current()
         return show(
             "volunteers/sessions.html",
-            title=t("我在哪里登录着", "Where I am signed in"),
-            back=("/me", t("我的资料", "My record")),
-            sessions=views.sessions(who, context.store, context.clock()),
-            tries=views.tries(who, context.store),
+            title=t("登录设备", "Signed-in devices"),
+            back=("/me", t("我的资料", "My profile")),
+            sessions=views.sessions(actor, context.store, context.clock()),
+            tries=views.tries(actor, context.store),
         )
 
     @routes.post("/sessions/end")
     @allow("volunteer", secret=True, provisional=True)
     def end() -> Response:
-        """Sign out there; here too, when that is here."""
-        who, ended = current(), request.form.get("session_id", "")
-        end_session(ended, actor=who, context=context)
-        if ended == who.session_id:
+        """End the selected session, which may be the current one."""
+        actor, session_id = current(), request.form.get("session_id", "")
+        end_session(session_id, actor=actor, context=context)
+        if session_id == actor.session_id:
             return cookies.forget(done("/sign-in", "您已退出登录。", "You are signed out."))
-        return done("/me/sessions", "那里已退出登录。", "You are signed out there.")
+        return done("/me/sessions", "该设备已退出登录。", "The device has been signed out.")
 
 
 def _sign_out(routes: Pages, context: Context) -> None:
     @routes.post("/sign-out")
     @allow("volunteer", secret=True, provisional=True)
     def everywhere() -> Response:
-        """Sign out here and on every other phone."""
+        """End all of the caller's sessions."""
         sign_out_everywhere(actor=current(), context=context)
         return cookies.forget(
-            done("/sign-in", "所有手机和电脑上都已退出。", "You are signed out everywhere.")
+            done("/sign-in", "所有设备均已退出登录。", "You are signed out on all devices.")
         )

@@ -1,4 +1,4 @@
-"""The organisation tree: see it, rename, move, close and open its parts."""
+"""Pages for browsing, renaming, moving, closing and reopening organisations."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -21,20 +21,20 @@ Change = Callable[[str, dict[str, Any]], Document]
 
 
 class NamePage(Input):
-    """A name, and an area code where there is one."""
+    """The form for an organisation's name and optional area code."""
 
     name = Text(required=True, max=100)
     code = Text(allow_none=True, max=20)
 
 
 class MovePage(Input):
-    """Where to."""
+    """The form for selecting a new parent."""
 
     organisation_id = Id(required=True)
 
 
 def pages(context: Context) -> Pages:
-    """/office/organisations."""
+    """Build the /office/organisations blueprint."""
     routes = Pages("organisations", __name__, url_prefix="/office/organisations")
 
     def change(organisation_id: str, fields: dict[str, Any]) -> Document:
@@ -50,17 +50,17 @@ def _reading(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def tree() -> Response:
-        """Where my scope begins, or what a search finds."""
-        typed = request.args.get("q", "").strip()[:100]
+        """Show the organisation tree in the caller's scope, or search results."""
+        query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
-        rows = views.found(store, typed, paths, most=100) if typed else _whole(store, paths)
+        rows = views.found(store, query, paths, most=100) if query else _whole(store, paths)
         return show(
             "volunteers/organisations.html",
-            title=t("各级妇联和单位", "Federations and units"),
+            title=t("组织机构", "Organisations"),
             back=("/office/people", t("志愿者", "Volunteers")),
-            typed=typed,
+            typed=query,
             rows=rows,
-            trails=views.trails(store, rows) if typed else {},
+            trails=views.trails(store, rows) if query else {},
             top=min((row["path"].count("/") for row in rows), default=0),
             levels=words.LEVELS,
         )
@@ -68,19 +68,19 @@ def _reading(routes: Pages, store: Store) -> None:
     @routes.get("/<string:organisation_id>")
     @allow("coordinator")
     def one(organisation_id: str) -> Response:
-        """An organisation, and those right below it."""
+        """Show an organisation and its direct children."""
         node = views.shown(store.organisations.get(organisation_id))
-        below = [
-            one
+        children = [
+            child
             for status in ("active", "closed")
-            for one in views.children(store, organisation_id, status)
+            for child in views.children(store, organisation_id, status)
         ]
         return show(
             "volunteers/organisation.html",
             title=node["name"],
-            back=("/office/organisations", t("组织", "Organisations")),
+            back=("/office/organisations", t("组织机构", "Organisations")),
             node=node,
-            below=below,
+            below=children,
             trail=views.above(store, node),
             levels=words.LEVELS,
             mine=current().reaches("administrator", node["path"]),
@@ -88,18 +88,17 @@ def _reading(routes: Pages, store: Store) -> None:
 
 
 def _whole(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
-    """The tree below where my scope begins, each after its parent; only its tops where it is
-    large."""
-    tops = views.tops(store, paths)
-    found = views.branches(store, [one["organisation_id"] for one in tops], most=_MOST_SHOWN + 1)
-    return found if len(found) <= _MOST_SHOWN else tops
+    """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
+    roots = views.tops(store, paths)
+    nodes = views.branches(store, [root["organisation_id"] for root in roots], most=_MOST_SHOWN + 1)
+    return nodes if len(nodes) <= _MOST_SHOWN else roots
 
 
 def _changing(routes: Pages, store: Store, change: Change) -> None:
     @routes.route("/<string:organisation_id>/rename", methods=["GET", "POST"])
     @allow("administrator")
     def rename(organisation_id: str) -> Response:
-        """Another name or area code."""
+        """Edit the name or area code."""
         lock_for_edit(organisation_id)
         node = administered(organisation_id, store)
         form = EditForm({"name": node["name"], "code": node["code"]}, record=node)
@@ -107,7 +106,7 @@ def _changing(routes: Pages, store: Store, change: Change) -> None:
             return _back(organisation_id)
         return show(
             "volunteers/rename.html",
-            title=t("改名或更正区划代码", "Change name or area code"),
+            title=t("修改名称或区划代码", "Edit name or area code"),
             status=form.status,
             back=(f"/office/organisations/{organisation_id}", node["name"]),
             form=form,
@@ -117,14 +116,14 @@ def _changing(routes: Pages, store: Store, change: Change) -> None:
     @routes.post("/<string:organisation_id>/close")
     @allow("administrator")
     def close(organisation_id: str) -> Response:
-        """No new people and teams there and below; what is recorded stays."""
+        """Close the subtree to new volunteers and teams. Existing records are kept."""
         change(organisation_id, {"status": "closed"})
         return _back(organisation_id)
 
     @routes.post("/<string:organisation_id>/open")
     @allow("administrator")
     def open_(organisation_id: str) -> Response:
-        """Take it into use again."""
+        """Reopen a closed organisation."""
         change(organisation_id, {"status": "active"})
         return _back(organisation_id)
 
@@ -133,21 +132,21 @@ def _moving(routes: Pages, store: Store, change: Change) -> None:
     @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
     @allow("administrator")
     def move(organisation_id: str) -> Response:
-        """Under another parent, with everybody and everything below it."""
+        """Move an organisation and its subtree to another parent."""
         lock_for_edit(organisation_id)
         node = administered(organisation_id, store)
         form = EditForm({"organisation_id": node["parent_id"]}, record=node)
 
-        def act() -> Document:
+        def submit() -> Document:
             return change(organisation_id, {"parent_id": form.load(MovePage())["organisation_id"]})
 
-        if choosing.carried_out(form, act):
+        if choosing.carried_out(form, submit):
             return _back(organisation_id)
-        if wrong := form.errors.pop("parent_id", None):
-            form.errors["organisation_id"] = wrong
+        if errors := form.errors.pop("parent_id", None):
+            form.errors["organisation_id"] = errors
         return show(
             "volunteers/organisation_move.html",
-            title=t("移到另一个上级", "Move under another parent"),
+            title=t("调整上级组织", "Change parent organisation"),
             status=form.status,
             back=(f"/office/organisations/{organisation_id}", node["name"]),
             form=form,
@@ -157,12 +156,12 @@ def _moving(routes: Pages, store: Store, change: Change) -> None:
 
 
 def administered(organisation_id: str, store: Store) -> Document:
-    """An organisation of mine to change. Raises UnknownOrganisation, OutOfScope."""
+    """Return an organisation the caller administers. Raises UnknownOrganisation, OutOfScope."""
     node = store.organisations.get(organisation_id)
     current().must_reach("administrator", node["path"])
     return node
 
 
 def _back(organisation_id: str) -> Response:
-    address = f"/office/organisations/{organisation_id}"
-    return done(address, "组织已更改。", "The organisation was changed.")
+    url = f"/office/organisations/{organisation_id}"
+    return done(url, "组织已修改。", "The organisation has been updated.")

@@ -1,4 +1,4 @@
-"""Adding to the organisation tree: one, or many as a list."""
+"""Pages for adding organisations, singly or in bulk."""
 
 from flask import Response
 
@@ -20,13 +20,13 @@ from shared.web.schemas import Input, PastedText
 
 
 class ListPage(Input):
-    """See domain.outlines."""
+    """The bulk form. See domain.outlines for the list format."""
 
     rows = PastedText(required=True, max=20_000)
 
 
 def pages(context: Context) -> Pages:
-    """Below an organisation that somebody administers."""
+    """Build the blueprint for adding sub-organisations."""
     routes = Pages("organisations_new", __name__, url_prefix="/office/organisations")
     _adding(routes, context)
     _listing(routes, context)
@@ -37,25 +37,27 @@ def _adding(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
     @allow("administrator")
     def add(organisation_id: str) -> Response:
-        """One below this one."""
+        """Add one sub-organisation."""
         parent = administered(organisation_id, context.store)
-        fitting = [level for level in LEVELS if _fits(level, parent)]
-        form = Form({"level": fitting[0] if fitting else ""})
+        allowed_levels = [level for level in LEVELS if _fits(level, parent)]
+        form = Form({"level": allowed_levels[0] if allowed_levels else ""})
 
-        def act() -> Document:
-            asked = NewOrganisation(**form.load(NewOrganisationInput()))
-            return add_organisation(asked, actor=current(), context=context)
+        def submit() -> Document:
+            details = NewOrganisation(**form.load(NewOrganisationInput()))
+            return add_organisation(details, actor=current(), context=context)
 
-        if form.sent and form.attempt(act):
-            return done(f"/office/organisations/{organisation_id}", "已添加。", "It was added.")
+        if form.sent and form.attempt(submit):
+            return done(
+                f"/office/organisations/{organisation_id}", "已添加。", "Organisation added."
+            )
         return show(
             "volunteers/organisation_new.html",
-            title=t("添加下级组织", "Add an organisation below"),
+            title=t("添加下级组织", "Add a sub-organisation"),
             status=form.status,
             back=(f"/office/organisations/{organisation_id}", parent["name"]),
             form=form,
             parent=parent,
-            levels=words.options(words.LEVELS, fitting),
+            levels=words.options(words.LEVELS, allowed_levels),
         )
 
 
@@ -63,21 +65,23 @@ def _listing(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
     @allow("administrator")
     def several(organisation_id: str) -> Response:
-        """Many below this one, typed or pasted as a list."""
+        """Add sub-organisations from a typed or pasted list."""
         parent = administered(organisation_id, context.store)
         form = Form()
 
-        def act() -> int:
+        def submit() -> int:
             text = form.load(ListPage())["rows"]
             return add_outline(text, organisation_id, actor=current(), context=context)
 
-        if form.sent and form.attempt(act):
+        if form.sent and form.attempt(submit):
             return done(
-                "/office/organisations", f"已添加 {form.result} 个。", f"Added: {form.result}."
+                "/office/organisations",
+                f"已添加 {form.result} 个组织。",
+                f"Organisations added: {form.result}.",
             )
         return show(
             "volunteers/organisation_list.html",
-            title=t("一次添加多个", "Add several at once"),
+            title=t("批量添加组织", "Add organisations in bulk"),
             status=form.status,
             back=(f"/office/organisations/{organisation_id}", parent["name"]),
             form=form,

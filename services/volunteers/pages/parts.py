@@ -1,4 +1,4 @@
-"""Pieces of other services' pages."""
+"""HTML fragments that other services embed in their pages."""
 
 from flask import Response, request
 
@@ -19,22 +19,22 @@ _A_FEW = 8
 
 
 def pages(context: Context) -> Pages:
-    """/volunteers/parts/…"""
+    """Build the /volunteers/parts blueprint."""
     routes = Pages("parts", __name__, url_prefix="/volunteers/parts")
 
     @routes.get("/office")
     @allow("coordinator")
     def office() -> Response:
-        """What waits for a coordinator: lists to decide upon, people who are suspended."""
-        who, at = current(), context.clock()
-        counts = waiting(context.store, who.paths("coordinator"), at)
+        """Render the coordinator's to-do items, such as pending imports and identity checks."""
+        actor, at = current(), context.clock()
+        counts = waiting(context.store, actor.paths("coordinator"), at)
         person, root = (
-            context.store.people.get(who.volunteer_id),
+            context.store.people.get(actor.volunteer_id),
             context.store.organisations.root(),
         )
         lacks_code = root["code"] is None and root["level"] != "unit"
         lacks_document = person["identity"]["kind"] == UNVERIFIED
-        is_top = root["path"] in who.paths("administrator")
+        is_top = root["path"] in actor.paths("administrator")
         if is_top and lacks_document and person["status"] == "active":
             counts["unverified"] -= 1  # listed in a row of its own
         return fragment(
@@ -48,7 +48,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/first-day")
     @allow("administrator")
     def first_day() -> Response:
-        """Whether anybody beside the first has a role, or is there to get one."""
+        """Render the Getting started step for giving a second person a role."""
         people = context.store.people.collection
         holders = people.count_documents({"grants.0": {"$exists": True}}, limit=2)
         alone = people.count_documents({}, limit=2) < 2
@@ -62,24 +62,24 @@ def _searching(routes: Pages, context: Context) -> None:
     @routes.get("/search")
     @allow("coordinator")
     def search() -> Response:
-        """Whom and what one word finds; that people were seen in a list is noted for them."""
-        typed, paths = request.args.get("q", "").strip()[:50], current().paths("coordinator")
-        if not typed:
+        """Render matching volunteers, teams and organisations, and log the access."""
+        term, paths = request.args.get("q", "").strip()[:50], current().paths("coordinator")
+        if not term:
             return nothing()
-        args = query(VolunteersArgs(), limit=str(_A_FEW), **word(typed))
+        args = query(VolunteersArgs(), limit=str(_A_FEW), **word(term))
         del args["organisation_id"]
-        found = people.search(people.Search(paths=paths, **args), context.store)
-        seen = [one["volunteer_id"] for one in found["items"]]
-        look_through_list(seen, actor=current(), context=context)
+        results = people.search(people.Search(paths=paths, **args), context.store)
+        volunteer_ids = [person["volunteer_id"] for person in results["items"]]
+        look_through_list(volunteer_ids, actor=current(), context=context)
         nodes = organisations.named(
-            context.store, [one["organisation_id"] for one in found["items"]]
+            context.store, [person["organisation_id"] for person in results["items"]]
         )
         return fragment(
             "volunteers/parts_search.html",
-            typed=typed,
-            people=found["items"],
-            more=found["total"] if found["total"] > len(seen) else 0,
+            typed=term,
+            people=results["items"],
+            more=results["total"] if results["total"] > len(volunteer_ids) else 0,
             offices={key: node["name"] for key, node in nodes.items()},
-            teams=teams.found(context.store, typed, paths, most=_A_FEW),
-            units=organisations.found(context.store, typed, paths, most=_A_FEW),
+            teams=teams.found(context.store, term, paths, most=_A_FEW),
+            units=organisations.found(context.store, term, paths, most=_A_FEW),
         )

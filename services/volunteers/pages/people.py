@@ -1,4 +1,4 @@
-"""Looking for volunteers: by name, pinyin, number or the end of a phone."""
+"""The volunteer search page: by name, pinyin, volunteer number or last digits of a phone."""
 
 import unicodedata
 from datetime import date, timedelta
@@ -21,50 +21,49 @@ from shared.web import allow, current
 _FILTERS = ("status", "organisation_id", "team_id", "unverified", "provisional", "sort")
 _SHORTEST_TAIL = 3
 _LONGEST_TAIL = 15
-_SORTS = {"name": Both("按姓名", "By name"), "newest": Both("最近登记的在前", "Newest first")}
+_SORTS = {"name": Both("按姓名", "By name"), "newest": Both("最新注册在前", "Newest first")}
 
 
 def pages(context: Context) -> Pages:
-    """/office/people."""
+    """Build the /office/people blueprint."""
     routes = Pages("people", __name__, url_prefix="/office/people")
 
     @routes.get("")
     @allow("coordinator")
     def search() -> Response:
-        """A page of those found; that they were looked at is noted for them to see, so nobody is
-        listed before somebody asks."""
+        """Show search results. Listing is logged as data access, so nobody is listed by default."""
         actor = current()
-        asked = any(request.args.get(name) for name in ("q", "all", *_FILTERS))
-        found: dict[str, Any] = {"items": [], "next_cursor": None, "total": 0}
-        if asked:
-            found = _find(context.store)
-            seen = [one["volunteer_id"] for one in found["items"]]
-            look_through_list(seen, actor=actor, context=context)
+        has_query = any(request.args.get(name) for name in ("q", "all", *_FILTERS))
+        results: dict[str, Any] = {"items": [], "next_cursor": None, "total": 0}
+        if has_query:
+            results = _find(context.store)
+            volunteer_ids = [person["volunteer_id"] for person in results["items"]]
+            look_through_list(volunteer_ids, actor=actor, context=context)
         form = Form(request.args.to_dict())
         return show(
             "volunteers/people.html",
             title=t("志愿者", "Volunteers"),
             form=form,
-            asked=asked,
+            asked=has_query,
             units=[]
-            if asked
+            if has_query
             else organisations.with_people(context.store, actor.paths("coordinator")),
             month=_last_month(context.today),
-            found=found,
-            following=_address(cursor=found["next_cursor"]) if found["next_cursor"] else "",
+            found=results,
+            following=_address(cursor=results["next_cursor"]) if results["next_cursor"] else "",
             first=_address() if request.args.get("cursor") else "",
             choice=choosing.organisations(context.store, form, actor.paths("coordinator")),
             sorts=[(key, str(label)) for key, label in _SORTS.items()],
             status_choices=words.options(words.STATUSES),
             statuses=words.STATUSES,
-            **_names(found["items"], context.store),
+            **_names(results["items"], context.store),
         )
 
     return routes
 
 
 def _last_month(today: date) -> str:
-    """The filters with which the rosters show who came in the last whole month."""
+    """Return the roster query string for attendance in the previous calendar month."""
     last = today.replace(day=1) - timedelta(days=1)
     return f"from={last.replace(day=1)}&to={last}&presence=came"
 
@@ -77,28 +76,28 @@ def _find(store: Store) -> dict[str, Any]:
     return people.search(people.Search(paths=paths, organisation_path=path, **args), store)
 
 
-def word(typed: str) -> dict[str, str]:
-    """One box for all: a volunteer number, the end of a phone, else a name or its pinyin."""
-    plain = unicodedata.normalize("NFKC", typed).strip()
-    digits = "".join(plain.split()).replace("-", "")
+def word(text: str) -> dict[str, str]:
+    """Interpret search text as a volunteer number, a phone suffix, or a name or pinyin."""
+    normalised = unicodedata.normalize("NFKC", text).strip()
+    digits = "".join(normalised.split()).replace("-", "")
     if is_number(digits):
         return {"number": digits}
     if digits.isascii() and digits.isdigit() and _SHORTEST_TAIL <= len(digits) <= _LONGEST_TAIL:
         return {"phone_tail": digits}
-    return {"q": plain}
+    return {"q": normalised}
 
 
-def _address(**more: str) -> str:
-    """This search again, at another page of it."""
-    kept = {key: value for key, value in request.args.items() if value and key != "cursor"}
-    return "?" + urlencode({**kept, **more})
+def _address(**overrides: str) -> str:
+    """Return the current query string without its cursor, plus ``overrides``."""
+    params = {key: value for key, value in request.args.items() if value and key != "cursor"}
+    return "?" + urlencode({**params, **overrides})
 
 
 def _names(items: list[dict[str, Any]], store: Store) -> dict[str, Any]:
-    """Names of the organisations and teams on this page, and of the team that is asked for."""
-    team_ids = {one for item in items for one in item["team_ids"]}
-    if chosen := request.args.get("team_id"):
-        team_ids.add(chosen)
+    """Load organisation and team names for the results and the team filter."""
+    team_ids = {team_id for item in items for team_id in item["team_ids"]}
+    if selected_team_id := request.args.get("team_id"):
+        team_ids.add(selected_team_id)
     nodes = organisations.named(store, [item["organisation_id"] for item in items])
     return {
         "offices": {key: node["name"] for key, node in nodes.items()},

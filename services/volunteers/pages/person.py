@@ -1,4 +1,4 @@
-"""A volunteer's whole record on one page, and what those in charge do with it."""
+"""The coordinator's view of a volunteer's profile, with status and sign-in code actions."""
 
 from collections.abc import Callable
 from typing import Any
@@ -20,13 +20,13 @@ Record = Callable[[str, Form], Response]
 
 
 def pages(context: Context) -> Pages:
-    """/office/people/{id} and its buttons."""
+    """Build the blueprint for /office/people/{id} and its actions."""
     routes = Pages("person", __name__, url_prefix="/office/people")
 
-    def record(volunteer_id: str, form: Form) -> Response:
-        """The record; the look is noted for her to see. ``form``: the button that was refused."""
-        found = look_at_volunteer(volunteer_id, actor=current(), context=context)
-        person = people.details(found, context.settings, context.clock())
+    def render_profile(volunteer_id: str, form: Form) -> Response:
+        """Render the profile and log the access. ``form`` carries errors from a failed action."""
+        document = look_at_volunteer(volunteer_id, actor=current(), context=context)
+        person = people.details(document, context.settings, context.clock())
         return show(
             "volunteers/person.html",
             title=person["name"],
@@ -41,59 +41,65 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:volunteer_id>")
     @allow("coordinator")
     def one(volunteer_id: str) -> Response:
-        """Everything of one volunteer; her activities and hours come from their services."""
-        return record(volunteer_id, Form())
+        """Show a volunteer. Activities and hours are embedded from other services."""
+        return render_profile(volunteer_id, Form())
 
-    _standing(routes, record, context)
-    _code(routes, record, context)
+    _standing(routes, render_profile, context)
+    _code(routes, render_profile, context)
     return routes
 
 
-def _standing(routes: Pages, record: Record, context: Context) -> None:
-    def step(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
+def _standing(routes: Pages, render_profile: Record, context: Context) -> None:
+    def apply_transition(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
         form = Form()
 
-        def act() -> Any:
+        def submit() -> Any:
             reason = form.load(schema)["reason"]
             return change_standing(
                 volunteer_id, name, reason=reason, actor=current(), context=context
             )
 
-        if form.attempt(act):
+        if form.attempt(submit):
             return done(f"/office/people/{volunteer_id}", zh, en)
-        return record(volunteer_id, form)
+        return render_profile(volunteer_id, form)
 
     @routes.post("/<string:volunteer_id>/suspend")
     @allow("coordinator")
     def suspend(volunteer_id: str) -> Response:
-        """Her roles rest; a reason is kept."""
-        return step(volunteer_id, "suspended", SuspensionInput(), "已停用。", "Suspended.")
+        """Suspend the volunteer and their roles, recording the reason."""
+        return apply_transition(
+            volunteer_id, "suspended", SuspensionInput(), "已停用。", "Suspended."
+        )
 
     @routes.post("/<string:volunteer_id>/leave")
     @allow("coordinator")
     def leave(volunteer_id: str) -> Response:
-        """She leaves for good; the record of her service stays."""
-        return step(volunteer_id, "left", StandingInput(), "已办理退出。", "She has left.")
+        """Mark the volunteer as having left. Their service record is retained."""
+        return apply_transition(
+            volunteer_id, "left", StandingInput(), "已办理退出。", "Marked as left."
+        )
 
     @routes.post("/<string:volunteer_id>/return")
     @allow("coordinator")
     def return_(volunteer_id: str) -> Response:
-        """She is taken back."""
-        return step(volunteer_id, "returned", StandingInput(), "已恢复。", "Taken back.")
+        """Reinstate the volunteer."""
+        return apply_transition(
+            volunteer_id, "returned", StandingInput(), "已恢复。", "Reinstated."
+        )
 
 
-def _code(routes: Pages, record: Record, context: Context) -> None:
+def _code(routes: Pages, render_profile: Record, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
     def sign_in_code(volunteer_id: str) -> Response:
-        """A code for her to set a password: shown once, here; she is told who issued it."""
+        """Issue a sign-in code, display it once and notify the volunteer."""
         form = Form()
 
         def issue() -> Any:
             return issue_sign_in_code(volunteer_id, actor=current(), context=context)
 
         if not form.attempt(issue):
-            return record(volunteer_id, form)
+            return render_profile(volunteer_id, form)
         code, until = form.result
         person = context.store.people.get(volunteer_id)
         return show(
@@ -108,12 +114,12 @@ def _code(routes: Pages, record: Record, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     def vouch(volunteer_id: str) -> Response:
-        """A second person saw her: the password set by a code is hers."""
+        """Confirm that a password set with a sign-in code belongs to the volunteer."""
         form = Form()
 
-        def act() -> Any:
+        def submit() -> Any:
             return vouch_for_password(volunteer_id, actor=current(), context=context)
 
-        if form.attempt(act):
+        if form.attempt(submit):
             return done(f"/office/people/{volunteer_id}", "已确认。", "Confirmed.")
-        return record(volunteer_id, form)
+        return render_profile(volunteer_id, form)

@@ -1,4 +1,4 @@
-"""Putting a record right (Measures, articles 12 and 13)."""
+"""Pages for correcting a volunteer's profile and ID document (Order 67, articles 12 and 13)."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ Plain = dict[str, Any]
 
 
 class PersonPage(AllFields):
-    """The record but for its document; what the law asks for may not be left out."""
+    """The profile form, in which the legally required fields are mandatory."""
 
     name = Text(required=True, max=60)
     sex = fields.String(required=True, validate=validate.OneOf(volunteers.SEXES))
@@ -33,7 +33,7 @@ class PersonPage(AllFields):
 
 
 def pages(context: Context) -> Pages:
-    """/office/people/{id}/change and …/document."""
+    """Build the blueprint for /office/people/{id}/change and …/document."""
     routes = Pages("person_change", __name__, url_prefix="/office/people")
     _details(routes, context)
     _document(routes, context)
@@ -44,16 +44,18 @@ def _details(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/change", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def details(volunteer_id: str) -> Response:
-        """Everything but the document."""
+        """Edit all profile fields except the ID document."""
         lock_for_edit(volunteer_id)
         person = _seen(volunteer_id, context)
         form = EditForm(as_typed(person), record=context.store.people.get(volunteer_id))
         schema = PersonPage(partial=() if person["phone"] else ("phone",))
         if choosing.carried_out(form, lambda: _change(volunteer_id, form, schema, context)):
-            return done(f"/office/people/{volunteer_id}", "资料已更改。", "The record was changed.")
+            return done(
+                f"/office/people/{volunteer_id}", "资料已修改。", "The profile has been updated."
+            )
         return show(
             "volunteers/person_change.html",
-            title=t(f"更改资料：{person['name']}", f"Change: {person['name']}"),
+            title=t(f"修改资料：{person['name']}", f"Edit profile: {person['name']}"),
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
@@ -71,16 +73,18 @@ def _document(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/document", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def document(volunteer_id: str) -> Response:
-        """The identity document, compared in person; the number kept is never shown."""
+        """Replace the ID document. The stored number is never displayed."""
         person = _seen(volunteer_id, context)
         form, schema = Form({"identity": {"kind": "resident_card"}}), AllFields(only=("identity",))
         if form.sent and form.attempt(lambda: _change(volunteer_id, form, schema, context)):
             return done(
-                f"/office/people/{volunteer_id}", "证件已更正。", "The document was changed."
+                f"/office/people/{volunteer_id}",
+                "证件已更正。",
+                "The ID document has been updated.",
             )
         return show(
             "volunteers/document.html",
-            title=t(f"更正证件：{person['name']}", f"Document of {person['name']}"),
+            title=t(f"更正证件：{person['name']}", f"Update ID document: {person['name']}"),
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
@@ -90,9 +94,9 @@ def _document(routes: Pages, context: Context) -> None:
 
 
 def _seen(volunteer_id: str, context: Context) -> Plain:
-    """The record as the coordinator may see it; that she looked is written down."""
-    found = look_at_volunteer(volunteer_id, actor=current(), context=context)
-    return people.details(found, context.settings, context.clock())
+    """Return the serialised profile and log the access."""
+    person = look_at_volunteer(volunteer_id, actor=current(), context=context)
+    return people.details(person, context.settings, context.clock())
 
 
 def _change(volunteer_id: str, form: Form, schema: AllFields, context: Context) -> Any:

@@ -1,4 +1,4 @@
-"""What stands in an address, read as strictly as the API reads it."""
+"""Parse page query strings with the same schemas as the API."""
 
 from typing import Any
 
@@ -12,26 +12,29 @@ from shared.storage.mongo import Document
 
 
 class AddressUnreadable(Invalid):
-    """Raised when the words of an address mean nothing; no form of ours makes such a one."""
+    """Raised when a URL has invalid query parameters."""
 
-    zh = "地址中的查询条件不对，请重新查找。"
-    en = "The address asks for something we do not understand. Please search again."
+    zh = "链接中的查询条件无效，请重新搜索。"
+    en = "The search filters in this link are not valid. Try searching again."
 
 
-def query(schema: Schema, *names: str, **more: Any) -> dict[str, Any]:
-    """``names`` of this address and ``more``, without what is empty. Raises AddressUnreadable."""
-    typed = {name: request.args.get(name, "").strip() for name in names}
+def query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
+    """Validate the named query parameters and ``extra``, omitting blanks.
+
+    Raises AddressUnreadable.
+    """
+    params = {name: request.args.get(name, "").strip() for name in names}
     try:
-        found: dict[str, Any] = schema.load(
-            {name: value for name, value in {**typed, **more}.items() if value}
+        parsed: dict[str, Any] = schema.load(
+            {name: value for name, value in {**params, **extra}.items() if value}
         )
     except ValidationError:
         raise AddressUnreadable() from None
-    return found
+    return parsed
 
 
 def by_id(volunteer_id: str, store: Store) -> Document | None:
-    """A record, or None."""
+    """Return the volunteer, or None if the ID is unknown."""
     try:
         return store.people.get(volunteer_id)
     except UnknownVolunteer:

@@ -1,4 +1,4 @@
-"""Registering: by the volunteer herself, or by a coordinator with her consent."""
+"""Pages for self-registration and for registration by a coordinator."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ _FIRST = {"identity": {"kind": documents.RESIDENT_CARD}}
 
 
 def pages(context: Context) -> Pages:
-    """/register and /office/people/enter."""
+    """Build the blueprint for /register and /office/people/enter."""
     routes = Pages("register", __name__)
     _by_herself(routes, context)
     _by_a_coordinator(routes, context)
@@ -39,45 +39,47 @@ def _by_herself(routes: Pages, context: Context) -> None:
     @routes.route("/register", methods=["GET", "POST"])
     @allow("public", secret=True)
     def register() -> Response:
-        """A real name, a phone, a password and a yes; signed in at once."""
+        """Register a volunteer and sign them in."""
         form = _form()
         if choosing.carried_out(form, lambda: _register(form)):
             person, password = form.result
-            answer = done(
+            response = done(
                 own(request.args.get("next")),
-                f"登记成功，{person['name']}！您的志愿者编号是 {person['number']}。",
+                f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。",
                 f"Welcome, {person['name']}! Your volunteer number is {person['number']}.",
             )
             return cookies.keep(
-                answer, begin(person["number"], password, context=context), context.settings
+                response, begin(person["number"], password, context=context), context.settings
             )
-        return _shown("register", t("登记成为志愿者", "Register as a volunteer"), form, context)
+        return _shown("register", t("注册成为志愿者", "Register as a volunteer"), form, context)
 
     def _register(form: Form) -> tuple[Document, str]:
         fields = form.load(RegistrationPage())
         check_twice(fields, "password")
-        asked = complete_registration({**fields, "language": language()}, store=context.store)
-        return register_volunteer(Registration(**asked), context=context), fields["password"]
+        values = complete_registration({**fields, "language": language()}, store=context.store)
+        return register_volunteer(Registration(**values), context=context), fields["password"]
 
 
 def _by_a_coordinator(routes: Pages, context: Context) -> None:
     @routes.route("/office/people/enter", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def enter() -> Response:
-        """Register somebody who consented; she sets her password with a sign-in code."""
+        """Register a volunteer on their behalf. They set a password with a sign-in code."""
         form = _form()
         if choosing.carried_out(form, lambda: _enter(form)):
             return done(
                 f"/office/people/{form.result['_id']}",
                 f"已登记 {form.result['name']}。需要登录时，请为其开具登录码。",
-                f"{form.result['name']} is registered. To sign in she needs a sign-in code.",
+                f"{form.result['name']} has been added. Issue a code if they need to sign in.",
             )
         paths = current().paths("coordinator")
-        return _shown("enter", t("代为登记", "Register somebody"), form, context, paths)
+        return _shown("enter", t("代为登记", "Add volunteer"), form, context, paths)
 
     def _enter(form: Form) -> Document:
-        asked = Registration(**complete_registration(form.load(EntryPage()), store=context.store))
-        return enter_volunteer(asked, actor=current(), context=context)
+        registration = Registration(
+            **complete_registration(form.load(EntryPage()), store=context.store)
+        )
+        return enter_volunteer(registration, actor=current(), context=context)
 
 
 def _form() -> Form:
@@ -87,9 +89,9 @@ def _form() -> Form:
 def _shown(
     name: str, title: str, form: Form, context: Context, paths: list[str] | None = None
 ) -> Response:
-    """The form; ``paths``: below which organisations a coordinator may enter somebody."""
+    """Render the form. ``paths`` limits the organisations that a coordinator can select."""
     if "consent_version" in form.errors:
-        form.errors["consent_version"] = [t("请阅读并勾选同意。", "Please read this and tick.")]
+        form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
     return show(
         f"volunteers/{name}.html",
         title=title,
@@ -105,7 +107,7 @@ def _shown(
 
 
 def _words() -> dict[str, Any]:
-    """The choices of the form, in the reader's language."""
+    """Return the form's select options in the current language."""
     return {
         "kinds": words.options(words.DOCUMENTS),
         "sexes": words.options(words.SEXES, volunteers.SEXES),

@@ -1,4 +1,4 @@
-"""What the forms of a registration ask for: less than the law, which the document completes."""
+"""Registration form schemas. Fields derivable from the ID number or organisation are optional."""
 
 from marshmallow import fields, validate
 
@@ -8,7 +8,7 @@ from shared.web.schemas import Text
 
 
 class EntryPage(Entry):
-    """A registration by a coordinator: what the document tells may be left out."""
+    """The form with which a coordinator registers a volunteer."""
 
     sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
     birth_date = Text(load_default=None, max=20)
@@ -16,7 +16,7 @@ class EntryPage(Entry):
 
 
 class RegistrationPage(RegistrationInput):
-    """A registration by the volunteer herself; her password is typed twice."""
+    """The self-registration form, with password confirmation."""
 
     sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
     birth_date = Text(load_default=None, max=20)

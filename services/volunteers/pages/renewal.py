@@ -1,4 +1,4 @@
-"""Where sessions are renewed and ended: the only addresses the refresh token is sent to."""
+"""Browser routes for refreshing a session and signing out."""
 
 import hashlib
 from urllib.parse import urlsplit
@@ -18,29 +18,29 @@ from shared.web import allow, current_or_none, idempotency
 
 
 def pages(context: Context) -> Pages:
-    """/session/renew, /sign-out and /session/end."""
+    """Build the blueprint for /session/renew, /sign-out and /session/end."""
     routes = Pages("renewal", __name__)
 
     @routes.route("/session/renew", methods=["GET", "POST"])
     @allow("public", secret=True)
     def renew() -> Response:
-        """A new pair of tokens and back to ``next``: 307, so a form that was sent arrives."""
-        there = own(request.args.get("next"))
+        """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
+        next_url = own(request.args.get("next"))
         if current_or_none():  # another tab has just renewed it
-            return make_response(redirect(there, 307))
+            return make_response(redirect(next_url, 307))
         try:
-            signed = _renewed(get(RENEWAL) or "", context)
+            tokens = _renewed(get(RENEWAL) or "", context)
         except NotSignedIn:
-            address = f"/sign-in?next={inside(_page_of(there))}"
-            return cookies.forget(make_response(redirect(address, 303)))
+            sign_in_url = f"/sign-in?next={inside(_page_of(next_url))}"
+            return cookies.forget(make_response(redirect(sign_in_url, 303)))
         if request.method == "GET" and request.accept_mimetypes.best == "text/html":
-            there = consent.way(there, signed.volunteer_id, context)
-        return cookies.set_tokens(make_response(redirect(there, 307)), signed, context.settings)
+            next_url = consent.way(next_url, tokens.volunteer_id, context)
+        return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)
 
     @routes.route("/sign-out", methods=["GET", "POST"])
     @allow("public", secret=True)
     def leave() -> Response:
-        """Ask, then go where the refresh token is sent too."""
+        """Confirm sign-out, then redirect to the path that receives the refresh cookie."""
         if request.method == "POST":
             return make_response(redirect("/session/end", 307))
         return show("volunteers/sign_out.html", title=t("退出登录", "Sign out"))
@@ -48,7 +48,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/session/end")
     @allow("public", secret=True)
     def end() -> Response:
-        """Signed out, in this browser and in our books."""
+        """End the session and clear its cookies."""
         if token := get(RENEWAL):
             sign_out(token, context=context)
         return cookies.forget(done("/sign-in", "您已退出登录。", "You are signed out."))
@@ -57,20 +57,17 @@ def pages(context: Context) -> Pages:
 
 
 def _renewed(token: str, context: Context) -> Signed:
-    """The next pair. Two tabs that renew one token at once are one command: both get the same.
-
-    Raises NotSignedIn.
-    """
+    """Refresh idempotently, so that concurrent tabs get the same tokens. Raises NotSignedIn."""
     if not token:
         raise NotSignedIn
     key = "renewal " + hashlib.sha256(token.encode()).hexdigest()
-    found: Signed = idempotency.named(key, lambda: refresh_session(token, context=context))
-    return found
+    tokens: Signed = idempotency.named(key, lambda: refresh_session(token, context=context))
+    return tokens
 
 
-def _page_of(there: str) -> str:
-    """Where to come back to after signing in: a form cannot, but the page it stood on can."""
-    came_from = urlsplit(request.headers.get("Referer", ""))
-    if request.method == "POST" and came_from.netloc == request.host:
-        return own(came_from.path)
-    return there
+def _page_of(next_url: str) -> str:
+    """Return the URL to open after sign-in: for a form post, the page containing the form."""
+    referrer = urlsplit(request.headers.get("Referer", ""))
+    if request.method == "POST" and referrer.netloc == request.host:
+        return own(referrer.path)
+    return next_url

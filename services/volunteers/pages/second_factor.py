@@ -1,4 +1,4 @@
-"""/me/second-factor: one-time codes beside the password."""
+"""Pages for setting up, turning off and resetting two-step verification."""
 
 from collections.abc import Callable
 from typing import Any
@@ -20,18 +20,18 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """/me/second-factor, and the button of a second person."""
+    """Build the blueprint for /me/second-factor and the coordinator's reset action."""
     routes = Pages("second_factor", __name__)
 
     def page(form: Form, secret: str = "", address: str = "") -> Response:
-        kept = context.store.people.get(current().volunteer_id).get("second_factor")
+        factor = context.store.people.get(current().volunteer_id).get("second_factor")
         return show(
             "volunteers/second_factor.html",
-            title=t("两步验证", "Two-step sign-in"),
+            title=t("两步验证", "Two-step verification"),
             status=form.status,
-            back=("/me", t("我的资料", "My record")),
+            back=("/me", t("我的资料", "My profile")),
             form=form,
-            since=kept["since"] if kept else None,
+            since=factor["since"] if factor else None,
             secret=secret,
             code=_drawn(address) if address else "",
         )
@@ -45,13 +45,13 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
     @routes.get("/me/second-factor")
     @allow("volunteer")
     def shown() -> Response:
-        """Whether codes are asked for, and how to begin."""
+        """Show whether two-step verification is on and how to set it up."""
         return page(Form())
 
     @routes.post("/me/second-factor")
     @allow("volunteer", secret=True)
     def offer() -> Response:
-        """A new secret, shown once."""
+        """Generate a secret and display it once."""
         form = Form()
         if form.attempt(lambda: offer_second_factor(_password(form), **_mine(context))):
             return page(form, *form.result)
@@ -60,31 +60,31 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
     @routes.post("/me/second-factor/confirm")
     @allow("volunteer", secret=True)
     def confirm() -> Response:
-        """The first code: from now on each sign-in asks for one."""
+        """Verify the first code and turn on two-step verification."""
         form = Form()
 
-        def act() -> None:
+        def submit() -> None:
             code = form.load(OneTimeCodeInput())["one_time_code"]
             set_second_factor(code, **_mine(context))
 
-        if form.attempt(act):
+        if form.attempt(submit):
             return done(
                 "/me",
                 "两步验证已开启，其他设备已退出登录。",
-                "Two-step sign-in is on. Your other devices were signed out.",
+                "Two-step verification is on. Your other devices were signed out.",
             )
         return page(form)
 
     @routes.post("/me/second-factor/off")
     @allow("volunteer", secret=True)
     def off() -> Response:
-        """The password alone again."""
+        """Turn off two-step verification."""
         form = Form()
         if form.attempt(lambda: turn_off_second_factor(_password(form), **_mine(context))):
             return done(
                 "/me",
                 "两步验证已关闭，其他设备已退出登录。",
-                "Two-step sign-in is off. Your other devices were signed out.",
+                "Two-step verification is off. Your other devices were signed out.",
             )
         return page(form)
 
@@ -93,10 +93,14 @@ def _recovery(routes: Pages, context: Context) -> None:
     @routes.post("/office/people/<string:volunteer_id>/second-factor")
     @allow("coordinator")
     def recover(volunteer_id: str) -> Response:
-        """She lost her phone, and was seen in person."""
+        """Reset two-step verification for a volunteer who has lost their device."""
         recover_second_factor(volunteer_id, **_mine(context))
-        there = f"/office/people/{volunteer_id}"
-        return done(there, "她的两步验证已关闭。", "Her two-step sign-in is off.")
+        url = f"/office/people/{volunteer_id}"
+        return done(
+            url,
+            "该志愿者的两步验证已关闭。",
+            "Two-step verification is now off for this volunteer.",
+        )
 
 
 def _mine(context: Context) -> Any:
@@ -107,6 +111,6 @@ def _password(form: Form) -> str | None:
     return form.load(PasswordAgainInput()).get("password")
 
 
-def _drawn(address: str) -> Markup:
-    svg = segno.make(address, error="m", micro=False).svg_inline(scale=5, border=4, light="white")
-    return Markup(svg)  # noqa: S704 - drawn here
+def _drawn(uri: str) -> Markup:
+    svg = segno.make(uri, error="m", micro=False).svg_inline(scale=5, border=4, light="white")
+    return Markup(svg)  # noqa: S704 - the SVG is generated locally

@@ -1,4 +1,4 @@
-"""/office/settings: whose site this is; /about: what everybody may know of it."""
+"""The site settings, style guide and public contact and privacy pages."""
 
 from flask import Response, request
 from marshmallow import fields, validate
@@ -14,7 +14,7 @@ from shared.web.schemas import Input, Prose, Text
 
 
 class SitePage(Input):
-    """The texts; the logo comes as a file beside them."""
+    """The site settings form. The logo upload is handled separately."""
 
     name = Text(required=True, max=40)
     name_en = Text(load_default="", min=0, max=80)
@@ -27,7 +27,7 @@ class SitePage(Input):
 
 
 def pages(context: Context) -> Pages:
-    """Changed by administrators of the whole tree, read by everybody."""
+    """Build the blueprint. Only top-level administrators can edit the settings."""
     routes = Pages("settings", __name__)
     _about(routes, context)
     _looks(routes)
@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
             return done("/office/settings", "已保存。", "Saved.")
         return show(
             "volunteers/settings.html",
-            title=t("网站设置", "The site"),
+            title=t("网站设置", "Site settings"),
             status=form.status,
             form=form,
             colours=words.options(words.COLOURS),
@@ -67,16 +67,16 @@ def _looks(routes: Pages) -> None:
     @routes.get("/office/settings/looks")
     @allow("coordinator")
     def looks() -> Response:
-        """Every part that pages are made of, for who adds to them."""
+        """Show the style guide with every UI component."""
         return show(
             "looks.html",
-            title=t("页面的样子", "How pages look"),
+            title=t("界面样式", "Style guide"),
             form=Form(),
             colours=words.options(words.COLOURS),
             pictures=[
-                ("elderly", t("助老", "For the old")),
-                ("children", t("关爱儿童", "For children")),
-                ("green", t("环境保护", "For the village")),
+                ("elderly", t("助老", "Older people")),
+                ("children", t("关爱儿童", "Children")),
+                ("green", t("环境保护", "Environment")),
             ],
         )
 
@@ -85,7 +85,7 @@ def _about(routes: Pages, context: Context) -> None:
     @routes.get("/about")
     @allow("public")
     def about() -> Response:
-        """Who runs this site, how to reach her, and how data of people are handled."""
+        """Show the site operator's contact details and privacy notice."""
         return show(
             "volunteers/about.html",
             title=t("联系与隐私", "Contact and privacy"),

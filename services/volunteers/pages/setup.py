@@ -43,12 +43,12 @@ class SetupPage(AdministratorPage):
 
 
 def pages(context: Context) -> Pages:
-    """/setup."""
+    """Build the /setup blueprint."""
     routes = Pages("setup", __name__)
 
     @routes.before_app_request
     def redirect_until_set_up() -> Response | None:
-        """Explain why nobody can sign in or register yet."""
+        """Redirect sign-in and registration to the set-up page until an organisation exists."""
         is_entry = request.method == "GET" and request.path in ("/sign-in", "/register")
         if is_entry and context.store.organisations.find_root() is None:
             return make_response(redirect("/setup", 303))

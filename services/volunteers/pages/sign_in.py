@@ -1,4 +1,4 @@
-"""Signing in: by phone or volunteer number and password, or by a coordinator's code."""
+"""Sign-in pages: with a password, or with a sign-in code from a coordinator."""
 
 from typing import Any
 
@@ -27,72 +27,78 @@ from shared.web.caller import device, household
 
 
 class NotThisPair(Invalid):
-    """Raised for SignInFailed, which a page would else answer with a trip to where we are."""
+    """Raised in place of SignInFailed, to show a form error instead of redirecting to sign-in."""
 
     zh = SignInFailed.zh
     en = SignInFailed.en
 
 
 class PasswordsDiffer(Invalid):
-    """Raised when a new password was not typed the same way twice."""
+    """Raised when a new password and its confirmation differ."""
 
-    zh = "两次输入的密码不一样，请重新输入。"
-    en = "The two passwords are not the same. Type them again."
+    zh = "两次输入的密码不一致，请重新输入。"
+    en = "The passwords do not match. Enter them again."
 
 
 class CodePage(CodeInput):
-    """A code, and the new password typed twice."""
+    """The sign-in code form, with password confirmation."""
 
     password_again = Secret(required=True)
 
 
 def pages(context: Context) -> Pages:
-    """/sign-in and /sign-in/code."""
+    """Build the blueprint for /sign-in and /sign-in/code."""
     routes = Pages("sign_in", __name__)
 
     @routes.route("/sign-in", methods=["GET", "POST"])
     @allow("public", secret=True)
     def enter() -> Response:
-        """Phone (or number) and password; on to ``next``, which is a path of ours."""
-        there = own(request.args.get("next"))
+        """Sign in and redirect to ``next``, which must be a local path."""
+        next_url = own(request.args.get("next"))
         if request.method == "GET" and (identity := current_or_none()):
-            return make_response(redirect(_landing_page(there, identity), 303))
+            return make_response(redirect(_landing_page(next_url, identity), 303))
         form = Form()
         if form.sent and form.attempt(lambda: _begin(form.load(SignInInput()), context)):
-            return go_on(there, form.result, context)
-        return _shown("sign_in", t("登录", "Sign in"), form, there, codes=bool(codes_by(context)))
+            return go_on(next_url, form.result, context)
+        return _shown(
+            "sign_in", t("登录", "Sign in"), form, next_url, codes=bool(codes_by(context))
+        )
 
     @routes.route("/sign-in/code", methods=["GET", "POST"])
     @allow("public", secret=True)
     def by_code() -> Response:
-        """A new password by the code a coordinator gave; signed in at once."""
-        there = own(request.args.get("next"))
+        """Set a password with a sign-in code, then sign in."""
+        next_url = own(request.args.get("next"))
         form = Form()
         if form.sent and form.attempt(lambda: _use_code(form, context)):
             if form.result is None:
-                return done("/sign-in", "密码已设置，请登录。", "It is set. Please sign in.")
-            return go_on(there, form.result, context)
+                return done(
+                    "/sign-in",
+                    "密码已设置，请登录。",
+                    "Your password has been set. You can now sign in.",
+                )
+            return go_on(next_url, form.result, context)
         title = t("用登录码设置密码", "Set a password with a code")
-        return _shown("sign_in_code", title, form, there)
+        return _shown("sign_in_code", title, form, next_url)
 
     return routes
 
 
-def begin(number: str, password: str, context: Context, **more: bool) -> Signed:
-    """A session for who has just set this password. Raises what sign_in raises."""
-    return _begin({"phone": number, "password": password, **more}, context)
+def begin(number: str, password: str, context: Context, **options: bool) -> Signed:
+    """Start a session with a known password. Raises the errors of sign_in."""
+    return _begin({"phone": number, "password": password, **options}, context)
 
 
 def check_twice(fields: dict[str, str], name: str) -> None:
-    """Take ``password_again`` out of ``fields``. Raises PasswordsDiffer."""
+    """Check ``password_again`` and remove it from ``fields``. Raises PasswordsDiffer."""
     if fields.pop("password_again") != fields[name]:
         raise PasswordsDiffer(field="password_again")
 
 
 def _begin(fields: dict[str, Any], context: Context) -> Signed:
-    asked = SignIn(**fields, address=household(), device=device())
+    credentials = SignIn(**fields, address=household(), device=device())
     try:
-        return sign_in(asked, context=context)
+        return sign_in(credentials, context=context)
     except SignInFailed:
         raise NotThisPair() from None
 
@@ -102,7 +108,7 @@ def _sign_in(form: Form, context: Context) -> Signed:
 
 
 def _use_code(form: Form, context: Context) -> Signed | None:
-    """None: the password is set, and she signs in with a one-time code beside it."""
+    """Set the password and return session tokens, or None if a one-time code is required."""
     fields = form.load(CodePage())
     check_twice(fields, "new_password")
     number, code, new = fields["number"], fields["code"], fields["new_password"]
@@ -113,20 +119,20 @@ def _use_code(form: Form, context: Context) -> Signed | None:
         return None
 
 
-def go_on(there: str, signed: Signed, context: Context) -> Response:
-    """To where she wanted to go; past the statement on personal data where it has changed."""
-    identity = identity_of(context.store.people.get(signed.volunteer_id))
-    there = consent.way(_landing_page(there, identity), signed.volunteer_id, context)
-    return cookies.keep(make_response(redirect(there, 303)), signed, context.settings)
+def go_on(next_url: str, tokens: Signed, context: Context) -> Response:
+    """Set the session cookies and redirect, via the consent page if required."""
+    identity = identity_of(context.store.people.get(tokens.volunteer_id))
+    next_url = consent.way(_landing_page(next_url, identity), tokens.volunteer_id, context)
+    return cookies.keep(make_response(redirect(next_url, 303)), tokens, context.settings)
 
 
 def _landing_page(requested: str, identity: Identity) -> str:
-    """Send staff to their work unless they asked for a particular page."""
+    """Send staff to /office unless they requested a specific page."""
     return "/office" if requested == "/" and identity.has("organiser") else requested
 
 
-def _shown(name: str, title: str, form: Form, there: str, *, codes: bool = False) -> Response:
-    back = None if there == "/" else inside(there)
+def _shown(name: str, title: str, form: Form, next_url: str, *, codes: bool = False) -> Response:
+    back = None if next_url == "/" else inside(next_url)
     return show(
         f"volunteers/{name}.html", title=title, form=form,
         status=form.status, next=back, codes=codes,

@@ -1,4 +1,4 @@
-"""One team: its members and leaders."""
+"""The team page, for managing members and leaders."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -23,34 +23,34 @@ from shared.web.schemas import Id, Input, Text
 
 
 class WhoPage(Input):
-    """Somebody by number or name."""
+    """The form that finds a volunteer by number or name."""
 
     who = Text(required=True, max=60)
 
 
 class MemberPage(Input):
-    """Somebody by id, and whether she leads."""
+    """The form that selects a volunteer by ID and sets whether they lead the team."""
 
     volunteer_id = Id(required=True)
     leads = fields.Boolean(load_default=False)
 
 
 def pages(context: Context) -> Pages:
-    """/office/teams/{id}."""
+    """Build the /office/teams/{id} blueprint."""
     routes = Pages("team", __name__, url_prefix="/office/teams")
 
-    def shown(team_id: str, form: Form, candidates: Any = ()) -> Response:
+    def render_page(team_id: str, form: Form, candidates: Any = ()) -> Response:
         team = coordinated(team_id, context.store)
         members = _search(context.store, team_id=team_id)
-        seen = [*members["items"], *candidates]
-        ids = [one["volunteer_id"] for one in seen]
+        listed_people = [*members["items"], *candidates]
+        ids = [person["volunteer_id"] for person in listed_people]
         look_through_list(ids, actor=current(), context=context)
         nodes = organisations.named(context.store, [team["organisation_id"]])
         return show(
             "volunteers/team.html",
             title=team["name"],
             status=form.status,
-            back=("/office/teams", t("志愿服务队", "Teams")),
+            back=("/office/teams", t("服务队", "Teams")),
             team=team,
             form=form,
             members=members,
@@ -62,93 +62,98 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:team_id>")
     @allow("coordinator")
     def one(team_id: str) -> Response:
-        """Its members, as far as I am in charge of them."""
-        return shown(team_id, Form())
+        """Show the team and those of its members who are in the caller's scope."""
+        return render_page(team_id, Form())
 
-    tools = Tools(context, shown)
-    _adding(routes, tools)
-    _letting_go(routes, tools)
-    _leading(routes, tools)
+    actions = Tools(context, render_page)
+    _adding(routes, actions)
+    _letting_go(routes, actions)
+    _leading(routes, actions)
     return routes
 
 
 @dataclass(frozen=True, slots=True)
 class Tools:
-    """What the buttons of the page need; ``shown`` is the page itself."""
+    """Helpers shared by the team page's action routes."""
 
     context: Context
-    shown: Callable[..., Response]
+    render_page: Callable[..., Response]
 
     def acting(self) -> dict[str, Any]:
-        """The dependencies of an operation."""
+        """Return the actor and context arguments for an operation."""
         return {"actor": current(), "context": self.context}
 
     def end(self, team_id: str, form: Form, action: Callable[[], Any]) -> Response:
-        """Back to the page: changed, or with what was refused."""
+        """Run an action, then redirect on success or render the page with its errors."""
         if form.attempt(action):
-            return done(f"/office/teams/{team_id}", "已更改。", "The team was changed.")
-        return self.shown(team_id, form)
+            return done(f"/office/teams/{team_id}", "服务队已修改。", "The team has been updated.")
+        return self.render_page(team_id, form)
 
 
 def coordinated(team_id: str, store: Store) -> Document:
-    """A team of mine to look after. Raises UnknownTeam, OutOfScope."""
+    """Return a team that the caller manages. Raises UnknownTeam, OutOfScope."""
     team = store.teams.get(team_id)
     current().must_reach("coordinator", team["organisation_path"])
     return team
 
 
-def _adding(routes: Pages, tools: Tools) -> None:
+def _adding(routes: Pages, actions: Tools) -> None:
     @routes.post("/<string:team_id>/add")
     @allow("coordinator")
     def add(team_id: str) -> Response:
-        """Take somebody in: by number or name, or chosen among several of one name."""
+        """Add a member by number or name, or from a list of matching candidates."""
         form = Form()
-        found: list[dict[str, Any]] = []
+        candidates: list[dict[str, Any]] = []
 
         def join() -> Any:
             if "volunteer_id" in request.form:
-                who = form.load(MemberPage())["volunteer_id"]
+                volunteer_id = form.load(MemberPage())["volunteer_id"]
             else:
-                who = find_volunteer_id(form.load(WhoPage())["who"], "who", found, tools.context)
-            return join_team(team_id, who, **tools.acting())
+                volunteer_id = find_volunteer_id(
+                    form.load(WhoPage())["who"], "who", candidates, actions.context
+                )
+            return join_team(team_id, volunteer_id, **actions.acting())
 
         if form.attempt(join):
-            return done(f"/office/teams/{team_id}", "已加入。", "She has joined.")
-        return tools.shown(team_id, form, found)
+            return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
+        return actions.render_page(team_id, form, candidates)
 
 
-def _letting_go(routes: Pages, tools: Tools) -> None:
+def _letting_go(routes: Pages, actions: Tools) -> None:
     @routes.post("/<string:team_id>/remove")
     @allow("coordinator")
     def remove(team_id: str) -> Response:
-        """Let somebody go."""
+        """Remove a member."""
         form = Form()
 
         def leave() -> Any:
-            who = form.load(MemberPage())["volunteer_id"]
-            return leave_team(team_id, who, **tools.acting())
+            volunteer_id = form.load(MemberPage())["volunteer_id"]
+            return leave_team(team_id, volunteer_id, **actions.acting())
 
-        return tools.end(team_id, form, leave)
+        return actions.end(team_id, form, leave)
 
 
-def _leading(routes: Pages, tools: Tools) -> None:
+def _leading(routes: Pages, actions: Tools) -> None:
     @routes.post("/<string:team_id>/leaders")
     @allow("coordinator")
     def leaders(team_id: str) -> Response:
-        """Make a member a leader, or a leader a member again."""
+        """Appoint or remove a team leader."""
         form = Form()
 
         def change() -> Any:
-            asked = form.load(MemberPage())
-            who, now = asked["volunteer_id"], tools.context.store.teams.get(team_id)["leader_ids"]
-            others = [one for one in now if one != who]
-            wanted = [*others, who] if asked["leads"] else others
-            return change_team(team_id, {"leader_ids": wanted}, **tools.acting())
+            values = form.load(MemberPage())
+            volunteer_id, current_ids = (
+                values["volunteer_id"],
+                actions.context.store.teams.get(team_id)["leader_ids"],
+            )
+            others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
+            leader_ids = [*others, volunteer_id] if values["leads"] else others
+            return change_team(team_id, {"leader_ids": leader_ids}, **actions.acting())
 
-        return tools.end(team_id, form, change)
+        return actions.end(team_id, form, change)
 
 
-def _search(store: Store, **asked: Any) -> dict[str, Any]:
-    args = query(VolunteersArgs(), *(("cursor",) if "team_id" in asked else ()), **asked)
+def _search(store: Store, **filters: Any) -> dict[str, Any]:
+    args = query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
     del args["organisation_id"]
     return people.search(people.Search(paths=current().paths("coordinator"), **args), store)

@@ -1,4 +1,4 @@
-"""Teams: found, rename, dissolve, restore."""
+"""Pages for listing, creating, renaming, dissolving and restoring teams."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -22,13 +22,13 @@ from shared.web.schemas import Input, Text
 
 
 class NamePage(Input):
-    """A name that may not be left out."""
+    """The rename form."""
 
     name = Text(required=True, max=100)
 
 
 def pages(context: Context) -> Pages:
-    """/office/teams: all of them, a new one, and a team's name and end."""
+    """Build the /office/teams blueprint."""
     routes = Pages("teams", __name__, url_prefix="/office/teams")
     _listing(routes, context.store)
     _founding(routes, context)
@@ -40,30 +40,30 @@ def _listing(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def every() -> Response:
-        """Teams of an organisation of my scope and all below it; of all of it at first."""
+        """List the teams in the caller's scope, optionally filtered by organisation."""
         args = query(TeamsArgs(), "organisation_id", "cursor", "status")
-        mine = current().paths("coordinator")
+        paths = current().paths("coordinator")
         if args["organisation_id"]:
             path = store.organisations.get(args["organisation_id"])["path"]
             current().must_reach("coordinator", path)
-        found = views.teams(store, paths=mine, **args)
+        results = views.teams(store, paths=paths, **args)
         form = Form(request.args.to_dict())
-        names = organisations.named(store, [one["organisation_id"] for one in found["items"]])
-        more = {
+        names = organisations.named(store, [team["organisation_id"] for team in results["items"]])
+        next_params = {
             "status": args["status"],
             "organisation_id": args["organisation_id"] or "",
-            "cursor": found["next_cursor"],
+            "cursor": results["next_cursor"],
         }
         return show(
             "volunteers/teams.html",
-            title=t("志愿服务队", "Teams"),
+            title=t("服务队", "Teams"),
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
-            found=found,
+            found=results,
             names=names,
             dissolved=args["status"] == "dissolved",
-            choice=choosing.organisations(store, form, mine),
-            following="?" + urlencode(more) if found["next_cursor"] else "",
+            choice=choosing.organisations(store, form, paths),
+            following="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
 
@@ -71,26 +71,26 @@ def _founding(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
-        """A team, with its first leader if she is known already."""
+        """Create a team."""
         form = Form({"organisation_id": request.args.get("organisation", "")})
-        if choosing.carried_out(form, lambda: _found(form)):
+        if choosing.carried_out(form, lambda: _create(form)):
             return done(
                 f"/office/teams/{form.result['_id']}",
-                "队伍已成立。现在可以加入成员，再从成员中选定队长。",
-                "The team is founded. Add members now, and choose leaders among them.",
+                "服务队已创建。现在可以添加成员，再从成员中选定队长。",
+                "Team created. You can now add members and appoint leaders.",
             )
         return show(
             "volunteers/team_new.html",
-            title=t("成立队伍", "Found a team"),
+            title=t("新建服务队", "Create a team"),
             status=form.status,
-            back=("/office/teams", t("志愿服务队", "Teams")),
+            back=("/office/teams", t("服务队", "Teams")),
             form=form,
             choice=choosing.organisations(context.store, form, current().paths("coordinator")),
         )
 
-    def _found(form: Form) -> Document:
-        asked = NewTeam(**form.load(NewTeamInput()))
-        return found_team(asked, actor=current(), context=context)
+    def _create(form: Form) -> Document:
+        details = NewTeam(**form.load(NewTeamInput()))
+        return found_team(details, actor=current(), context=context)
 
 
 def _changing(routes: Pages, context: Context) -> None:
@@ -100,15 +100,17 @@ def _changing(routes: Pages, context: Context) -> None:
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])
     @allow("coordinator")
     def rename(team_id: str) -> Response:
-        """Another name."""
+        """Rename a team."""
         lock_for_edit(team_id)
         team = coordinated(team_id, context.store)
         form = EditForm({"name": team["name"]}, record=team)
         if form.sent and form.attempt(lambda: change(team_id, form.load(NamePage()))):
-            return done(f"/office/teams/{team_id}", "队伍已改名。", "The team was renamed.")
+            return done(
+                f"/office/teams/{team_id}", "服务队名称已修改。", "The team has been renamed."
+            )
         return show(
             "volunteers/rename.html",
-            title=t("给队伍改名", "Rename the team"),
+            title=t("修改服务队名称", "Rename team"),
             status=form.status,
             back=(f"/office/teams/{team_id}", team["name"]),
             form=form,
@@ -118,13 +120,13 @@ def _changing(routes: Pages, context: Context) -> None:
     @routes.post("/<string:team_id>/dissolve")
     @allow("coordinator")
     def dissolve(team_id: str) -> Response:
-        """The team ends; its record stays."""
+        """Dissolve a team, keeping its record."""
         change(team_id, {"status": "dissolved"})
-        return done("/office/teams", "队伍已解散。", "The team was dissolved.")
+        return done("/office/teams", "服务队已解散。", "The team has been dissolved.")
 
     @routes.post("/<string:team_id>/restore")
     @allow("coordinator")
     def restore(team_id: str) -> Response:
         """Reactivate a dissolved team with its members."""
         change(team_id, {"status": "active"})
-        return done(f"/office/teams/{team_id}", "队伍已恢复。", "The team is restored.")
+        return done(f"/office/teams/{team_id}", "服务队已恢复。", "The team has been restored.")

@@ -11,19 +11,19 @@ from shared.web import current
 
 
 class SeveralFound(Invalid):
-    """Raised when a name fits more than one volunteer."""
+    """Raised when a name matches more than one volunteer."""
 
     zh = "有多位志愿者符合，请在下面选择。"
-    en = "More than one volunteer fits. Choose below."
+    en = "More than one volunteer matches. Select one below."
 
 
 class NoExactMatch(Invalid):
     zh = "没有完全符合的志愿者。是下面这位吗？"
-    en = "Nobody matches exactly. Do you mean the volunteer below?"
+    en = "No exact match was found. Did you mean the volunteer below?"
 
 
 def find_volunteer_id(text: str, field: str, candidates: list[Document], context: Context) -> str:
-    """Return the matching volunteer's id, or fill ``candidates`` for the page and refuse."""
+    """Return the matching volunteer's ID, or fill ``candidates`` and raise a form error."""
     paths = current().paths("coordinator")
     match = Directory(context.store.people.collection, paths, context.today).match_text(text, field)
     if match.person:

@@ -1,4 +1,4 @@
-"""What the codes of this service are called on its pages."""
+"""Chinese and English display labels for this service's enum values."""
 
 from collections.abc import Iterable, Mapping
 
@@ -13,15 +13,15 @@ STATUSES = {
 STEPS = {
     "suspended": Both("停用", "Suspended"),
     "left": Both("退出", "Left"),
-    "returned": Both("恢复", "Taken back"),
+    "returned": Both("恢复", "Reinstated"),
 }
 LANGUAGES = {"zh": Both("中文", "Chinese"), "en": Both("英文", "English")}
 RELATIONS = {
     "father": Both("父亲", "Father"),
     "mother": Both("母亲", "Mother"),
     "grandparent": Both("祖父母", "Grandparent"),
-    "sibling": Both("兄姐", "Elder brother or sister"),
-    "other": Both("其他", "Somebody else"),
+    "sibling": Both("兄姐", "Older sibling"),
+    "other": Both("其他", "Other"),
 }
 DOCUMENTS = {
     "resident_card": Both("居民身份证", "Resident identity card"),
@@ -33,7 +33,7 @@ DOCUMENTS = {
     "residence_permit": Both("港澳台居民居住证", "Residence permit, Hong Kong, Macau and Taiwan"),
     "foreigner_card": Both("外国人永久居留身份证", "Foreign permanent resident's card"),
 }
-UNVERIFIED = Both("尚未核验证件", "Document not seen yet")
+UNVERIFIED = Both("尚未核验证件", "ID not verified")
 ROLES = {
     "organiser": Both("活动负责人", "Organiser"),
     "coordinator": Both("管理员", "Coordinator"),
@@ -42,7 +42,7 @@ ROLES = {
 LEVELS = {
     "city": Both("市", "City"),
     "county": Both("区县", "County or district"),
-    "town": Both("镇街", "Town or street"),
+    "town": Both("镇街", "Town or subdistrict"),
     "village": Both("村社区", "Village or community"),
     "grid": Both("网格", "Grid"),
     "unit": Both("单位", "Unit"),
@@ -55,33 +55,33 @@ COLOURS = {
 }
 LOOKS = {
     "hours": Both("查看了您的服务时长", "Viewed your hours"),
-    "list": Both("在名单中看到您", "Saw you in a list"),
-    "details": Both("查看了您的资料", "Looked at your record"),
-    "change": Both("修改了您的资料", "Changed your record"),
+    "list": Both("查看了包含您的名单", "Viewed a list that includes you"),
+    "details": Both("查看了您的资料", "Viewed your profile"),
+    "change": Both("修改了您的资料", "Edited your profile"),
     "sign_in_code": Both("为您开具了登录码", "Issued a sign-in code for you"),
-    "sign_in_code_used": Both("所开具的登录码被使用", "The sign-in code issued was used"),
-    "second_factor": Both("关闭了您的两步验证", "Turned your two-step sign-in off"),
-    "vouched": Both("当面确认了您的密码", "Confirmed in person that the password is yours"),
+    "sign_in_code_used": Both("所开具的登录码被使用", "Their sign-in code was used"),
+    "second_factor": Both("关闭了您的两步验证", "Turned off your two-step verification"),
+    "vouched": Both("当面核实了您的身份", "Confirmed your identity in person"),
 }
 
 USES = {
     "hours": Both("查看服务时长", "Viewed hours"),
-    "list": Both("看到名单", "Saw a list"),
-    "details": Both("查看资料", "Looked at a record"),
-    "change": Both("修改资料", "Changed a record"),
+    "list": Both("查看名单", "Viewed a list"),
+    "details": Both("查看资料", "Viewed a profile"),
+    "change": Both("修改资料", "Edited a profile"),
     "sign_in_code": Both("开具登录码", "Issued a sign-in code"),
-    "sign_in_code_used": Both("所开具的登录码被使用", "A sign-in code issued was used"),
-    "second_factor": Both("关闭两步验证", "Turned a two-step sign-in off"),
-    "vouched": Both("当面确认密码", "Confirmed in person whose password it is"),
+    "sign_in_code_used": Both("所开具的登录码被使用", "Their sign-in code was used"),
+    "second_factor": Both("关闭两步验证", "Turned off two-step verification"),
+    "vouched": Both("当面核实身份", "Confirmed identity in person"),
 }
-ROLE_STEPS = {"given": Both("授予角色", "Role given"), "taken": Both("收回角色", "Role taken back")}
+ROLE_STEPS = {"given": Both("授予角色", "Role assigned"), "taken": Both("撤销角色", "Role removed")}
 
 
-def options(words: Mapping[str, Both], of: Iterable[str] | None = None) -> list[tuple[str, str]]:
-    """Value and label of a choice, in the reader's language."""
-    return [(key, str(words[key])) for key in (words if of is None else of)]
+def options(labels: Mapping[str, Both], keys: Iterable[str] | None = None) -> list[tuple[str, str]]:
+    """Return (value, label) options in the current language."""
+    return [(key, str(labels[key])) for key in (labels if keys is None else keys)]
 
 
 def document(kind: str) -> str:
-    """What a kind of document is called; who came by a list has perhaps none yet."""
+    """Return the label of an ID document type, or the label for unverified volunteers."""
     return str(DOCUMENTS.get(kind, UNVERIFIED))

@@ -1,34 +1,34 @@
-/* Who signs out leaves no rosters on this phone (they are kept there by the roll without network,
-   see kept_store.js of the activities). Taps that nobody has sent stay: they are the only record. */
+/* On sign-out, delete the rosters that offline roll call cached on this device. Shifts with
+   unsynced check-ins are kept, because this is their only copy. */
 (function () {
   "use strict";
   var store;
-  try { store = window.localStorage; if (!store) { return; } } catch (none) { return; }
+  try { store = window.localStorage; if (!store) { return; } } catch (error) { return; }
   function state(name) {
-    try { return JSON.parse(store.getItem(name)).state; } catch (broken) { return ""; }
+    try { return JSON.parse(store.getItem(name)).state; } catch (error) { return ""; }
   }
-  /* {shift: {names, open}}: all that is kept, and whether some of it still has to be sent. */
-  function kept() {
-    var found = {};
+  /* Return {shift: {names, open}}: each shift's storage keys and whether it has unsynced entries. */
+  function cachedShifts() {
+    var shifts = {};
     for (var i = 0; i < store.length; i += 1) {
       var name = store.key(i) || "";
       var part = /^onsite:([0-9a-f]{24}):(tap:)?/.exec(name);
       if (part) {
-        var shift = found[part[1]] || (found[part[1]] = { names: [], open: false });
+        var shift = shifts[part[1]] || (shifts[part[1]] = { names: [], open: false });
         shift.names.push(name);
         if (part[2] && ["waiting", "conflict"].indexOf(state(name)) >= 0) { shift.open = true; }
       }
     }
-    return found;
+    return shifts;
   }
   var warning = document.getElementById("unsent");
-  var all = kept();
+  var all = cachedShifts();
   if (warning) {
     warning.hidden = !Object.keys(all).some(function (shift) { return all[shift].open; });
   }
   document.addEventListener("submit", function (event) {
     if (!/\/sign-out$/.test(event.target.getAttribute("action") || "")) { return; }
-    all = kept();
+    all = cachedShifts();
     Object.keys(all).forEach(function (shift) {
       if (all[shift].open) { return; }
       all[shift].names.forEach(function (name) { store.removeItem(name); });
