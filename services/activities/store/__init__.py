@@ -1,4 +1,4 @@
-"""The only files that know this service's collections; one file for each group of them."""
+"""Database access for the activities service, with one module per collection or use case."""
 
 from collections.abc import Callable
 from threading import Lock
@@ -45,11 +45,11 @@ OUTBOXES = (
 
 
 class Store:
-    """The service's database, by group of collections. By ``clock`` counts of many stand."""
+    """The service's repositories and transactions. ``clock`` expires cached counts."""
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self.database = database
-        self._turns = [Lock() for _ in range(_TURNS)]
+        self._locks = [Lock() for _ in range(_TURNS)]
         self.activities = Activities(database)
         self.programme = Programme(database)
         self.series = SeriesOf(database)
@@ -75,20 +75,20 @@ class Store:
         self.news = News(database)
 
     def prepare(self) -> None:
-        """Bring the database to this release's format. Repeatable."""
+        """Migrate the database to this release's schema. Idempotent."""
         migrate(self.database, FORMAT)
 
     def transaction(
         self, work: Callable[[ClientSession], Found], *, turn: str | None = None
     ) -> Found:
-        """All writes of ``work`` or none; see shared.storage.mongo.transaction.
+        """Run ``work`` atomically; see shared.storage.mongo.transaction.
 
-        Those with the same ``turn`` take turns within this process: on a counter that everybody
-        wants, transactions that wait get further than transactions that collide. Raises Busy.
+        Transactions with the same ``turn`` key are serialised within this process, because on a
+        contended counter queueing is faster than retrying conflicts. Raises Busy.
         """
         if turn is None:
             return transaction(self.database, work)
-        lock = self._turns[crc32(turn.encode()) % len(self._turns)]
+        lock = self._locks[crc32(turn.encode()) % len(self._locks)]
         if not lock.acquire(timeout=PATIENCE_SECONDS):
             raise Busy(seconds=2)
         try:

@@ -1,13 +1,13 @@
-"""The collection looks: who looked at whose data on which roster.
+"""The roster access log (collection ``looks``): who viewed or exported which roster.
 
-_id       str, grows with time
+_id       str, increases with time
 at        datetime
-by        str, the volunteer id of who looked
-number    str, her volunteer number
-scope     str, the organisation path whose roster it was
-filter    {word: text}, what she asked for
+by        str, the viewer's volunteer id
+number    str, the viewer's volunteer number
+scope     str, path of the organisation that owns the roster
+filter    {parameter: text}, the filters applied
 form      page | csv | xlsx | paper | offline | walk_in
-rows      int, lines she saw; ``whole_phones`` of them with the whole phone number
+rows      int, rows displayed; ``whole_phones`` of them had an unmasked phone number
 """
 
 from datetime import datetime
@@ -18,7 +18,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "looks"
-KEEP_SECONDS = 1100 * 24 * 3600  # three years and a bit: PIPL, article 56
+KEEP_SECONDS = 1100 * 24 * 3600  # just over three years: PIPL, article 56
 INDEXES = [
     IndexModel([("at", ASCENDING)], expireAfterSeconds=KEEP_SECONDS),
     IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
@@ -31,19 +31,19 @@ INDEXES = [
 
 
 class Accesses:
-    """The log of accesses. Nothing changes or removes an entry but its age."""
+    """The append-only access log. Entries are removed only by expiry."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def record(self, look: Document) -> None:
-        self._rows.insert_one(look)
+    def record(self, entry: Document) -> None:
+        self._rows.insert_one(entry)
 
     def first(self, form: str, shift_id: str) -> datetime | None:
-        """When the roster of a shift was looked at in this form for the first time."""
-        wanted = {"form": form, "filter.shift_id": shift_id}
-        found = self._rows.find_one(wanted, {"at": 1}, sort=[("_id", ASCENDING)])
-        return found["at"] if found else None
+        """Return when a shift's roster was first accessed in this format."""
+        query = {"form": form, "filter.shift_id": shift_id}
+        entry = self._rows.find_one(query, {"at": 1}, sort=[("_id", ASCENDING)])
+        return entry["at"] if entry else None
 
     def page(
         self,
@@ -51,16 +51,16 @@ class Accesses:
         by: str | None,
         since: datetime | None,
         before: str | None,
-        most: int,
+        limit: int,
     ) -> list[Document]:
-        """The newest looks within subtrees of ``scopes``, older than the id ``before``."""
-        wanted: dict[str, Any] = {
+        """Return the newest entries in the ``scopes`` subtrees, older than the id ``before``."""
+        query: dict[str, Any] = {
             "$or": [{"scope": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
         }
         if by:
-            wanted["by"] = by
+            query["by"] = by
         if since:
-            wanted["at"] = {"$gte": since}
+            query["at"] = {"$gte": since}
         if before:
-            wanted["_id"] = {"$lt": before}
-        return list(self._rows.find(wanted, limit=most).sort("_id", DESCENDING))
+            query["_id"] = {"$lt": before}
+        return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))

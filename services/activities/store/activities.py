@@ -65,7 +65,7 @@ INDEXES = [
     IndexModel([("status", ASCENDING), ("starts_at", ASCENDING), ("_id", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
     IndexModel([("shifts.shift_id", ASCENDING)]),
-    IndexModel(  # with the words people filter by, which are read from the index alone
+    IndexModel(  # covers the filter options, so they are read from the index alone
         [(name, ASCENDING) for name in ("status", "ends_at", "kind", "organisation_id")]
     ),
     IndexModel([("shifts.start", ASCENDING)]),
@@ -98,7 +98,7 @@ _WITH_FREE_PLACE: list[Document] = [
 
 
 class Activities:
-    """Reads and writes of activities; ``save`` lets the first of two changes win."""
+    """Repository of activities. ``save`` uses optimistic locking."""
 
     def __init__(self, database: Db) -> None:
         self.rows = database[COLLECTION]
@@ -107,37 +107,37 @@ class Activities:
         return self.rows.find_one({"_id": activity_id}, {"outbox": 0}, session=session)
 
     def require(self, activity_id: str, session: ClientSession | None = None) -> Document:
-        """The activity a row of ours names. Raises LookupError: then our own data is broken."""
+        """Return an activity that must exist. Raises LookupError if the reference is broken."""
         activity = self.get(activity_id, session)
         if activity is None:
             raise LookupError(f"no activity {activity_id}")
         return activity
 
     def get_many(self, activity_ids: Iterable[str]) -> dict[str, Document]:
-        found = self.rows.find({"_id": {"$in": list(activity_ids)}}, {"outbox": 0})
-        return {row["_id"]: row for row in found}
+        rows = self.rows.find({"_id": {"$in": list(activity_ids)}}, {"outbox": 0})
+        return {row["_id"]: row for row in rows}
 
     def page(
-        self, match: Mapping[str, Any], after: Sequence[Any] | None, most: int, *, free: bool
+        self, match: Mapping[str, Any], after: Sequence[Any] | None, limit: int, *, free: bool
     ) -> list[Document]:
-        """Activities that match, by start, those behind ``after`` [start, id].
+        """Return matching activities by start time, after the cursor ``after`` [start, id].
 
-        ``free``: only those with a free place.
+        With ``free``, return only activities that have a free place.
         """
-        steps: list[Document] = [{"$match": dict(match)}]
+        pipeline: list[Document] = [{"$match": dict(match)}]
         if after is not None:
             start, last = after
             later = {
                 "$or": [{"starts_at": {"$gt": start}}, {"starts_at": start, "_id": {"$gt": last}}]
             }
-            steps.append({"$match": later})
-        steps += [{"$sort": {"starts_at": 1, "_id": 1}}, {"$project": {"outbox": 0}}]
+            pipeline.append({"$match": later})
+        pipeline += [{"$sort": {"starts_at": 1, "_id": 1}}, {"$project": {"outbox": 0}}]
         if free:
-            steps += _WITH_FREE_PLACE
-        return list(self.rows.aggregate([*steps, {"$limit": most}]))
+            pipeline += _WITH_FREE_PLACE
+        return list(self.rows.aggregate([*pipeline, {"$limit": limit}]))
 
     def of_shift(self, shift_id: str, session: ClientSession | None = None) -> Document | None:
-        """The activity one of whose shifts this is."""
+        """Return the activity that contains the shift."""
         return self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session)
 
     def last_published_by(self, volunteer_id: str, *, since: datetime) -> Document | None:
@@ -146,15 +146,15 @@ class Activities:
         return self.rows.find_one(query, sort=[("published_at", -1)])
 
     def insert(self, activity: Document, events: Sequence[Fact] = ()) -> None:
-        """A new one. Raises DuplicateKeyError when this command has made it before."""
+        """Insert an activity. Raises DuplicateKeyError if this command already created it."""
         self.rows.insert_one({**activity, "outbox": list(events)})
 
     def insert_all(self, activities: Sequence[Document], session: ClientSession) -> None:
-        """Imported activities with their outboxes."""
+        """Insert imported activities, which already contain their outboxes."""
         self.rows.insert_many(activities, session=session)
 
     def existing(self, ids: Sequence[str]) -> set[str]:
-        """Which of these stand here already."""
+        """Return the given ids that are already stored."""
         return {row["_id"] for row in self.rows.find({"_id": {"$in": list(ids)}}, {"_id": 1})}
 
     def save(
@@ -164,8 +164,8 @@ class Activities:
         events: Sequence[Fact] = (),
         session: ClientSession | None = None,
     ) -> bool:
-        """Change ``activity`` as it was read, with its events; False: somebody was quicker."""
-        found = self.rows.update_one(
+        """Update the activity and queue its events. Return False on a revision conflict."""
+        result = self.rows.update_one(
             {"_id": activity["_id"], "revision": activity["revision"]},
             {
                 "$set": dict(changes),
@@ -174,31 +174,34 @@ class Activities:
             },
             session=session,
         )
-        return found.modified_count == 1
+        return result.modified_count == 1
 
     def tell(self, activity_id: str, event: Fact, session: ClientSession) -> None:
-        """Let an event go out with the activity, which itself stays as it is."""
+        """Add an event to the activity's outbox without changing its revision."""
         self.rows.update_one({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
 
     def discard(self, draft: Document) -> bool:
-        """Delete a draft as it was read; False: somebody was quicker."""
-        same = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
-        return self.rows.delete_one(same).deleted_count == 1
+        """Delete a draft. Return False if it has changed since it was read."""
+        unchanged = {"_id": draft["_id"], "revision": draft["revision"], "status": "draft"}
+        return self.rows.delete_one(unchanged).deleted_count == 1
 
     def move_organisation(self, organisation_id: str, path: str) -> None:
-        """The organising unit stands elsewhere in the tree now."""
+        """Update the organisation path on an organisation's activities."""
         self.rows.update_many(
             {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
         )
 
-    def note_charge(self, gone: Sequence[str], there: Sequence[str]) -> None:
-        """Note which volunteers in charge are ``gone`` and which are ``there`` (again)."""
-        if gone:
-            led = {"person_in_charge_id": {"$in": list(gone)}, "status": {"$in": [*_TO_BE_HELD]}}
-            self.rows.update_many(led, {"$set": {"in_charge_gone": True}})
-        if there:
-            back = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(there)}}
-            self.rows.update_many(back, {"$set": {"in_charge_gone": False}})
+    def note_charge(self, inactive_ids: Sequence[str], active_ids: Sequence[str]) -> None:
+        """Flag activities whose person in charge is inactive; clear the flag for active ones."""
+        if inactive_ids:
+            to_flag = {
+                "person_in_charge_id": {"$in": list(inactive_ids)},
+                "status": {"$in": [*_TO_BE_HELD]},
+            }
+            self.rows.update_many(to_flag, {"$set": {"in_charge_gone": True}})
+        if active_ids:
+            to_clear = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(active_ids)}}
+            self.rows.update_many(to_clear, {"$set": {"in_charge_gone": False}})
 
     def unfinished(
         self, now: datetime, organisation_ids: Iterable[str] | None = None
@@ -211,11 +214,11 @@ class Activities:
         return list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
 
     def over(self, now: datetime) -> Iterable[Document]:
-        """Published activities whose last shift is over."""
+        """Return published activities whose last shift is over."""
         return self.rows.find({"status": "published", "ends_at": {"$lte": now}}, {"outbox": 0})
 
     def ended_before(self, moment: datetime) -> Iterable[Document]:
-        """Activities that ended so long ago, are not closed and were not reopened since."""
+        """Return unclosed activities that ended by ``moment`` and were not reopened since."""
         query = {
             "status": "ended",
             "ends_at": {"$lte": moment},

@@ -1,10 +1,12 @@
-"""The collections organisations, teams and cases: copies from other services' events.
+"""Replicas of organisations, teams and cases, built from other services' events.
 
-An organisation: {_id, name, level, code, parent_id, path, status, revision}, and ``moving`` while
-what it organises follows to a new path.
-A team: {_id, name, organisation_id, organisation_path, leader_ids, status, revision}.
-A case is what activities belong to or are held at: {_id, kind (task | project | place), title,
-year (of a task), organisation_id, organisation_path, status, address, place, revision}.
+Organisation: {_id, name, level, code, parent_id, path, status, revision}, plus ``moving`` while its
+activities are being updated to a new path.
+
+Team: {_id, name, organisation_id, organisation_path, leader_ids, status, revision}.
+
+Case (a plan item, project or venue that activities link to): {_id, kind (task | project | place),
+title, year (of a task), organisation_id, organisation_path, status, address, place, revision}.
 """
 
 import re
@@ -24,7 +26,7 @@ _CASE = (
 
 
 class Copies(copies.Copies):
-    """What other services own and this one needs to know."""
+    """Repository of the records replicated from other services."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, organisations=(*ORGANISATION, "moving"))
@@ -32,30 +34,32 @@ class Copies(copies.Copies):
         self._organisations = self.kept["organisations"].rows
 
     def called(self, text: str, scope: str) -> list[Document]:
-        """The organisations within the subtree ``scope`` with this name, area code or id."""
-        same: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
+        """Return the organisations in the subtree ``scope`` with this name, area code or id."""
+        alternatives: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
         inside = {"path": {"$regex": f"^{re.escape(scope)}"}}
-        return list(self._organisations.find({**inside, "$or": same}))
+        return list(self._organisations.find({**inside, "$or": alternatives}))
 
-    def organisations_within(self, paths: Iterable[str], most: int) -> list[Document]:
-        """Active organisations of these subtrees, each below the one it belongs to; where there
-        are more, the highest of them."""
-        wanted = {"status": "active", "$or": within("path", paths)}
-        if not wanted["$or"]:
+    def organisations_within(self, paths: Iterable[str], limit: int) -> list[Document]:
+        """Return the active organisations of these subtrees in tree order.
+
+        If there are more than ``limit``, the deepest are left out.
+        """
+        query = {"status": "active", "$or": within("path", paths)}
+        if not query["$or"]:
             return []
-        steps: list[Document] = [
-            {"$match": wanted},
+        pipeline: list[Document] = [
+            {"$match": query},
             {"$set": {"depth": {"$size": {"$split": ["$path", "/"]}}}},
             {"$sort": {"depth": 1, "path": 1}},
-            {"$limit": most},
+            {"$limit": limit},
         ]
-        return sorted(self._organisations.aggregate(steps), key=lambda row: row["path"])
+        return sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
 
-    def teams_within(self, paths: Iterable[str], leader_id: str, most: int) -> list[Document]:
-        """Active teams of these subtrees and those this person leads, by name."""
-        mine = [{"leader_ids": leader_id}, *within("organisation_path", paths)]
-        found = self.kept["teams"].rows.find({"status": "active", "$or": mine}, limit=most)
-        return list(found.sort("name", 1))
+    def teams_within(self, paths: Iterable[str], leader_id: str, limit: int) -> list[Document]:
+        """Return the active teams that are in these subtrees or led by this person, by name."""
+        alternatives = [{"leader_ids": leader_id}, *within("organisation_path", paths)]
+        rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
+        return list(rows.sort("name", 1))
 
     def keep_cases(self, states: Iterable[State]) -> None:
         self.kept["cases"].keep(map(with_year, states))
@@ -67,40 +71,52 @@ class Copies(copies.Copies):
         return self.kept["cases"].those(case_ids)
 
     def tasks_of(self, year: int) -> list[str]:
-        """All items of the plans of a year, whatever became of them."""
-        wanted = {"kind": TASK, "year": year}
-        return [row["_id"] for row in self.kept["cases"].rows.find(wanted, {"_id": 1})]
+        """Return the ids of a year's plan items, in any status."""
+        query = {"kind": TASK, "year": year}
+        return [row["_id"] for row in self.kept["cases"].rows.find(query, {"_id": 1})]
 
     def open_in(self, year: int, case_ids: Iterable[str]) -> list[str]:
-        """Those of these that are open; instead of an item of another year's plan the one that says
-        the same in this."""
-        some: list[Document] = []
-        for key, one in self.cases(case_ids).items():
-            same = {name: one[name] for name in ("kind", "organisation_id", "title")}
-            some.append({**same, "year": year} if one["kind"] == TASK else {"_id": key})
-        found = self.kept["cases"].rows.find({"status": "open", "$or": some}) if some else ()
-        return [row["_id"] for row in found]
+        """Return the ids of the given cases that are open.
+
+        A plan item is replaced by the item of ``year`` with the same organisation and title.
+        """
+        alternatives: list[Document] = []
+        for key, case in self.cases(case_ids).items():
+            identity = {name: case[name] for name in ("kind", "organisation_id", "title")}
+            alternatives.append(
+                {**identity, "year": year} if case["kind"] == TASK else {"_id": key}
+            )
+        rows = (
+            self.kept["cases"].rows.find({"status": "open", "$or": alternatives})
+            if alternatives
+            else ()
+        )
+        return [row["_id"] for row in rows]
 
     def open_cases(
-        self, kind: str, paths: Iterable[str], most: int, *, below: bool = False
+        self, kind: str, paths: Iterable[str], limit: int, *, below: bool = False
     ) -> list[Document]:
-        """Open cases of these organisations and of those above them, the latest plan's first;
-        ``below``: also of their subtrees."""
-        roads = list(paths)
-        above = {road[: end + 1] for road in roads for end, sign in enumerate(road) if sign == "/"}
-        where: list[Document] = [{"organisation_path": {"$in": sorted(above)}}]
-        where += within("organisation_path", roads) if below else []
-        wanted = {"kind": kind, "status": "open", "$or": where}
-        found = self.kept["cases"].rows.find(wanted, limit=most)
-        return list(found.sort([("year", -1), ("title", 1)]))
+        """Return the open cases of these organisations and their ancestors, latest year first.
+
+        With ``below``, include their descendants' cases too.
+        """
+        own_paths = list(paths)
+        ancestors = {
+            path[: end + 1] for path in own_paths for end, char in enumerate(path) if char == "/"
+        }
+        where: list[Document] = [{"organisation_path": {"$in": sorted(ancestors)}}]
+        where += within("organisation_path", own_paths) if below else []
+        query = {"kind": kind, "status": "open", "$or": where}
+        rows = self.kept["cases"].rows.find(query, limit=limit)
+        return list(rows.sort([("year", -1), ("title", 1)]))
 
     def move_organisation(self, organisation_id: str, path: str) -> None:
-        """Its cases are chosen by who works below it now."""
+        """Update the organisation path on an organisation's cases."""
         self.kept["cases"].rows.update_many(
             {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
         )
 
     def has_moved(self, organisation: Document) -> None:
-        """All that it organises is where its copy, as read, says."""
-        as_read = {"_id": organisation["_id"], "revision": organisation["revision"]}
-        self._organisations.update_one(as_read, {"$unset": {"moving": ""}})
+        """Clear the ``moving`` flag, unless the replica has changed since it was read."""
+        unchanged = {"_id": organisation["_id"], "revision": organisation["revision"]}
+        self._organisations.update_one(unchanged, {"$unset": {"moving": ""}})

@@ -1,7 +1,7 @@
-"""What the hour bank credits, beside the interval it is for: in the sign-up rows
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups.
 
-intervals.credited    int, the minutes that count; absent until the bank has told
-intervals.journal_id  str, the bank's journal that says so: later ones sort behind
+intervals.credited    int, credited minutes; absent until the hours service reports them
+intervals.journal_id  str, the journal that credited them; later journals have greater ids
 """
 
 from collections.abc import Collection, Mapping
@@ -18,44 +18,46 @@ from shared.storage.mongo import Db, Document
 
 
 class Credits:
-    """Writes beside presence; none of them is an event."""
+    """Repository of credited minutes and back-entries. Its writes publish no events."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[sign_ups.COLLECTION]
 
-    def note(self, told: Collection[Credit]) -> list[Credit]:
-        """Write the minutes of attendances that were recorded here; those that were not.
+    def note(self, new_credits: Collection[Credit]) -> list[Credit]:
+        """Store the credits for attendance recorded by this service, and return the others.
 
-        One round trip, two more where some were not found as older.
+        Takes one round trip, plus a read if any credit is unknown or already applied.
         """
-        if not told:
+        if not new_credits:
             return []
-        writes = [UpdateOne(_older(one), _minutes(one)) for one in told]
-        if self._rows.bulk_write(writes, ordered=False).matched_count == len(told):
+        writes = [UpdateOne(_older(credit), _minutes(credit)) for credit in new_credits]
+        if self._rows.bulk_write(writes, ordered=False).matched_count == len(new_credits):
             return []
-        rows = self._rows.find({"_id": {"$in": [_row_of(one) for one in told]}}, {"intervals": 1})
+        rows = self._rows.find(
+            {"_id": {"$in": [_row_of(credit) for credit in new_credits]}}, {"intervals": 1}
+        )
         known = {
             interval["attendance_id"]
             for row in rows
             for interval in row["intervals"]
             if interval["checked_in_by"] != BACK_ENTRY
         }
-        return [one for one in told if one.attendance_id not in known]
+        return [credit for credit in new_credits if credit.attendance_id not in known]
 
     def enter(self, row: Document, changes: Mapping[str, Any]) -> bool:
-        """Write a back-entry into a row as it was read, or with revision 0 as a new one."""
-        came = first_in(row, changes["intervals"])
+        """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
+        first_check_in = first_in(row, changes["intervals"])
         if row["revision"] == 0:
-            first = {"first_in_at": came} if came else {}
+            first = {"first_in_at": first_check_in} if first_check_in else {}
             try:
                 self._rows.insert_one({**row, **changes, **first, "revision": 1, "outbox": []})
             except DuplicateKeyError:
                 return False
             return True
         change = sign_ups.Change(row, changes).update()
-        change["$inc"] = {"revision": 1}  # of two that change one interval, the later reads again
-        if came:
-            change["$set"]["first_in_at"] = came
+        change["$inc"] = {"revision": 1}  # makes a concurrent writer of the interval read again
+        if first_check_in:
+            change["$set"]["first_in_at"] = first_check_in
         else:
             change["$unset"] = {"first_in_at": ""}
         return self._rows.update_one(sign_ups.as_read(row), change).matched_count == 1
@@ -66,12 +68,12 @@ def _row_of(credit: Credit) -> str:
 
 
 def _older(credit: Credit) -> Document:
-    """The row where this attendance was recorded, and the bank has not said this or more of it."""
-    seen = {"attendance_id": credit.attendance_id, "checked_in_by": {"$ne": BACK_ENTRY}}
-    seen["journal_id"] = {"$not": {"$gte": credit.journal_id}}
-    return {"_id": _row_of(credit), "intervals": {"$elemMatch": seen}}
+    """Build a filter for the credit's interval, unless it has this journal or a later one."""
+    interval = {"attendance_id": credit.attendance_id, "checked_in_by": {"$ne": BACK_ENTRY}}
+    interval["journal_id"] = {"$not": {"$gte": credit.journal_id}}
+    return {"_id": _row_of(credit), "intervals": {"$elemMatch": interval}}
 
 
 def _minutes(credit: Credit) -> Document:
-    told = {"credited": credit.minutes, "journal_id": credit.journal_id}
-    return {"$set": {f"intervals.$.{name}": value for name, value in told.items()}}
+    fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
+    return {"$set": {f"intervals.$.{name}": value for name, value in fields.items()}}

@@ -1,4 +1,4 @@
-"""Many sign-up rows at once: those that follow a change of their activity, person or unit."""
+"""Propagate changes of an activity, volunteer or organisation to their sign-ups in bulk."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -32,31 +32,33 @@ def _current(now: datetime) -> Document:
 
 
 class Followers:
-    """Finds the rows that lag behind and writes them in bulk, each as it was read."""
+    """Queries and bulk updates for sign-ups whose denormalised fields are out of date."""
 
     def __init__(self, database: Db) -> None:
         self.rows = database[sign_ups.COLLECTION]
 
-    def behind(self, activity: Document, most: int) -> list[Document]:
-        """Rows that have not followed the activity up to its revision: the live ones, and those
-        ended by a cancellation that is taken back. Of a course those of a learner stand together:
-        she is told once."""
-        back = {"$in": held_shifts(activity)}
-        cancelled = {"status": "cancelled", "ended.by": ACTIVITY, "shift_id": back}
-        wanted = {
+    def behind(self, activity: Document, limit: int) -> list[Document]:
+        """Return the sign-ups not yet updated to the activity's revision.
+
+        Covers live sign-ups and those ended by a cancellation that was undone. A course's are
+        grouped by learner, so that each learner is notified once.
+        """
+        active_shifts = {"$in": held_shifts(activity)}
+        cancelled = {"status": "cancelled", "ended.by": ACTIVITY, "shift_id": active_shifts}
+        query = {
             "activity_id": activity["_id"],
             "activity_revision": {"$lt": activity["revision"]},
             "$or": [{"status": {"$in": list(sign_ups.LIVE)}}, cancelled],
         }
-        found = self.rows.find(wanted, {"outbox": 0}, limit=most)
+        rows = self.rows.find(query, {"outbox": 0}, limit=limit)
         if lessons(activity):
-            found = found.sort([("volunteer_id", 1), ("start", 1)])
-        return list(found)
+            rows = rows.sort([("volunteer_id", 1), ("start", 1)])
+        return list(rows)
 
     def live(self, activity_id: str) -> Iterator[Document]:
-        """All who have a place in the activity, wait or have applied."""
-        wanted = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
-        return self.rows.find(wanted, {"outbox": 0})
+        """Return the activity's accepted, waitlisted and pending sign-ups."""
+        query = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
+        return self.rows.find(query, {"outbox": 0})
 
     def live_of_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[Document]:
         """Return these people's live sign-ups for shifts that are not over."""
@@ -74,31 +76,33 @@ class Followers:
             "start": {"$min": "$start"},
             "people": {"$addToSet": "$volunteer_id"},
         }
-        steps: list[Document] = [{"$match": query}, {"$group": by_activity}]
-        steps += [{"$sort": {"start": 1}}, {"$limit": limit}]
+        pipeline: list[Document] = [{"$match": query}, {"$group": by_activity}]
+        pipeline += [{"$sort": {"start": 1}}, {"$limit": limit}]
         return [
             Flagged(group["_id"], group["title"], group["start"], len(group["people"]))
-            for group in self.rows.aggregate(steps, hint="flagged")
+            for group in self.rows.aggregate(pipeline, hint="flagged")
         ]
 
     def counts(self, activity: Document, session: ClientSession) -> dict[str, dict[str, int]]:
-        """How many rows of each status each counter (by its id) has. What comes back with its shift
-        counts as what it was."""
-        back = {
+        """Count sign-ups by capacity counter id and status.
+
+        Cancelled sign-ups of a restored shift count under their earlier status.
+        """
+        restorable = {
             "$and": [
                 {"$eq": ["$status", "cancelled"]},
                 {"$eq": ["$ended.by", ACTIVITY]},
                 {"$in": ["$shift_id", held_shifts(activity)]},
             ]
         }
-        found = self.rows.aggregate(
+        groups = self.rows.aggregate(
             [
                 {"$match": {"activity_id": activity["_id"]}},
                 {
                     "$group": {
                         "_id": {
                             "place": {"$concat": ["$shift_id", ":", "$role_id"]},
-                            "status": {"$cond": [back, "$ended.was", "$status"]},
+                            "status": {"$cond": [restorable, "$ended.was", "$status"]},
                         },
                         "rows": {"$sum": 1},
                     }
@@ -107,22 +111,22 @@ class Followers:
             session=session,
         )
         counts: dict[str, dict[str, int]] = {}
-        for row in found:
+        for row in groups:
             counts.setdefault(row["_id"]["place"], {})[row["_id"]["status"]] = row["rows"]
         return counts
 
     def position(self, row: Document) -> int:
-        """The place on the waitlist of one who waits again, with those who come back with her."""
+        """Return a restored sign-up's waitlist position, counting those yet to be restored."""
         role = {"shift_id": row["shift_id"], "role_id": row["role_id"]}
-        back = {"status": "cancelled", "ended.by": ACTIVITY, "ended.was": "waitlisted"}
+        restorable = {"status": "cancelled", "ended.by": ACTIVITY, "ended.was": "waitlisted"}
         ahead = [
             {"status": "waitlisted", "queue": {"$lt": row["queue"]}},
-            {**back, "ended.queue": {"$lt": row["queue"]}},
+            {**restorable, "ended.queue": {"$lt": row["queue"]}},
         ]
         return self.rows.count_documents({**role, "$or": ahead}) + 1
 
     def follow_people(self, people: Mapping[str, Mapping[str, Any]]) -> None:
-        """Write each person's fields (by volunteer id) into her rows, where they are newer."""
+        """Copy each person's fields (keyed by volunteer id) to their outdated sign-ups."""
         rows = self.rows.find(
             {"volunteer_id": {"$in": list(people)}}, {"volunteer_id": 1, "person_revision": 1}
         )
@@ -138,5 +142,5 @@ class Followers:
             self.rows.bulk_write(writes, ordered=False)
 
     def move_organisation(self, organisation_id: str, path: str) -> None:
-        """The organising unit stands elsewhere in the tree now."""
+        """Update the organisation path on an organisation's sign-ups."""
         self.rows.update_many({"organisation_id": organisation_id}, {"$set": facts.unit_of(path)})

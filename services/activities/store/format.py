@@ -1,6 +1,6 @@
-"""The format of this service's database: its indexes, and the steps from earlier formats.
+"""The database schema of the activities service: indexes and migrations.
 
-CONTRIBUTING.md says how a step is added.
+CONTRIBUTING.md explains how to add a migration.
 """
 
 from services.activities.domain.belonging import TASK, with_year
@@ -45,7 +45,7 @@ FORMAT = Format(
         jobs.INDEXES,
         copies.INDEXES,
         own_copies.INDEXES,
-        {one.COLLECTION: one.INDEXES for one in _COLLECTIONS},
+        {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
         news.INDEXES,
         organised.INDEXES,

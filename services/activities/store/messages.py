@@ -1,17 +1,17 @@
-"""The collection messages: what organisers wrote to those who signed up.
+"""The ``messages`` collection: messages from organisers to the people signed up.
 
 _id           str
 activity_id   str
-shift_id      str | None, the shift whose people were meant; None: all of the activity
-role          str | None, the role whose people were meant; absent in older records
-statuses      [str], which of them: accepted, waitlisted, applied
-text          str, as typed
-sent_by, sender   str, the volunteer id and the name of who wrote
+shift_id      str | None, the recipients' shift; None for the whole activity
+role          str | None, the recipients' role; absent in older records
+statuses      [str], the recipients' statuses: accepted, waitlisted, applied
+text          str, as entered
+sent_by, sender   str, the sender's volunteer id and name
 sent_at       datetime
-day, turn     str "2026-11-22" and int, the how manieth of the activity that day, from 0: two that
-              are sent at once cannot both be the last one allowed
-people        int, how many were told
-outbox        events not yet published, in lots; never state
+day, turn     str "2026-11-22" and int, the sequence number for that activity and day, from 0;
+              unique, so concurrent messages cannot exceed the daily limit
+people        int, number of recipients
+outbox        unpublished events, one per batch of recipients
 """
 
 from collections.abc import Iterable
@@ -33,7 +33,7 @@ _TOLD = ("activity_title", "shift_id", "volunteer_id", "activity_id", "start", "
 
 
 class Messages:
-    """Reads and writes of messages; one is written with all its events at once."""
+    """Repository of messages. A message and all its events are stored in one write."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -43,48 +43,51 @@ class Messages:
         return self._rows.find_one({"_id": message_id}, {"outbox": 0})
 
     def sent_on(self, activity_id: str, day: str) -> int:
-        """How many were sent that local day."""
+        """Count the activity's messages sent on a local day."""
         return self._rows.count_documents({"activity_id": activity_id, "day": day})
 
     def insert(self, message: Document, events: Iterable[Fact]) -> bool:
-        """False: the same command wrote it before, or somebody took this turn of the day."""
+        """Insert a message. Return False if its id or daily sequence number is already used."""
         try:
             self._rows.insert_one({**message, "outbox": list(events)})
         except DuplicateKeyError:
             return False
         return True
 
-    def of_activity(self, activity_id: str, most: int) -> list[Document]:
-        """The latest first."""
-        found = self._rows.find({"activity_id": activity_id}, {"outbox": 0}, limit=most)
-        return list(found.sort("sent_at", DESCENDING))
+    def of_activity(self, activity_id: str, limit: int) -> list[Document]:
+        """Return the activity's messages, newest first."""
+        rows = self._rows.find({"activity_id": activity_id}, {"outbox": 0}, limit=limit)
+        return list(rows.sort("sent_at", DESCENDING))
 
-    def to_those_with(self, row: Document, most: int) -> list[Document]:
-        """What was written to all who have a place like this sign-up's, the latest first."""
-        mine = {"activity_id": row["activity_id"], "statuses": "accepted"}
-        mine |= {"shift_id": {"$in": [None, row["shift_id"]]}, "role": {"$in": [None, row["role"]]}}
-        found = self._rows.find(mine, {"outbox": 0}, limit=most)
-        return list(found.sort("sent_at", DESCENDING))
+    def to_those_with(self, row: Document, limit: int) -> list[Document]:
+        """Return messages to accepted volunteers in this sign-up's shift and role, newest first."""
+        query = {"activity_id": row["activity_id"], "statuses": "accepted"}
+        query |= {
+            "shift_id": {"$in": [None, row["shift_id"]]},
+            "role": {"$in": [None, row["role"]]},
+        }
+        rows = self._rows.find(query, {"outbox": 0}, limit=limit)
+        return list(rows.sort("sent_at", DESCENDING))
 
     def readers(
         self,
         activity_id: str,
         shift_id: str | None,
         statuses: Iterable[str],
-        most: int,
+        limit: int,
         *,
         role: str | None = None,
     ) -> list[Document]:
-        """A row for each person meant, of the first of her shifts; at most ``most``."""
+        """Return each recipient's earliest matching sign-up, for up to ``limit`` recipients."""
         match: dict[str, Any] = {"activity_id": activity_id, "status": {"$in": list(statuses)}}
         if shift_id:
             match["shift_id"] = shift_id
         if role:
             match["role"] = role
-        found = self._sign_ups.find(match, dict.fromkeys(_TOLD, 1)).sort("start", ASCENDING)
+        rows = self._sign_ups.find(match, dict.fromkeys(_TOLD, 1)).sort("start", ASCENDING)
         first: dict[str, Document] = {}
-        for row in found:
+        for row in rows:
             first.setdefault(row["volunteer_id"], row)
-            if len(first) >= most:
+            if len(first) >= limit:
                 break
         return list(first.values())

@@ -1,5 +1,4 @@
-"""What one volunteer's own pages read of her sign-ups: few rows, by her index, whatever the size of
-the activity."""
+"""Queries for one volunteer's own sign-ups. Their cost does not depend on the activity's size."""
 
 from datetime import datetime, timedelta
 
@@ -13,13 +12,13 @@ _NO_EVENTS = {"outbox": 0, "commands": 0}
 
 
 class Mine:
-    """Reads of one person's rows. All go by the index (volunteer_id, start)."""
+    """Read access to a volunteer's sign-ups through the (volunteer_id, start) index."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def next(self, volunteer_id: str, now: datetime) -> Document | None:
-        """The place of hers that begins next or goes on now; waiting and applying count."""
+        """Return the current or next sign-up, including waitlisted and pending ones."""
         return self._rows.find_one(
             {
                 "volunteer_id": volunteer_id,
@@ -32,8 +31,8 @@ class Mine:
         )
 
     def present(self, volunteer_id: str, now: datetime) -> list[Document]:
-        """The accepted rows she can check in or out with now, by start; one that is open first."""
-        found = self._rows.find(
+        """Return the sign-ups open for check-in or check-out: checked in first, then by start."""
+        rows = self._rows.find(
             {
                 "volunteer_id": volunteer_id,
                 "start": {"$gt": now - LONGEST_SHIFT, "$lt": now + LONGEST_SHIFT},
@@ -43,24 +42,24 @@ class Mine:
             },
             _NO_EVENTS,
         ).sort("start", ASCENDING)
-        able = [row for row in found if row["open"] or row["end"] > now]
-        return sorted(able, key=lambda row: row["open"] is None)
+        available = [row for row in rows if row["open"] or row["end"] > now]
+        return sorted(available, key=lambda row: row["open"] is None)
 
     def in_activity(self, volunteer_id: str, activity_id: str) -> dict[str, Document]:
-        """Her rows of one activity by shift."""
-        found = self._rows.find(
+        """Return the volunteer's sign-ups for an activity, keyed by shift id."""
+        rows = self._rows.find(
             {"volunteer_id": volunteer_id, "activity_id": activity_id}, _NO_EVENTS
         ).hint([("volunteer_id", ASCENDING), ("start", ASCENDING)])
-        return {row["shift_id"]: row for row in found}
+        return {row["shift_id"]: row for row in rows}
 
-    def since(self, volunteer_id: str, begin: datetime, most: int) -> list[Document]:
-        """All her rows that start after ``begin``, whatever became of them, by start."""
-        found = self._rows.find(
-            {"volunteer_id": volunteer_id, "start": {"$gt": begin}}, _NO_EVENTS, limit=most
+    def since(self, volunteer_id: str, begin: datetime, limit: int) -> list[Document]:
+        """Return the sign-ups of any status that start after ``begin``, by start time."""
+        rows = self._rows.find(
+            {"volunteer_id": volunteer_id, "start": {"$gt": begin}}, _NO_EVENTS, limit=limit
         )
-        return list(found.sort("start", ASCENDING))
+        return list(rows.sort("start", ASCENDING))
 
-    def latest(self, volunteer_id: str, most: int) -> list[Document]:
-        """Her last rows, the newest first."""
-        found = self._rows.find({"volunteer_id": volunteer_id}, _NO_EVENTS, limit=most)
-        return list(found.sort("start", DESCENDING))
+    def latest(self, volunteer_id: str, limit: int) -> list[Document]:
+        """Return the volunteer's sign-ups, latest start first."""
+        rows = self._rows.find({"volunteer_id": volunteer_id}, _NO_EVENTS, limit=limit)
+        return list(rows.sort("start", DESCENDING))

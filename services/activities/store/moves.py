@@ -1,4 +1,4 @@
-"""The moves of presence, each a condition and a change of one sign-up row."""
+"""Check-in and check-out as conditional updates: a MongoDB filter and change for one sign-up."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -13,12 +13,11 @@ from shared.storage.repeats import marking
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A check-in to write: the row, what its ``open`` will hold, and what the day allows.
+    """A check-in update: the sign-up, its new ``open`` value and the limits to enforce.
 
-    ``tries``: the most wrong digits, counted since ``tries_since``; None unless digits were typed.
-    ``command``: the volunteer's own, if she sent a key: it enters once, even if she is out again.
-    ``kept``: a phone without network kept it: nothing later stands in the row, and she was not
-    absent.
+    ``tries``: the limit on incorrect codes since ``tries_since``; None unless a code was typed.
+    ``command``: the idempotency id, if any; a retry has no effect, even after a check-out.
+    ``kept``: recorded offline; requires that no later attendance exists, and clears a no-show.
     """
 
     sign_up_id: str
@@ -33,9 +32,9 @@ class Entry:
     kept: bool = False
 
     def filter(self) -> Document:
-        """The rules of domain/check_in_rules.py, as the condition of the write."""
+        """Express the rules of domain/check_in_rules.py as the write's condition."""
         now = self.opened["at"]
-        found: Document = {
+        query: Document = {
             "_id": self.sign_up_id,
             "status": "accepted",
             "open": None,
@@ -44,17 +43,17 @@ class Entry:
             f"pairs.{self.day}": {"$not": {"$gte": self.pairs_a_day}},
         }
         if self.command:
-            found[COMMANDS] = {"$ne": self.command}
+            query[COMMANDS] = {"$ne": self.command}
         if self.kept:
-            found["status"] = {"$in": ["accepted", "no_show"]}
-            found["intervals.check_out_at"] = {"$not": {"$gt": now}}
+            query["status"] = {"$in": ["accepted", "no_show"]}
+            query["intervals.check_out_at"] = {"$not": {"$gt": now}}
         if self.by_code:
-            found["shows_code"] = {"$ne": True}
+            query["shows_code"] = {"$ne": True}
         if self.tries is not None:
-            found["$nor"] = [
+            query["$nor"] = [
                 {"tries.count": {"$gte": self.tries}, "tries.since": {"$gt": self.tries_since}}
             ]
-        return found
+        return query
 
     def change(self) -> Document:
         change: Document = {
@@ -73,7 +72,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Exit:
-    """A check-out to write: the row as read, its interval, the event and the marks."""
+    """A check-out update: the sign-up as read, the completed interval, its event and flags."""
 
     row: Document
     interval: Mapping[str, Any]
@@ -100,7 +99,7 @@ class Exit:
 
 @dataclass(frozen=True, slots=True)
 class Stay:
-    """Coming and going in one write, where both are known by now. ``left``: the going's command."""
+    """A check-in and check-out in one update. ``left`` is the check-out's command id."""
 
     entry: Entry
     interval: Mapping[str, Any]

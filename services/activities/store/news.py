@@ -1,9 +1,9 @@
-"""The collections ``news`` and ``pictures``: what the office shows on the front page.
+"""The ``news`` and ``pictures`` collections: content for the home page.
 
-news      _id, title, text, about (what its picture shows), shown_from, taken_back: bool,
+news      _id, title, text, about (the picture's alt text), shown_from, taken_back (withdrawn),
           organisation_id, organisation_path, by, at
-pictures  _id = made of place and picture, so that an address never shows another one;
-          place = "front" | "kind/<kind>" | "news/<id>", unique; data: JPEG, made small
+pictures  _id, derived from place and data so that a URL always serves the same picture;
+          place = "front" | "kind/<kind>" | "news/<id>", unique; data: resized JPEG
 """
 
 from collections.abc import Iterable
@@ -23,7 +23,7 @@ INDEXES = {
 
 
 class News:
-    """Reads and writes of both."""
+    """Repository of news items and pictures."""
 
     def __init__(self, database: Db) -> None:
         self._news, self._pictures = database[NEWS], database[PICTURES]
@@ -31,35 +31,35 @@ class News:
     def get(self, news_id: str) -> Document | None:
         return self._news.find_one({"_id": news_id})
 
-    def shown(self, now: datetime, most: int) -> list[Document]:
-        """What everybody sees now, the newest first."""
+    def shown(self, now: datetime, limit: int) -> list[Document]:
+        """Return the news items that are public now, newest first."""
         match = {"taken_back": False, "shown_from": {"$lte": now}}
-        return list(self._news.find(match, sort=[("shown_from", DESCENDING)], limit=most))
+        return list(self._news.find(match, sort=[("shown_from", DESCENDING)], limit=limit))
 
-    def latest(self, most: int) -> list[Document]:
-        """All, with what is to come and what was taken back."""
-        return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=most))
+    def latest(self, limit: int) -> list[Document]:
+        """Return the latest news items, including scheduled and withdrawn ones."""
+        return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=limit))
 
-    def keep(self, one: Document) -> None:
-        """Write it new, or over what it was."""
-        self._news.replace_one({"_id": one["_id"]}, one, upsert=True)
+    def keep(self, item: Document) -> None:
+        """Insert or replace a news item."""
+        self._news.replace_one({"_id": item["_id"]}, item, upsert=True)
 
-    def take_back(self, news_id: str, taken_back: bool) -> None:
-        self._news.update_one({"_id": news_id}, {"$set": {"taken_back": taken_back}})
+    def take_back(self, news_id: str, withdrawn: bool) -> None:
+        self._news.update_one({"_id": news_id}, {"$set": {"taken_back": withdrawn}})
 
     def picture(self, picture_id: str) -> bytes | None:
-        found = self._pictures.find_one({"_id": picture_id}, {"data": 1})
-        return bytes(found["data"]) if found else None
+        picture = self._pictures.find_one({"_id": picture_id}, {"data": 1})
+        return bytes(picture["data"]) if picture else None
 
     def pictures(self, places: Iterable[str]) -> dict[str, str]:
-        """The ids of the pictures at these places."""
-        if not (asked := [*places]):
+        """Return the picture id for each of these page positions that has one."""
+        if not (positions := [*places]):
             return {}
-        wanted = {"place": {"$in": asked}}
-        return {row["place"]: row["_id"] for row in self._pictures.find(wanted, {"place": 1})}
+        query = {"place": {"$in": positions}}
+        return {row["place"]: row["_id"] for row in self._pictures.find(query, {"place": 1})}
 
     def put(self, place: str, data: bytes | None) -> None:
-        """Another picture in its place; None: none, and ours is shown again."""
+        """Replace the picture at a page position. None restores the default."""
         self._pictures.delete_many({"place": place})
         if data is not None:
             key = id_from(place, data.hex())

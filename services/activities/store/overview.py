@@ -1,4 +1,4 @@
-"""Activities as an office looks over them: those of its subtrees, and what of them waits."""
+"""Queries for the office overview: activities in its subtrees and those that need attention."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -10,44 +10,46 @@ from shared.storage.mongo import Db, Document
 
 
 class Overview:
-    """Reads by organisation path. Without any path nothing is found."""
+    """Activity queries by organisation path. An empty list of paths matches nothing."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def around(
-        self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, most: int
+        self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
     ) -> list[Document]:
-        """Activities that begin within ``back`` and ``ahead``, the latest first, whatever their
-        status; of more than ``most`` those nearest to now."""
+        """Return activities of any status starting from ``now - back`` to ``now + ahead``.
+
+        The latest comes first. Beyond ``limit``, those furthest from now are left out.
+        """
         if not (inside := _within(paths)):
             return []
 
-        def first(span: Document, order: int, count: int) -> list[Document]:
-            shown = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
-            rows = self._rows.find({"starts_at": span, "$or": inside}, shown, limit=count)
+        def fetch(span: Document, order: int, count: int) -> list[Document]:
+            projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
+            rows = self._rows.find({"starts_at": span, "$or": inside}, projection, limit=count)
             return list(rows.sort("starts_at", order))
 
-        to_come = first({"$gte": now, "$lt": now + ahead}, ASCENDING, most // 2)
-        begun = first({"$gte": now - back, "$lt": now}, DESCENDING, most - len(to_come))
-        return [*reversed(to_come), *begun]
+        upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
+        started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
+        return [*reversed(upcoming), *started]
 
     def choosing(self, paths: Iterable[str]) -> list[str]:
-        """Published activities whose organiser chooses among applicants."""
-        wanted = {"status": "published", "mode": "organiser_chooses", "$or": _within(paths)}
-        return [row["_id"] for row in self._rows.find(wanted, {"_id": 1})] if wanted["$or"] else []
+        """Return the ids of published activities whose organiser selects the applicants."""
+        query = {"status": "published", "mode": "organiser_chooses", "$or": _within(paths)}
+        return [row["_id"] for row in self._rows.find(query, {"_id": 1})] if query["$or"] else []
 
     def without_charge(self, paths: Iterable[str]) -> int:
-        """Activities to be held whose person in charge has left or is suspended."""
-        wanted = {"in_charge_gone": True, "status": "published", "$or": _within(paths)}
-        return self._rows.count_documents(wanted) if wanted["$or"] else 0
+        """Count published activities whose person in charge has left or is suspended."""
+        query = {"in_charge_gone": True, "status": "published", "$or": _within(paths)}
+        return self._rows.count_documents(query) if query["$or"] else 0
 
     def count_ended(self, paths: Iterable[str]) -> int:
-        """Activities that are over and not closed."""
+        """Count activities that have ended but are not closed."""
         inside = _within(paths)
         return self._rows.count_documents({"status": "ended", "$or": inside}) if inside else 0
 
 
 def _within(paths: Iterable[str]) -> list[Document]:
-    """Conditions for activities in any of these subtrees."""
+    """Build the conditions for activities in any of these subtrees."""
     return [{"organisation_path": {"$gte": path, "$lt": path + "\uffff"}} for path in paths]

@@ -1,17 +1,22 @@
-"""The collection people: what sign-ups need of a volunteer, and when she is busy.
+"""The ``people`` collection: volunteer replicas and the times they are booked.
+
+Replicated from the volunteers service's events:
 
     _id                volunteer id
     number, name, pinyin, sex, birth_date, phone, status, organisation_id, organisation_path,
-    team_ids, qualifications, revision         the copy, from the volunteers service's events
-    identified         bool, False while she is known by name only; absent in older records
-    busy               [{sign_up_id, shift_id, start, end, title}], her accepted shifts; ours
-    shown              [shift_id], whose code she showed lately; ours, absent for most
-    calendar_turn      int, how often she renewed the key of her calendar; ours, absent for most
-    earned, outbox     what she has of her courses, and its events; see store/learners.py; ours
-    turn               int, grows with every write of ``busy``; ours
+    team_ids, qualifications, revision
+    identified         bool, False while only the name is known; absent in older records
 
-The document is the lock of the person: a transaction that signs her up, moves her up or bars her
-writes it, so two of them never pass each other and no two of her shifts overlap.
+Owned by this service:
+
+    busy               [{sign_up_id, shift_id, start, end, title}], accepted shifts
+    shown              [shift_id], shifts whose check-in code they recently displayed; optional
+    calendar_turn      int, how often the calendar key was rotated; optional
+    earned, outbox     course results and their events; see store/learners.py
+    turn               int, incremented by every write of ``busy``
+
+The document is also a per-person lock. Every transaction that signs up, promotes or bars the
+volunteer writes it, so they are serialised and accepted shifts cannot overlap.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -34,59 +39,61 @@ INDEXES = [
 _FIELDS = (
     "number", "name", "pinyin", "sex", "birth_date", "phone", "status", "organisation_id",
     "organisation_path", "team_ids", "qualifications", "identified",
-    *(one.name for one in ON_ROSTER),
+    *(field.name for field in ON_ROSTER),
 )  # fmt: skip
 _OWN = {"busy": [], "turn": 0}
 _MOST_SHOWN = 200
 
 
 class People(Copy):
-    """Copies of volunteers with their busy times."""
+    """Repository of volunteer replicas and their busy times."""
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _OWN)
 
     def require(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
-        """The person a row of ours names. Raises LookupError: then our own data is broken."""
+        """Return a person who must exist. Raises LookupError if the reference is broken."""
         person = self.get(volunteer_id, session)
         if person is None:
             raise LookupError(f"no person {volunteer_id}")
         return person
 
-    def of_team(self, team_id: str, most: int) -> list[Document]:
-        """Its active members, with what they have learnt."""
-        wanted = {"team_ids": team_id, "status": "active"}
-        return list(self.rows.find(wanted, {"qualifications": 1, "earned": 1}, limit=most))
+    def of_team(self, team_id: str, limit: int) -> list[Document]:
+        """Return a team's active members with their qualifications and course results."""
+        query = {"team_ids": team_id, "status": "active"}
+        return list(self.rows.find(query, {"qualifications": 1, "earned": 1}, limit=limit))
 
     def to_call(self, activities: Iterable[Document]) -> dict[str, dict[str, str]]:
-        """By activity, name and phone of the person in charge, as far as known. Of one who has left
-        or is suspended nothing is told: nobody is sent to her private phone."""
-        rows, found = list(activities), {}
+        """Return the name and phone of each activity's person in charge, by activity id.
+
+        The name and personal phone of someone who has left or is suspended are withheld.
+        """
+        rows, contacts = list(activities), {}
         people = self.those({row["person_in_charge_id"] for row in rows})
         for row in rows:
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name, phone = person["name"], row["contact"] or person["phone"]
             if person.get("status", "active") != "active":
-                same = _digits(row["contact"]) == _digits(person["phone"])
-                name, phone = "", None if same else row["contact"]
-            found[row["_id"]] = {"name": name, "phone": phone or "—"}
-        return found
+                is_personal = _digits(row["contact"]) == _digits(person["phone"])
+                name, phone = "", None if is_personal else row["contact"]
+            contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
+        return contacts
 
     def begin(self, state: Mapping[str, Any], session: ClientSession) -> bool:
-        """Begin the copy of somebody whom only we know yet; False: she is there."""
-        copy = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
-        found = self.rows.update_one(
+        """Create a replica ahead of the volunteers service's event. Return False if it exists."""
+        replica = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
+        result = self.rows.update_one(
             {"_id": state["volunteer_id"]},
-            {"$setOnInsert": {**copy, **_OWN}},
+            {"$setOnInsert": {**replica, **_OWN}},
             upsert=True,
             session=session,
         )
-        return found.upserted_id is not None
+        return result.upserted_id is not None
 
     def set_busy(
         self, volunteer_id: str, busy: Sequence[Mapping[str, Any]], session: ClientSession
     ) -> None:
-        """Write her busy times; with the same ones it still takes the person's lock."""
+        """Replace the busy times. This takes the person's lock even if they are unchanged."""
         self.rows.update_one(
             {"_id": volunteer_id},
             {"$set": {"busy": [dict(entry) for entry in busy]}, "$inc": {"turn": 1}},
@@ -94,19 +101,22 @@ class People(Copy):
         )
 
     def renew_calendar(self, volunteer_id: str) -> bool:
-        """The key of her calendar so far opens it no more; False: nobody of this id."""
-        found = self.rows.update_one({"_id": volunteer_id}, {"$inc": {"calendar_turn": 1}})
-        return found.matched_count == 1
+        """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""
+        result = self.rows.update_one({"_id": volunteer_id}, {"$inc": {"calendar_turn": 1}})
+        return result.matched_count == 1
 
     def note_shower(self, volunteer_id: str, shift_id: str) -> None:
-        """Remember whose code she has shown. A sign-up of hers beside it runs again and sees it."""
+        """Record that the volunteer displayed a shift's check-in code.
+
+        A concurrent sign-up conflicts with this write, retries and sees it.
+        """
         self.rows.update_one(
             {"_id": volunteer_id, "shown": {"$ne": shift_id}},
             {"$push": {"shown": {"$each": [shift_id], "$slice": -_MOST_SHOWN}}},
         )
 
     def free(self, sign_ups: Iterable[tuple[str, str]]) -> None:
-        """Take these (volunteer id, sign-up id) out of the busy times."""
+        """Remove the busy times for these (volunteer id, sign-up id) pairs."""
         writes = [
             UpdateOne(
                 {"_id": volunteer_id},
@@ -118,16 +128,16 @@ class People(Copy):
             self.rows.bulk_write(writes, ordered=False)
 
     def occupy(self, entries: Iterable[tuple[str, Mapping[str, Any]]]) -> None:
-        """Put these (volunteer id, entry) among the busy times, each once."""
+        """Add these (volunteer id, entry) pairs to the busy times, skipping duplicates."""
         writes = []
         for volunteer_id, entry in entries:
-            same = {"_id": volunteer_id, "busy.sign_up_id": {"$ne": entry["sign_up_id"]}}
-            writes.append(UpdateOne(same, {"$push": {"busy": dict(entry)}, "$inc": {"turn": 1}}))
+            query = {"_id": volunteer_id, "busy.sign_up_id": {"$ne": entry["sign_up_id"]}}
+            writes.append(UpdateOne(query, {"$push": {"busy": dict(entry)}, "$inc": {"turn": 1}}))
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
     def move(self, moves: Iterable[tuple[Document, Sequence[Mapping[str, Any]]]]) -> None:
-        """Write new busy times of persons as they were read; others' writes in between win."""
+        """Replace people's busy times, skipping anyone whose times changed since they were read."""
         writes = [
             UpdateOne(
                 {"_id": person["_id"], "turn": person["turn"]},
@@ -140,5 +150,5 @@ class People(Copy):
 
 
 def _digits(phone: str | None) -> str:
-    """The end of a phone number, by which two ways to write it are one."""
+    """Return a phone number's last 11 digits, for comparison regardless of formatting."""
     return "".join(filter(str.isdecimal, phone or ""))[-11:]

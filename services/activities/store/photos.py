@@ -1,15 +1,15 @@
-"""The collection photos: the pictures in an activity's file, each whole in its record.
+"""The ``photos`` collection: photos in activity archives, stored inline.
 
-They were made small and written anew before (``add_photo``), so one is far below the 16 MB of
-a document, and nothing of the phone stands in it: no place, no serial number.
+``add_photo`` resizes and re-encodes them first, so each is far below the 16 MB document limit and
+has no metadata such as location or serial number.
 
 _id           str
 activity_id   str
-place         int from 0, unique within the activity: so there are never too many
-digest        str, SHA-256 of the file as it came: the same file twice is one photo
+place         int, position from 0; unique within the activity, which enforces the photo limit
+digest        str, SHA-256 of the uploaded file, to detect duplicates
 data          bytes, JPEG
 width, height int, pixels
-about         str, what can be seen, for those who do not see it; may be empty
+about         str, alt text; may be empty
 added_by, added_at
 """
 
@@ -26,37 +26,37 @@ INDEXES = [
 
 
 class Photos:
-    """Reads and writes of photos."""
+    """Repository of activity photos."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def of_activity(self, activity_id: str) -> list[Document]:
-        """In the order of their places, without the pictures themselves."""
-        found = self._rows.find({"activity_id": activity_id}, {"data": 0})
-        return list(found.sort("place", ASCENDING))
+        """Return an activity's photos in order, without the image data."""
+        photos = self._rows.find({"activity_id": activity_id}, {"data": 0})
+        return list(photos.sort("place", ASCENDING))
 
     def same(self, activity_id: str, digest: str) -> Document | None:
-        """The photo made of this file, if there is one."""
+        """Return the activity's photo with this file digest, if any."""
         return self._rows.find_one({"activity_id": activity_id, "digest": digest}, {"data": 0})
 
     def get(self, activity_id: str, photo_id: str) -> Document | None:
         return self._rows.find_one({"_id": photo_id, "activity_id": activity_id})
 
     def insert(self, photo: Document) -> bool:
-        """False: its place, its file or its command is there already."""
+        """Insert a photo. Return False if its position, digest or id is already used."""
         try:
             self._rows.insert_one(photo)
         except DuplicateKeyError:
             return False
         return True
 
-    def describe(self, activity_id: str, photo_id: str, about: str) -> bool:
-        """Say what can be seen; False: there is no such photo."""
-        found = self._rows.update_one(
-            {"_id": photo_id, "activity_id": activity_id}, {"$set": {"about": about}}
+    def describe(self, activity_id: str, photo_id: str, alt_text: str) -> bool:
+        """Set a photo's alt text. Return False if the photo does not exist."""
+        result = self._rows.update_one(
+            {"_id": photo_id, "activity_id": activity_id}, {"$set": {"about": alt_text}}
         )
-        return found.matched_count == 1
+        return result.matched_count == 1
 
     def remove(self, activity_id: str, photo_id: str) -> None:
         self._rows.delete_one({"_id": photo_id, "activity_id": activity_id})

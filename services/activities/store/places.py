@@ -1,16 +1,16 @@
-"""The collection places: the counter of one role of one shift, and the lock of its waitlist.
+"""The ``places`` collection: one capacity counter for each role of each shift.
 
     _id          "<shift_id>:<role_id>"
     activity_id, shift_id, role_id
-    places       int, how many there are; never below ``taken``
+    places       int, the capacity; never below ``taken``
     taken        int, accepted sign-ups
     waiting      int, waitlisted sign-ups
-    applied      int, applications the organiser has not answered
-    queued       int, the last number given on the waitlist; only grows
+    applied      int, applications awaiting the organiser's decision
+    queued       int, the last waitlist number issued; only increases
     activity_revision   int
 
-Whoever takes, frees, waits for or changes a place writes this document in his transaction, so
-two of them never pass each other: no free place is left beside somebody who waits.
+The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
+place writes it, so a race cannot leave a place free while someone is waiting.
 """
 
 from collections.abc import Iterable, Mapping
@@ -34,7 +34,7 @@ INDEXES = [
 
 
 class Places:
-    """The counters. All writes belong into the transaction of what they count."""
+    """Repository of capacity counters. Write them in the same transaction as the sign-ups."""
 
     def __init__(self, database: Db) -> None:
         self.rows = database[COLLECTION]
@@ -43,7 +43,7 @@ class Places:
         return self.rows.find_one({"_id": place_id}, session=session)
 
     def get_many(self, place_ids: list[str]) -> dict[str, Document]:
-        if not place_ids:  # nothing is asked for nothing
+        if not place_ids:  # saves a round trip
             return {}
         return {row["_id"]: row for row in self.rows.find({"_id": {"$in": place_ids}})}
 
@@ -51,15 +51,14 @@ class Places:
         return list(self.rows.find({"activity_id": {"$in": activity_ids}}))
 
     def of_activity(self, activity_id: str, session: ClientSession) -> dict[str, Document]:
-        """The counters of an activity by their ids."""
-        found = self.rows.find({"activity_id": activity_id}, session=session)
-        return {row["_id"]: row for row in found}
+        """Return an activity's counters, keyed by id."""
+        counters = self.rows.find({"activity_id": activity_id}, session=session)
+        return {row["_id"]: row for row in counters}
 
     def set_places(self, activity: Document, revision: int, session: ClientSession) -> None:
-        """Write how many places each role of ``activity`` has; new counters start empty.
+        """Set the capacity of each role of ``activity``; new counters start at zero.
 
-        Every counter is written even when its number stays: the change must meet the sign-ups
-        that run beside it.
+        Unchanged counters are written too, to force a conflict with concurrent sign-ups.
         """
         writes = [
             UpdateOne(
@@ -89,15 +88,15 @@ class Places:
         return all(row["taken"] < row["places"] and not row["waiting"] for row in counters)
 
     def claim(self, place_id: str, session: ClientSession, *, may_take: bool = True) -> Document:
-        """Take a place, or where none is free or others wait already, the next queue number.
+        """Take a place, or the next waitlist number if the role is full or others are waiting.
 
-        Returns the counter as it is now; ``claimed`` says whether a place was taken.
+        Returns the updated counter; its ``claimed`` field is True if a place was taken.
         """
         free = {
             "$and": [may_take, {"$lt": ["$taken", "$places"]}, {"$eq": ["$waiting", 0]}],
         }
         wait = {"$cond": ["$claimed", 0, 1]}
-        steps: list[dict[str, Any]] = [
+        pipeline: list[dict[str, Any]] = [
             {"$set": {"claimed": free}},
             {
                 "$set": {
@@ -107,30 +106,30 @@ class Places:
                 }
             },
         ]
-        found = self.rows.find_one_and_update(
-            {"_id": place_id}, steps, return_document=ReturnDocument.AFTER, session=session
+        counter = self.rows.find_one_and_update(
+            {"_id": place_id}, pipeline, return_document=ReturnDocument.AFTER, session=session
         )
-        if found is None:
+        if counter is None:
             raise LookupError(f"no place counter {place_id}")
-        return found
+        return counter
 
-    def take(self, place_id: str, session: ClientSession, **also: int) -> bool:
-        """Take a place if one is free, whoever waits; ``also`` moves other numbers with it."""
-        found = self.rows.update_one(
+    def take(self, place_id: str, session: ClientSession, **deltas: int) -> bool:
+        """Take a free place, bypassing the waitlist, and apply ``deltas`` to the other counts."""
+        result = self.rows.update_one(
             {"_id": place_id, "$expr": {"$lt": ["$taken", "$places"]}},
-            {"$inc": {"taken": 1, **also}},
+            {"$inc": {"taken": 1, **deltas}},
             session=session,
         )
-        return found.modified_count == 1
+        return result.modified_count == 1
 
-    def count(self, place_id: str, session: ClientSession, **by: int) -> None:
-        """Move numbers, as ``taken=-1``."""
-        self.rows.update_one({"_id": place_id}, {"$inc": by}, session=session)
+    def count(self, place_id: str, session: ClientSession, **deltas: int) -> None:
+        """Increment or decrement counts, for example ``taken=-1``."""
+        self.rows.update_one({"_id": place_id}, {"$inc": deltas}, session=session)
 
     def set_counts(
         self, activity_id: str, counts: Mapping[str, Mapping[str, int]], session: ClientSession
     ) -> None:
-        """Set each counter of the activity to the rows of each status (see sign_ups.counts)."""
+        """Overwrite the activity's counters from sign-up counts by counter id and status."""
         writes = []
         for place_id in self.of_activity(activity_id, session):
             rows = counts.get(place_id, {})
@@ -144,12 +143,12 @@ class Places:
             self.rows.bulk_write(writes, session=session)
 
     def applied(self, activity_ids: list[str]) -> int:
-        """Applications to these activities that nobody has answered."""
-        wanted = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
-        return sum(row["applied"] for row in self.rows.find(wanted, {"applied": 1}))
+        """Count the pending applications to these activities."""
+        query = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
+        return sum(row["applied"] for row in self.rows.find(query, {"applied": 1}))
 
     def waited_for(self) -> list[Document]:
-        """Counters with a free place and somebody on the waitlist."""
+        """Return the counters that have both a free place and a waitlist."""
         return list(
             self.rows.find(
                 {"waiting": {"$gt": 0}, "$expr": {"$lt": ["$taken", "$places"]}},

@@ -1,4 +1,4 @@
-"""What is on: activities by their time, as volunteers look through them; no long texts."""
+"""Queries for the public activity listing and calendar. Long text fields are not loaded."""
 
 from datetime import datetime
 from typing import Any
@@ -27,37 +27,41 @@ _BRIEF = dict.fromkeys(
 
 
 class Programme:
-    """Reads of what the public may see; no drafts, nothing that was cancelled."""
+    """Read access to public activities, excluding drafts and cancelled ones."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def beginning(self, begin: datetime, end: datetime, most: int, *, over: bool) -> list[Document]:
-        """Up to ``most`` activities with a shift that is held and begins within [begin, end);
-        ``over``: with those that have ended. Read by the starts of shifts, in no certain order."""
+    def beginning(
+        self, begin: datetime, end: datetime, limit: int, *, over: bool
+    ) -> list[Document]:
+        """Return up to ``limit`` activities with an uncancelled shift starting in [begin, end).
+
+        With ``over``, include ended and closed activities. The order is undefined.
+        """
         match: Document = {
             "status": {"$in": list(_OVER)} if over else "published",
             "shifts": {"$elemMatch": {"cancelled": None, "start": {"$gte": begin, "$lt": end}}},
         }
-        return list(self._rows.find(match, _BRIEF, limit=most))
+        return list(self._rows.find(match, _BRIEF, limit=limit))
 
     def kinds(self, now: datetime) -> list[str]:
-        """The kinds of what is ahead, in order."""
+        """Return the kinds of upcoming activities, sorted."""
         return sorted(self._words("kind", now))
 
     def organisation_ids(self, now: datetime) -> set[str]:
-        """The units that organise what is ahead."""
+        """Return the ids of organisations with upcoming activities."""
         return set(self._words("organisation_id", now))
 
     def _words(self, field: str, now: datetime) -> list[str]:
-        """What stands in a field of what is ahead, each once, from the index alone."""
-        ahead = {"status": "published", "ends_at": {"$gt": now}}
-        steps: list[Document] = [{"$match": ahead}, {"$group": {"_id": f"${field}"}}]
-        return [row["_id"] for row in self._rows.aggregate(steps)]
+        """Return a field's distinct values among upcoming activities, using only the index."""
+        upcoming = {"status": "published", "ends_at": {"$gt": now}}
+        pipeline: list[Document] = [{"$match": upcoming}, {"$group": {"_id": f"${field}"}}]
+        return [row["_id"] for row in self._rows.aggregate(pipeline)]
 
 
 def within(since: datetime | None, until: datetime) -> dict[str, Any]:
-    """The condition for ``shifts``: one that is held and lies in this time, wholly or partly."""
+    """Build a ``shifts`` condition matching an uncancelled shift that overlaps the period."""
     shift: Document = {"start": {"$lt": until}, "cancelled": None}
     if since is not None:
         shift["end"] = {"$gt": since}

@@ -1,4 +1,4 @@
-"""Sign-up rows by when their person is reminded."""
+"""Find sign-ups whose shift reminder is due."""
 
 from datetime import datetime
 
@@ -18,13 +18,13 @@ INDEXES = {
 
 
 class Reminders:
-    """Reads of who is to be reminded."""
+    """Read access to sign-ups by reminder time."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database["sign_ups"]
 
-    def due(self, now: datetime, most: int) -> list[Document]:
-        """Accepted rows whose hour has come, the earliest first."""
-        wanted = {"remind_at": {"$type": "date", "$lte": now}, "status": "accepted"}
-        found = self._rows.find(wanted, {"outbox": 0}, limit=most, hint="remind_at")
-        return list(found.sort("remind_at", ASCENDING))
+    def due(self, now: datetime, limit: int) -> list[Document]:
+        """Return accepted sign-ups whose reminder is due, earliest first."""
+        query = {"remind_at": {"$type": "date", "$lte": now}, "status": "accepted"}
+        rows = self._rows.find(query, {"outbox": 0}, limit=limit, hint="remind_at")
+        return list(rows.sort("remind_at", ASCENDING))

@@ -1,4 +1,4 @@
-"""Which rows of sign-ups a roster is about, as MongoDB is asked for them."""
+"""Translate roster filters into a MongoDB query and index hint."""
 
 import re
 import unicodedata
@@ -10,7 +10,7 @@ from shared.storage.mongo import Document
 from shared.storage.names import letters, written
 
 _SIGNS = "·•‧・･∙⋅．.'’‘ʼ＇`´-‐‑‒–—"
-"""Those that stand in names."""
+"""Punctuation that can appear in personal names."""
 PRESENCE: dict[str, Document] = {
     "in": {"open.at": {"$exists": True}},
     "came": {"first_in_at": {"$ne": None}},
@@ -20,8 +20,11 @@ PRESENCE: dict[str, Document] = {
 
 @dataclass(frozen=True, slots=True)
 class RosterQuery:
-    """Which rows; what is None does not matter. Any part of the shift lies between ``since`` and
-    ``until``: at one o'clock at night those are there who began yesterday."""
+    """Roster filters; None means no restriction.
+
+    A shift matches if any part of it lies between ``since`` and ``until``, so an overnight shift
+    appears on both days.
+    """
 
     activity_id: str | None = None
     shift_id: str | None = None
@@ -35,42 +38,44 @@ class RosterQuery:
     phone_tail: str | None = None
 
     def index(self, sort: str) -> str | None:
-        """The index that gives the rows in the order of ``sort``, or at least finds them; None
-        where MongoDB should find out, since it depends on how large a part the shift is."""
-        word = sort.removeprefix("-")
-        if word == "name" and len(self.statuses) == 1:
-            word = "status"  # within one status its index is in the order of names
+        """Return the best index for these filters and the ``sort`` order.
+
+        None leaves the choice to MongoDB, where it depends on the shift's share of the activity.
+        """
+        sort_key = sort.removeprefix("-")
+        if sort_key == "name" and len(self.statuses) == 1:
+            sort_key = "status"  # within one status, this index is ordered by name
         if self.shift_id:
-            return "roster_shift_id_status" if word == "status" else None
+            return "roster_shift_id_status" if sort_key == "status" else None
         if self.activity_id:
-            return f"roster_activity_id_{word}"
+            return f"roster_activity_id_{sort_key}"
         scope = "team_ids" if self.team_id else "organisation_ids"
-        named = word in ("name", "status") and not (self.team_id or self.since or self.until)
-        return f"roster_{scope}_{'name' if named else 'start'}"
+        by_name = sort_key in ("name", "status") and not (self.team_id or self.since or self.until)
+        return f"roster_{scope}_{'name' if by_name else 'start'}"
 
     def filter(self) -> Document:
-        """Texts stand in it as escaped patterns and plain values only."""
-        whose = {
+        """Build the MongoDB filter. User input appears only as plain values or escaped patterns."""
+        scope = {
             "activity_id": self.activity_id,
             "shift_id": self.shift_id,
             "team_ids": self.team_id,
         }
-        found: Document = {name: one for name, one in whose.items() if one}
+        query: Document = {name: value for name, value in scope.items() if value}
         if self.organisation_ids is not None:
-            found["organisation_ids"] = {"$in": list(self.organisation_ids)}
-        found |= self._period()
+            query["organisation_ids"] = {"$in": list(self.organisation_ids)}
+        query |= self._period()
         if self.statuses:
-            found["status"] = {"$in": list(self.statuses)}
+            query["status"] = {"$in": list(self.statuses)}
         if self.presence:
-            found |= PRESENCE[self.presence]
+            query |= PRESENCE[self.presence]
         if self.text:
-            found["$and"] = [_named(self.text)]
+            query["$and"] = [_named(self.text)]
         if self.phone_tail:
-            found["phone"] = {"$regex": re.escape(self.phone_tail) + "$"}
-        return found
+            query["phone"] = {"$regex": re.escape(self.phone_tail) + "$"}
+        return query
 
     def _period(self) -> Document:
-        """The start is bounded on both sides, for the index."""
+        """Build the period filter, bounding ``start`` as tightly as possible for the index."""
         start: Document = {"$lt": self.until} if self.until else {}
         if self.since is None:
             return {"start": start} if start else {}
@@ -78,22 +83,24 @@ class RosterQuery:
 
 
 def found_by(text: str) -> Document:
-    """MongoDB's condition for somebody's copy ({name, pinyin}) with ``text`` in her name, in
-    characters, pinyin or its initials. A sign that stands in no name finds nobody."""
+    """Build a filter for names containing ``text`` as characters, pinyin or initials.
+
+    Text with a symbol that does not occur in names is matched literally.
+    """
     if not all(map(_belongs_to_names, text)):
         return {"name": {"$regex": re.escape(text)}}
-    if not (spelt := letters(text)).isascii() or not spelt:
+    if not (normalised := letters(text)).isascii() or not normalised:
         return {"name": written(text)}
-    return {"$or": [{"pinyin": {"$regex": spelt}}, {"name": written(text)}]}
+    return {"$or": [{"pinyin": {"$regex": normalised}}, {"name": written(text)}]}
 
 
-def _belongs_to_names(sign: str) -> bool:
-    return unicodedata.category(sign)[0] in "LNMZ" or sign in _SIGNS
+def _belongs_to_names(char: str) -> bool:
+    return unicodedata.category(char)[0] in "LNMZ" or char in _SIGNS
 
 
 def _named(text: str) -> Document:
-    """Rows whose name has ``text`` in it, in characters, pinyin or initials; or that number."""
-    found = letters(text)
-    if found.isascii() and any(sign.isdigit() for sign in found):
-        return {"number": {"$regex": re.escape(found), "$options": "i"}}
+    """Build a filter that matches ``text`` against the volunteer number or the name."""
+    normalised = letters(text)
+    if normalised.isascii() and any(char.isdigit() for char in normalised):
+        return {"number": {"$regex": re.escape(normalised), "$options": "i"}}
     return found_by(text)

@@ -1,9 +1,9 @@
-"""The collection roster_views: sets of roster filters a person has given names to.
+"""The ``roster_views`` collection: roster filters that a user has saved under a name.
 
 _id        str, id_from("roster view", volunteer_id, name)
-owner      str, the volunteer id of whose view it is; nobody else sees it
+owner      str, volunteer id of the only user who can see the view
 name       str, at most 40 characters
-words      {word: text}, the filters as the page's address spells them; read anew at each use
+words      {parameter: text}, the filters as URL query parameters; parsed on each use
 """
 
 from collections.abc import Mapping
@@ -18,22 +18,22 @@ INDEXES = [IndexModel([("owner", ASCENDING), ("name", ASCENDING)])]
 
 
 class RosterViews:
-    """Each method is one round trip."""
+    """Repository of saved roster views. Each method takes one round trip."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def of(self, owner: str) -> list[Document]:
-        """All views of a person, by name."""
+        """Return a user's saved views, sorted by name."""
         return list(self._rows.find({"owner": owner}).sort("name", ASCENDING))
 
     def save(self, owner: str, name: str, words: Mapping[str, str]) -> Document:
-        """Keep these filters under this name; what had the name before is replaced."""
+        """Save the filters, replacing any view of the same name."""
         view = {"owner": owner, "name": name, "words": dict(words)}
         key = id_from("roster view", owner, name)
         self._rows.replace_one({"_id": key}, view, upsert=True)
         return view | {"_id": key}
 
     def delete(self, owner: str, view_id: str) -> None:
-        """Forget one of her own; one that is gone is gone."""
+        """Delete one of the owner's views, if it exists."""
         self._rows.delete_one({"_id": view_id, "owner": owner})

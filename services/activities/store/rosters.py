@@ -1,7 +1,7 @@
-"""Rosters: one query over sign-up rows, sorted and paged by the key of the last row.
+"""Roster queries over sign-ups, with sorting and keyset pagination.
 
-Every sort within an activity, the start within a team or an organisation, and the name within an
-organisation has an index of its own, so that the hundredth page costs what the first costs.
+There is an index for every sort within an activity, for start time within a team or organisation,
+and for name within an organisation, so later pages cost the same as the first.
 """
 
 from collections.abc import Iterator
@@ -36,49 +36,49 @@ INDEXES = [
     )
     for scope, sort in _SCOPES
 ]
-# An office's rows in the order of names, and counted by status without reading one.
-_BY_NAME = [(word, ASCENDING) for word in ("organisation_ids", *SORTS["name"], "status")]
+# Lists an organisation's sign-ups by name, and covers counting them by status.
+_BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"], "status")]
 INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
 
 
 def _after(fields: tuple[str, ...], values: list[Any], direction: int) -> Iterator[Document]:
-    """Conditions for the rows behind the one with these sort ``values``, the nearest first.
+    """Yield the keyset conditions for the rows after the sort ``values``, nearest first.
 
-    Each is one range of the sort's index: the same start and name and a later id, then the same
-    start and a later name, then a later start. A missing value sorts before all others.
+    Each is one index range: same start and name with a later id, then same start with a later name,
+    then a later start. Missing values sort first.
     """
-    for at in reversed(range(len(fields))):
-        field, value = fields[at], values[at]
-        same = dict(zip(fields[:at], values[:at], strict=True))
+    for position in reversed(range(len(fields))):
+        field, value = fields[position], values[position]
+        prefix = dict(zip(fields[:position], values[:position], strict=True))
         if value is None and direction == ASCENDING:
-            yield {**same, field: {"$ne": None}}
+            yield {**prefix, field: {"$ne": None}}
         elif value is not None:
-            yield {**same, field: {"$gt" if direction == ASCENDING else "$lt": value}}
+            yield {**prefix, field: {"$gt" if direction == ASCENDING else "$lt": value}}
             if field in _NULLABLE and direction == DESCENDING:
-                yield {**same, field: None}
+                yield {**prefix, field: None}
 
 
 class Rosters:
-    """Reads of rosters. Raises ExecutionTimeout when a query is far too wide."""
+    """Read access to rosters. Raises ExecutionTimeout if a query is too broad."""
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self._rows = database["sign_ups"]
-        self._standing = Standing(clock, SQUARE)
+        self._cache = Standing(clock, SQUARE)
 
     def page(
         self, query: RosterQuery, sort: str, after: list[Any] | None, limit: int
     ) -> tuple[list[Document], list[Any] | None]:
-        """Up to ``limit`` rows and the sort values to go on after; None on the last page.
+        """Return up to ``limit`` rows and the next cursor values (None on the last page).
 
-        ``sort``: a word of SORTS, with "-" before it for the other way round.
+        ``sort`` is a key of SORTS, prefixed with "-" for descending order.
         """
         fields, direction = sort_of(sort)
         order = [(field, direction) for field in fields]
         rows: list[Document] = []
-        for behind in _after(fields, after, direction) if after is not None else [{}]:
-            wanted = {"$and": [query.filter(), behind]}
-            found = self._rows.find(wanted, {"outbox": 0}, limit=limit + 1 - len(rows))
-            rows += found.sort(order).max_time_ms(_LONGEST_MILLISECONDS).hint(query.index(sort))
+        for condition in _after(fields, after, direction) if after is not None else [{}]:
+            match = {"$and": [query.filter(), condition]}
+            cursor = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
+            rows += cursor.sort(order).max_time_ms(_LONGEST_MILLISECONDS).hint(query.index(sort))
             if len(rows) > limit:
                 break
         if len(rows) <= limit:
@@ -86,43 +86,43 @@ class Rosters:
         return rows[:limit], [rows[limit - 1].get(field) for field in fields]
 
     def all(self, query: RosterQuery, sort: str) -> Iterator[Document]:
-        """Every row in order, streamed."""
+        """Stream all matching rows in order."""
         fields, direction = sort_of(sort)
-        found = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
-        yield from found.sort([(field, direction) for field in fields])
+        cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
+        yield from cursor.sort([(field, direction) for field in fields])
 
-    def count(self, query: RosterQuery, most: int) -> int:
-        """How many rows; counted no further than ``most``."""
-        return self._rows.count_documents(query.filter(), limit=most)
+    def count(self, query: RosterQuery, limit: int) -> int:
+        """Count the matching rows, stopping at ``limit``."""
+        return self._rows.count_documents(query.filter(), limit=limit)
 
     def counts(self, query: RosterQuery) -> tuple[dict[str, int], bool]:
-        """How many rows of each status, and whether all were counted: no more than MOST_COUNTED.
+        """Return the row count per status, and whether it is complete (at most 10,000 rows).
 
-        A shift's and an activity's are counted in the index alone; those of a thousand rows and
-        more stand for two seconds.
+        Shifts and activities are counted from the index alone. Counts of 1,000 or more are cached
+        for two seconds.
         """
-        counts = self._standing.of(repr(query), lambda: self._count(query))
+        counts = self._cache.of(repr(query), lambda: self._count(query))
         return counts, sum(counts.values()) <= MOST_COUNTED
 
     def _count(self, query: RosterQuery) -> dict[str, int]:
-        wanted = query.filter()
+        match = query.filter()
         if query.shift_id:
-            del wanted["activity_id"]
-        steps: list[Document] = [
-            {"$match": wanted},
+            del match["activity_id"]
+        pipeline: list[Document] = [
+            {"$match": match},
             {"$limit": MOST_COUNTED + 1},
             {"$group": {"_id": "$status", "rows": {"$sum": 1}}},
         ]
-        found = self._rows.aggregate(
-            steps, hint=query.index("status"), maxTimeMS=_LONGEST_MILLISECONDS
+        groups = self._rows.aggregate(
+            pipeline, hint=query.index("status"), maxTimeMS=_LONGEST_MILLISECONDS
         )
-        return {row["_id"]: row["rows"] for row in found}
+        return {row["_id"]: row["rows"] for row in groups}
 
     def team_ids(self, query: RosterQuery) -> list[str]:
-        """The teams of all people on it."""
+        """Return the team ids of everyone on the roster."""
         return list(self._rows.distinct("team_ids", query.filter()))
 
 
 def sort_of(sort: str) -> tuple[tuple[str, ...], int]:
-    """The fields and the direction of a sort word."""
+    """Return the fields and direction for a sort key such as "-name"."""
     return SORTS[sort.removeprefix("-")], DESCENDING if sort.startswith("-") else ASCENDING

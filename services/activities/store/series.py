@@ -1,7 +1,7 @@
-"""Series in the collection activities: the first one, and the weeks that repeating it has made.
+"""Queries for recurring series: an original activity and its weekly occurrences.
 
-A week has the first one's id as ``series``. Weeks of the first release have none: they are known by
-what they were copied from, as one of several (``drafted_under``).
+An occurrence stores the original's id in ``series``. Occurrences from the first release lack that
+field and are recognised by ``copied_from`` together with ``drafted_under``.
 """
 
 from datetime import datetime
@@ -22,51 +22,50 @@ _LONGEST_CHAIN = 30
 
 
 def series_of(activity: Document) -> str:
-    """What its card stands for: the series it is a week of, or itself."""
+    """Return the id of the activity's series, or its own id if it is not an occurrence."""
     if activity.get("series"):
         return str(activity["series"])
-    week = "drafted_under" in activity and activity.get("copied_from")
-    return str(activity["copied_from"] if week else activity["_id"])
+    is_occurrence = "drafted_under" in activity and activity.get("copied_from")
+    return str(activity["copied_from"] if is_occurrence else activity["_id"])
 
 
 class SeriesOf:
-    """Reads of series."""
+    """Read access to activity series."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database["activities"]
 
     def first(self, activity: Document) -> str:
-        """The id of the series: of the activity that was repeated first."""
-        found = activity
+        """Return the series id by following copies back to the original activity."""
+        current = activity
         for _ in range(_LONGEST_CHAIN):
-            if found.get("series"):
-                return str(found["series"])
-            if "drafted_under" not in found or not found["copied_from"]:
+            if current.get("series"):
+                return str(current["series"])
+            if "drafted_under" not in current or not current["copied_from"]:
                 break
-            before = self._rows.find_one({"_id": found["copied_from"]}, {"outbox": 0})
-            if before is None:
-                return str(found["copied_from"])
-            found = before
-        return str(found["_id"])
+            source = self._rows.find_one({"_id": current["copied_from"]}, {"outbox": 0})
+            if source is None:
+                return str(current["copied_from"])
+            current = source
+        return str(current["_id"])
 
     def next(self, series: str, since: datetime) -> str | None:
-        """The id of its next published activity that ends after ``since``."""
+        """Return the id of the series' next published activity that ends after ``since``."""
         match = {
             "$and": [self._members(series), {"status": "published", "ends_at": {"$gt": since}}]
         }
-        found = self._rows.find_one(match, {"_id": 1}, sort=[("starts_at", ASCENDING)])
-        return found["_id"] if found else None
+        activity = self._rows.find_one(match, {"_id": 1}, sort=[("starts_at", ASCENDING)])
+        return activity["_id"] if activity else None
 
     def of(self, series: str, since: datetime | None = None) -> list[Document]:
-        """Its activities by start, also those that were cancelled; those that start from ``since``
-        on."""
+        """Return the series' activities, including cancelled ones, by start time from ``since``."""
         match = self._members(series)
         if since is not None:
             match["starts_at"] = {"$gte": since}
-        found = self._rows.find(match, {"outbox": 0})
-        return list(found.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
+        activities = self._rows.find(match, {"outbox": 0})
+        return list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
 
     def _members(self, series: str) -> Document:
-        ways: list[dict[str, Any]] = [{"_id": series}, {"series": series}]
-        ways.append({"copied_from": series, "series": None, **_WEEK})
-        return {"$or": ways}
+        alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]
+        alternatives.append({"copied_from": series, "series": None, **_WEEK})
+        return {"$or": alternatives}

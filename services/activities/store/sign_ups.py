@@ -79,8 +79,10 @@ INDEXES = [
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """What becomes of a row as it was read, with its events: without one the revision stays.
-    ``left``: the interval in which she was there until now."""
+    """An update to a sign-up, with its events. The revision increases only if there are events.
+
+    ``left`` is the attendance interval to close, if the volunteer is checked in.
+    """
 
     row: Document
     fields: Mapping[str, Any]
@@ -102,7 +104,7 @@ class Change:
 
 
 class SignUps:
-    """Reads and writes of sign-up rows; every write is one document."""
+    """Repository of sign-ups. Each write is atomic on one document."""
 
     def __init__(self, database: Db) -> None:
         self.rows = database[COLLECTION]
@@ -111,39 +113,39 @@ class SignUps:
         return self.rows.find_one({"_id": sign_up_id}, {"outbox": 0}, session=session)
 
     def of_shift(self, shift_id: str, volunteer_id: str) -> Document | None:
-        """Her row of a shift."""
+        """Return a volunteer's sign-up for a shift."""
         return self.get(id_from(shift_id, volunteer_id))
 
     def those(self, sign_up_ids: Iterable[str], session: ClientSession) -> list[Document]:
-        """Those of these rows there are, the next first."""
-        wanted = {"_id": {"$in": list(sign_up_ids)}}
-        found = self.rows.find(wanted, {"outbox": 0}, session=session)
-        return list(found.sort("start", ASCENDING))
+        """Return the sign-ups with these ids, by start time."""
+        query = {"_id": {"$in": list(sign_up_ids)}}
+        rows = self.rows.find(query, {"outbox": 0}, session=session)
+        return list(rows.sort("start", ASCENDING))
 
     def of_command(self, volunteer_id: str) -> Document | None:
-        """The row of hers that the command in hand has written before; none without a key."""
+        """Return the sign-up the current command already wrote, if it has an idempotency key."""
         if not (command := command_key.get()):
             return None
         return self.rows.find_one({"volunteer_id": volunteer_id, COMMANDS: command}, {"outbox": 0})
 
     def insert(self, row: Document, events: Sequence[Fact], session: ClientSession) -> None:
-        """A new row with its events. Raises DuplicateKeyError when the person has one."""
+        """Insert a sign-up with its events. Raises DuplicateKeyError if it already exists."""
         self.rows.insert_one({**row, "outbox": list(events), **marked()}, session=session)
 
     def save(self, change: Change, session: ClientSession | None = None) -> bool:
-        """Write a change if the row is as it was read, her presence too; says whether it did."""
-        found = self.rows.update_one(as_read(change.row), change.update(), session=session)
-        return found.modified_count == 1
+        """Apply a change. Return False if the sign-up or its attendance changed meanwhile."""
+        result = self.rows.update_one(as_read(change.row), change.update(), session=session)
+        return result.modified_count == 1
 
     def save_many(self, changes: Iterable[Change]) -> int:
-        """``save`` for many rows in one round trip; returns how many were as they were read."""
-        writes = [UpdateOne(as_read(one.row), one.update()) for one in changes]
+        """Apply many changes in one round trip, and return how many had no conflict."""
+        writes = [UpdateOne(as_read(change.row), change.update()) for change in changes]
         return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0
 
     def waiting(
         self, shift_id: str, role_id: str, session: ClientSession | None = None
     ) -> Iterable[Document]:
-        """Those on the waitlist of one role, the first first."""
+        """Return a role's waitlist in order."""
         return self.rows.find(
             {"shift_id": shift_id, "role_id": role_id, "status": "waitlisted"},
             {"outbox": 0},
@@ -155,23 +157,22 @@ class SignUps:
         volunteer_id: str,
         now: datetime,
         after: Sequence[Any] | None,
-        most: int,
+        limit: int,
         *,
         past: bool,
     ) -> list[Document]:
-        """A person's rows of shifts not over yet by start, or of past ones the last first."""
-        sign, order = ("$lt", DESCENDING) if past else ("$gt", ASCENDING)
+        """Return a page of a volunteer's upcoming sign-ups, or of ``past`` ones, latest first."""
+        operator, order = ("$lt", DESCENDING) if past else ("$gt", ASCENDING)
         ends = {"$lte": now} if past else {"$gt": now}
         match: Document = {"volunteer_id": volunteer_id, "end": ends}
         if after is not None:
             start, last = after
-            match["$or"] = [{"start": {sign: start}}, {"start": start, "_id": {sign: last}}]
-        found = self.rows.find(match, {"outbox": 0}, limit=most)
-        return list(found.sort([("start", order), ("_id", order)]))
+            match["$or"] = [{"start": {operator: start}}, {"start": start, "_id": {operator: last}}]
+        rows = self.rows.find(match, {"outbox": 0}, limit=limit)
+        return list(rows.sort([("start", order), ("_id", order)]))
 
     def position(self, row: Document) -> int:
-        """The place of a waiting row on its waitlist, from 1; counted no further than
-        MOST_AHEAD."""
+        """Return the waitlist position from 1, counting at most 1,000 people ahead."""
         ahead = {
             "shift_id": row["shift_id"],
             "role_id": row["role_id"],
@@ -181,20 +182,23 @@ class SignUps:
         return self.rows.count_documents(ahead, limit=MOST_AHEAD) + 1
 
     def not_over(self, volunteer_id: str, now: datetime) -> list[Document]:
-        """A person's live rows of shifts that are not over: only whose they are."""
-        wanted = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
-        return list(self.rows.find(wanted, ["volunteer_id", "activity_id"]))
+        """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""
+        query = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
+        return list(self.rows.find(query, ["volunteer_id", "activity_id"]))
 
     def ended_by(self, cause: str, volunteer_ids: Sequence[str], now: datetime) -> list[Document]:
-        """As ``not_over``: these people's rows that ``cause`` ended, of shifts that lie ahead."""
+        """Return these volunteers' future sign-ups that ``cause`` ended, with only id fields."""
         if not volunteer_ids:
             return []
-        who = {"volunteer_id": {"$in": list(volunteer_ids)}, "start": {"$gt": now}}
-        return list(self.rows.find({**who, "ended.by": cause}, ["volunteer_id", "activity_id"]))
+        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "start": {"$gt": now}}
+        return list(self.rows.find({**query, "ended.by": cause}, ["volunteer_id", "activity_id"]))
 
 
 def as_read(row: Document) -> Document:
-    """The row as it was read, her presence too: a check-in leaves the ``revision`` alone."""
+    """Build the optimistic-locking filter for a sign-up.
+
+    It also compares attendance, because a check-in does not increase ``revision``.
+    """
     opened = row["open"]
     return {
         "_id": row["_id"],

@@ -1,5 +1,8 @@
-"""Of a thousand people nobody sees one more at once: their counts stand for a moment, so that the
-screens of a large square do not count thousands of rows each few seconds."""
+"""A short-lived cache of head counts for large activities.
+
+It stops the polling screens at a large event from recounting thousands of rows every few seconds.
+With 1,000 people or more, a slightly stale count goes unnoticed.
+"""
 
 from collections.abc import Callable, Hashable
 from datetime import datetime, timedelta
@@ -13,27 +16,29 @@ Counts = dict[str, int]
 
 
 class Standing:
-    """Counts this process made within ``lasting``, by what they are of; at most 200, and only
-    those of many. Two at once may both count."""
+    """A per-process cache that holds up to 200 large counts for ``ttl``.
 
-    def __init__(self, clock: Clock, lasting: timedelta) -> None:
-        self._clock, self._lasting = clock, lasting
-        self._known: dict[Hashable, tuple[datetime, Counts]] = {}
+    There is no lock, so concurrent callers may both compute a count.
+    """
+
+    def __init__(self, clock: Clock, ttl: timedelta) -> None:
+        self._clock, self._ttl = clock, ttl
+        self._entries: dict[Hashable, tuple[datetime, Counts]] = {}
 
     def of(self, key: Hashable, count: Callable[[], Counts]) -> Counts:
-        """What ``count`` says, now or a moment ago; the caller's own."""
-        now, known = self._clock(), self._known.get(key)
-        if known and timedelta() <= now - known[0] < self._lasting:
-            return dict(known[1])
-        found = count()
-        if is_large(found):
-            if len(self._known) >= _MOST:
-                self._known.clear()
-            self._known[key] = (now, found)
-        return dict(found)
+        """Return a copy of the cached counts, calling ``count`` if they are missing or stale."""
+        now, cached = self._clock(), self._entries.get(key)
+        if cached and timedelta() <= now - cached[0] < self._ttl:
+            return dict(cached[1])
+        counts = count()
+        if is_large(counts):
+            if len(self._entries) >= _MOST:
+                self._entries.clear()
+            self._entries[key] = (now, counts)
+        return dict(counts)
 
 
 def is_large(counts: Counts) -> bool:
-    """Whether so many people are counted that the counts stand; their minutes are always many."""
+    """Return whether any head count is large enough to cache. Minute totals are ignored."""
     people = (number for name, number in counts.items() if name not in MINUTES)
     return max(people, default=0) >= _MANY

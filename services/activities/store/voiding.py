@@ -23,7 +23,7 @@ _CHECKED_IN = {"open": {"$ne": None}}
 
 
 class Voiding:
-    """Reads and writes across an activity and all its sign-ups."""
+    """Repository for voiding and restoring an activity together with its sign-ups."""
 
     def __init__(self, database: Db) -> None:
         self._activities = database[activities.COLLECTION]
@@ -71,7 +71,7 @@ class Voiding:
         writes = []
         for row, update, events in updates:
             change = sign_ups.Change(row, update.fields, events).update()
-            del change["$inc"]  # the revision counts sign-up events, and these are none
+            del change["$inc"]  # the revision counts only sign-up events
             if update.first_in_at:
                 change["$set"]["first_in_at"] = update.first_in_at
             else:
