@@ -1,9 +1,8 @@
-"""What this service hears, and which operation takes it.
+"""Event handlers of the activities service.
 
-Copies first, then the story of a published activity: it changes, or it is cancelled; what was
-accepted of a volunteer's request for correction; and what the hour bank credits. All of these
-compare revisions, or ids they have written, so that a repeat or a late event changes nothing: no
-inbox.
+They update replicas and apply activity changes, cancellations, approved corrections and credited
+hours. Each compares revisions or stored ids, so duplicate and late events change nothing and no
+inbox is needed.
 """
 
 from functools import partial
@@ -29,47 +28,47 @@ from shared.storage import endings
 
 
 def handlers(context: Context) -> dict[str, Handler]:
-    """The handlers by their names in the catalogue."""
+    """Return the handlers, keyed by their names in the event catalogue."""
 
-    def volunteers(batch: Batch) -> None:
+    def on_volunteers(batch: Batch) -> None:
         keep_volunteer([event["data"] for event in batch.events], context=context)
 
-    def organisations(batch: Batch) -> None:
+    def on_organisations(batch: Batch) -> None:
         keep_organisation([event["data"] for event in batch.events], store=context.store)
         follow_closures(
             {event["data"]["organisation_id"] for event in batch.events}, context=context
         )
 
-    def changed(batch: Batch) -> None:
+    def on_activity_changed(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             reschedule_sign_ups(activity_id, context=context)
             join_added_lessons(activity_id, context=context)
             recheck_activity(activity_id, context=context)
         apply_voiding(batch.events, context=context)
 
-    def cancelled(batch: Batch) -> None:
+    def on_activity_cancelled(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             cancel_sign_ups(activity_id, context=context)
         apply_voiding(batch.events, context=context)
 
-    def accepted(batch: Batch) -> list[Outcome]:
+    def on_correction_accepted(batch: Batch) -> list[Outcome]:
         return accept_correction(batch.events, context=context)
 
-    def learned(batch: Batch) -> None:
+    def on_attendance(batch: Batch) -> None:
         apply_voiding(batch.events, context=context)  # attendance that raced with a voiding
         settle_course(batch.events, context=context)
 
     return {
         "activities.end_access": keeps(partial(endings.keep, context.store.database)),
-        "activities.keep_volunteer": Handler(volunteers),
-        "activities.keep_organisation": Handler(organisations),
+        "activities.keep_volunteer": Handler(on_volunteers),
+        "activities.keep_organisation": Handler(on_organisations),
         "activities.keep_site": keeps(site.copy(context.store.database).keep),
         "activities.keep_team": keeps(context.store.copies.kept["teams"].keep),
         "activities.keep_case": keeps(context.store.copies.keep_cases),
-        "activities.reschedule_sign_ups": Handler(changed),
-        "activities.cancel_sign_ups": Handler(cancelled),
-        "activities.accept_correction": Handler(accepted),
-        "activities.settle_course": Handler(learned),
+        "activities.reschedule_sign_ups": Handler(on_activity_changed),
+        "activities.cancel_sign_ups": Handler(on_activity_cancelled),
+        "activities.accept_correction": Handler(on_correction_accepted),
+        "activities.settle_course": Handler(on_attendance),
         "activities.keep_revocation": Handler(
             lambda batch: keep_revocation(batch.events, context=context)
         ),

@@ -1,4 +1,4 @@
-"""What this service's routes, pages, operations and views work with."""
+"""The dependencies passed to this service's routes, pages, operations and views."""
 
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store

@@ -1,4 +1,4 @@
-"""The main of the consumers, the relay and the jobs: ``python -m services.activities.worker``."""
+"""Entry point for consumers, outbox relay and jobs: ``python -m services.activities.worker``."""
 
 from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
 
@@ -22,7 +22,7 @@ from shared.storage.mongo import connect
 
 
 def build(general: Settings) -> Parts:
-    """What this service hears, publishes and does by the clock."""
+    """Assemble the service's event handlers, outboxes and scheduled jobs."""
     context = Context.of(general, Store(connect(general)), settings.read())
     context.store.prepare()
     return Parts(

@@ -22,7 +22,7 @@ _FOLDER = Path(__file__).parent
 def create(
     settings: Settings, *, clock: Clock | None = None, own: ActivitySettings | None = None
 ) -> Flask:
-    """The app on its own database. Tests pass a clock and the service's own settings."""
+    """Create the Flask app. Tests can pass a clock and the service's own settings."""
     own = own or read_own()
     context = Context.of(settings, Store(connect(settings)), own, clock)
     app = create_app(
@@ -37,7 +37,7 @@ def create(
 
 
 def __getattr__(name: str) -> Flask:
-    """``app`` is made when gunicorn asks for it, so that importing needs no environment."""
+    """Create ``app`` lazily, so that importing this module needs no environment variables."""
     if name != "app":
         raise AttributeError(name)
     return served(create(read("activities")), FORMAT)

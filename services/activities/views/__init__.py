@@ -1,1 +1,1 @@
-"""Reads: a query in, plain data out. The field outbox never leaves the store."""
+"""Read-only queries that return data for pages and API responses. Outboxes are never exposed."""

@@ -1,4 +1,4 @@
-"""Who looked at rosters: read by coordinators for their subtrees."""
+"""The roster access log, which coordinators can read for their own subtrees."""
 
 from datetime import datetime
 from typing import Any
@@ -17,9 +17,9 @@ def accesses(
     *,
     store: Store,
 ) -> dict[str, Any]:
-    """{items, next_cursor}, the newest first. Raises CursorInvalid."""
+    """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
     before = str(paging.decode(cursor, 1)[0]) if cursor else None
     rows = store.accesses.page(identity.paths("coordinator"), by, since, before, limit + 1)
-    shown = rows[:limit]
-    more = paging.encode([shown[-1]["_id"]]) if len(rows) > limit else None
-    return {"items": [{"id": row["_id"], **row} for row in shown], "next_cursor": more}
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
+    return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}

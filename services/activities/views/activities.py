@@ -1,4 +1,4 @@
-"""Activities as people see them."""
+"""Look up, search and serialise activities for pages and the API."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -24,31 +24,31 @@ _EARTH_RADIUS_METRES = 6_371_008.8
 
 class HalfAPoint(Invalid):
     zh = "请同时提供纬度和经度。"
-    en = "Give both latitude and longitude."
+    en = "Provide both latitude and longitude."
 
 
 def activity(activity_id: str, identity: Identity | None, *, store: Store) -> Plain:
-    """One activity. Raises NoSuchActivity, also for a draft the caller may not see."""
-    found = store.activities.get(activity_id)
-    if found is None or (found["status"] == "draft" and not _may_manage(identity, found)):
+    """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
+    row = store.activities.get(activity_id)
+    if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
         raise NoSuchActivity()
-    return shown(found, store)
+    return shown(row, store)
 
 
 def activities(
     args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
 ) -> Plain:
-    """A page of the list; ``args`` as ActivitiesArgs says.
+    """Return a page of activities; ``args`` follows ActivitiesArgs.
 
-    Raises OutOfScope for drafts without the role, HalfAPoint, CursorInvalid.
+    Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
     """
     match = _match(args, identity, store, now)
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
     rows = store.activities.page(match, after, args["limit"] + 1, free=args["free"])
     page = rows[: args["limit"]]
-    more = len(rows) > len(page)
-    last = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if more else None
-    return {"items": many_shown(page, store), "next_cursor": last}
+    has_more = len(rows) > len(page)
+    next_cursor = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if has_more else None
+    return {"items": many_shown(page, store), "next_cursor": next_cursor}
 
 
 def _match(
@@ -76,53 +76,53 @@ def _match(
 
 
 def _found_by(text: str) -> list[Document]:
-    """The title in characters, pinyin and initials; the place."""
-    spelt = filter(None, dict.fromkeys((letters(text), squeezed(text))))
+    """Build the conditions that match the title (characters, pinyin, initials) or address."""
+    spellings = filter(None, dict.fromkeys((letters(text), squeezed(text))))
     return [
-        *({"search": {"$regex": re.escape(one)}} for one in spelt),
+        *({"search": {"$regex": re.escape(spelling)}} for spelling in spellings),
         {"title": written(text)},
         {"address": written(text)},
     ]
 
 
 def _paths(args: Mapping[str, Any], identity: Identity | None, store: Store) -> list[str] | None:
-    """The subtrees the list is about; None is all of them. Drafts only in one's own."""
-    asked = None
+    """Return the subtrees to list, or None for all. Drafts are limited to the caller's own."""
+    requested_path = None
     if args["organisation_id"]:
-        found = store.copies.organisation(args["organisation_id"])
-        asked = found["path"] if found else f"/{args['organisation_id']}/"
+        organisation = store.copies.organisation(args["organisation_id"])
+        requested_path = organisation["path"] if organisation else f"/{args['organisation_id']}/"
     if args["status"] != "draft":
-        return None if asked is None else [asked]
-    mine = identity.paths("organiser") if identity else []
-    if not mine:
+        return None if requested_path is None else [requested_path]
+    own_paths = identity.paths("organiser") if identity else []
+    if not own_paths:
         raise OutOfScope()
-    if asked is None:
-        return mine
-    if not any(asked.startswith(path) for path in mine):
+    if requested_path is None:
+        return own_paths
+    if not any(requested_path.startswith(path) for path in own_paths):
         raise OutOfScope()
-    return [asked]
+    return [requested_path]
 
 
-def shown(found: Document, store: Store) -> Plain:
-    """One activity, ready for its answer."""
-    return many_shown([found], store)[0]
+def shown(row: Document, store: Store) -> Plain:
+    """Serialise one activity for a response."""
+    return many_shown([row], store)[0]
 
 
 def many_shown(rows: Sequence[Document], store: Store) -> list[Plain]:
-    """Activities with names and places; three reads for all of them."""
+    """Serialise activities with names and place counts, using three queries in total."""
     counters = {c["_id"]: c for c in store.places.of_activities([row["_id"] for row in rows])}
-    people = store.people.to_call(rows)
-    units = store.copies.organisations({row["organisation_id"] for row in rows})
-    return [_shown(row, counters, people, units) for row in rows]
+    contacts = store.people.to_call(rows)
+    organisations = store.copies.organisations({row["organisation_id"] for row in rows})
+    return [_shown(row, counters, contacts, organisations) for row in rows]
 
 
 def _shown(
     row: Document,
     counters: Mapping[str, Document],
-    people: Mapping[str, Document],
-    units: Mapping[str, Document],
+    contacts: Mapping[str, Document],
+    organisations: Mapping[str, Document],
 ) -> Plain:
-    in_charge, unit = row["person_in_charge_id"], row["organisation_id"]
+    in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
     return {
         **whole(row),
         "activity_id": row["_id"],
@@ -130,12 +130,14 @@ def _shown(
         "voided": bool(row.get("voided")),
         "point": _point(row["point"]),
         "course": courses.terms_of(row),
-        "organisation": units[unit]["name"] if unit in units else "",
+        "organisation": organisations[organisation_id]["name"]
+        if organisation_id in organisations
+        else "",
         "person_in_charge": {
             "volunteer_id": in_charge,
-            "name": people[row["_id"]]["name"],
+            "name": contacts[row["_id"]]["name"],
         },
-        "contact": (row["contact"] and people[row["_id"]]["phone"].replace("—", "")) or None,
+        "contact": (row["contact"] and contacts[row["_id"]]["phone"].replace("—", "")) or None,
         "needs_somebody": bool(row.get("in_charge_gone")),
         "shifts": counted(row, counters),
     }
@@ -147,7 +149,7 @@ def _take_back_until(row: Document) -> datetime | None:
 
 
 def counted(row: Document, counters: Mapping[str, Document]) -> list[Plain]:
-    """The shifts of an activity, each role with its numbers; ``counters`` by their ids."""
+    """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
     return [
         {**shift, "roles": [_role(shift, role, counters) for role in shift["roles"]]}
         for shift in row["shifts"]
@@ -155,9 +157,9 @@ def counted(row: Document, counters: Mapping[str, Document]) -> list[Plain]:
 
 
 def _role(shift: Document, role: Document, counters: Mapping[str, Document]) -> Plain:
-    found = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
-    numbers = {name: found.get(name, 0) for name in ("taken", "waiting", "applied")}
-    return {**role, **numbers, "free": max(0, role["places"] - numbers["taken"])}
+    counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
+    counts = {name: counter.get(name, 0) for name in ("taken", "waiting", "applied")}
+    return {**role, **counts, "free": max(0, role["places"] - counts["taken"])}
 
 
 def _point(point: Document | None) -> Plain | None:

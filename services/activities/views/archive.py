@@ -1,4 +1,4 @@
-"""The file of an activity: summary, photos, numbers, messages."""
+"""An activity's archive: summary, photos, attendance totals and messages."""
 
 from datetime import datetime
 from typing import Any
@@ -13,25 +13,25 @@ _MOST_MESSAGES = 100
 
 
 def photos(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
-    """Without the pictures. Raises NoSuchActivity, OutOfScope."""
+    """List an activity's photos without image data. Raises NoSuchActivity, OutOfScope."""
     return store.photos.of_activity(run_by(activity_id, identity, store=store)["_id"])
 
 
 def photo(activity_id: str, photo_id: str, identity: Identity, *, store: Store) -> Document:
-    """With the picture. Raises NoSuchActivity, OutOfScope, NoSuchPhoto."""
+    """Return a photo with its image data. Raises NoSuchActivity, OutOfScope, NoSuchPhoto."""
     run_by(activity_id, identity, store=store)
-    found = store.photos.get(activity_id, photo_id)
-    if found is None:
+    row = store.photos.get(activity_id, photo_id)
+    if row is None:
         raise NoSuchPhoto()
-    return found
+    return row
 
 
 def archive(activity: Document, *, store: Store, now: datetime) -> dict[str, Any]:
-    """{photos, numbers, messages, summary} of an activity that may be seen."""
-    key = activity["_id"]
+    """Return {photos, numbers, messages, summary}. The caller must check access first."""
+    activity_id = activity["_id"]
     return {
-        "photos": store.photos.of_activity(key),
-        "numbers": store.organised.numbers(key, now),
-        "messages": store.messages.of_activity(key, _MOST_MESSAGES),
+        "photos": store.photos.of_activity(activity_id),
+        "numbers": store.organised.numbers(activity_id, now),
+        "messages": store.messages.of_activity(activity_id, _MOST_MESSAGES),
         "summary": activity.get("summary", ""),
     }

@@ -1,4 +1,4 @@
-"""What is left to settle in the evening: who did not check out, who did not come, the numbers."""
+"""Data for closing an activity: missing check-outs, no-shows and attendance totals."""
 
 from datetime import datetime
 from typing import Any
@@ -11,27 +11,29 @@ MOST = 200
 
 
 def closing(activity: Document, *, store: Store, now: datetime) -> dict[str, Any]:
-    """{numbers, still_in, forgotten, absent, photos} of an activity the caller runs.
+    """Return {numbers, still_in, forgotten, absent, photos} for an activity the caller manages.
 
-    Lists hold up to MOST people by name: {sign_up_id, shift_id, name, number, phone, role, start,
-    end, check_in_at, interval}; ``interval`` is the one the system closed.
+    Each list has up to 200 people, sorted by name: {sign_up_id, shift_id, name, number, phone,
+    role, start, end, check_in_at, interval}. ``interval`` is the one closed automatically.
     """
-    key = activity["_id"]
-    numbers = store.organised.numbers(key, now)
-    rows = store.organised.to_settle(key, now, MOST, absent=numbers["absent"] > 0)
+    activity_id = activity["_id"]
+    totals = store.organised.numbers(activity_id, now)
+    rows = store.organised.to_settle(activity_id, now, MOST, absent=totals["absent"] > 0)
     if len(rows["still_in"]) < MOST:
-        numbers["still_in"] = len(rows["still_in"])
+        totals["still_in"] = len(rows["still_in"])
     return {
-        "numbers": numbers,
-        "photos": store.photos.of_activity(key),
-        **{word: [_line(row) for row in found] for word, found in rows.items()},
+        "numbers": totals,
+        "photos": store.photos.of_activity(activity_id),
+        **{group: [_line(row) for row in sign_ups] for group, sign_ups in rows.items()},
     }
 
 
 def _line(row: Document) -> dict[str, Any]:
-    told = ("shift_id", "volunteer_id", "name", "number", "role", "start", "end")
-    by_system = [one for one in row["intervals"] if one["checked_out_by"] == "system"]
-    return {name: row[name] for name in told} | {
+    fields = ("shift_id", "volunteer_id", "name", "number", "role", "start", "end")
+    by_system = [
+        interval for interval in row["intervals"] if interval["checked_out_by"] == "system"
+    ]
+    return {name: row[name] for name in fields} | {
         "sign_up_id": row["_id"],
         "phone": phone_as_shown(row["phone"], whole=True),
         "check_in_at": row["open"]["at"] if row["open"] else None,

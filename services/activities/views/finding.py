@@ -1,8 +1,8 @@
-"""What a volunteer looks through: what is on soon, a day's or a month's shifts, words to filter by.
+"""Activity browsing for volunteers: upcoming activity cards, the calendar and district filters.
 
 A card is {activity_id, title, kind, address, organisation, start, end, free, places, waiting, more,
-mode, opens_at, closed, series, weekly}: the next shift and its places, and how many other shifts
-are ahead; ``opens_at`` only where signing up has not begun.
+mode, opens_at, closed, series, weekly}. It describes the next shift and its places. ``more`` counts
+the other upcoming shifts; ``opens_at`` is set only before sign-up opens.
 """
 
 from collections import defaultdict
@@ -26,66 +26,73 @@ _MOST_A_MONTH = 1000
 
 
 def soon(*, store: Store, now: datetime, most: int) -> list[Plain]:
-    """Cards of what begins soon and has a free place, the next first. Accesses further ahead only
-    where the next days have little."""
-    found: list[Plain] = []
-    for ahead in _SOON:
-        found = _placed(store, now, now + ahead)
-        if len(found) >= most:
+    """Return cards for upcoming activities with a free place, soonest first.
+
+    Looks 5 days ahead, or 40 if that gives too few.
+    """
+    available: list[Plain] = []
+    for window in _SOON:
+        available = _placed(store, now, now + window)
+        if len(available) >= most:
             break
-    shown = one_a_series(sorted(found, key=lambda one: one["start"]))[:most]
-    return _named(shown, store)
+    selected = one_a_series(sorted(available, key=lambda entry: entry["start"]))[:most]
+    return _named(selected, store)
 
 
-def _named(shown: list[Plain], store: Store) -> list[Plain]:
-    units = store.copies.organisations({one["organisation_id"] for one in shown})
-    return [one | {"organisation": _name(units, one["organisation_id"])} for one in shown]
+def _named(entries: list[Plain], store: Store) -> list[Plain]:
+    organisations = store.copies.organisations({entry["organisation_id"] for entry in entries})
+    return [
+        entry | {"organisation": _name(organisations, entry["organisation_id"])}
+        for entry in entries
+    ]
 
 
 def during(
     begin: datetime, end: datetime, *, store: Store, now: datetime, most: int
 ) -> list[Plain]:
-    """Cards of what takes people and begins within this time."""
+    """Return cards for activities that start in this period and have a place available."""
     rows = store.programme.beginning(begin, end, _LOOKED_THROUGH, over=False)
     counters = store.places.get_many(_counters(rows, begin, end))
     items = [
         row
         | {
             "activity_id": row["_id"],
-            "shifts": [one for one in counted(row, counters) if begin <= one["start"] < end],
+            "shifts": [shift for shift in counted(row, counters) if begin <= shift["start"] < end],
         }
         for row in rows
     ]
-    open_ones = [
-        one for one in cards(items, now, (begin, end)) if one["free"] and not one["closed"]
+    available = [
+        entry for entry in cards(items, now, (begin, end)) if entry["free"] and not entry["closed"]
     ]
-    return _named(one_a_series(open_ones)[:most], store)
+    return _named(one_a_series(available)[:most], store)
 
 
 def why_none(*, store: Store, now: datetime) -> str:
-    """Where ``soon`` found nothing: "none" is planned, all is "full", or "closed" for sign-ups."""
+    """Return why no upcoming activity is available: "none" planned, all "full", or "closed"."""
     if not store.programme.kinds(now):
         return "none"
-    taking = [one for one in _beginning(store, now, now + _SOON[-1]) if not one["closed"]]
-    return "full" if taking else "closed"
+    still_open = [entry for entry in _beginning(store, now, now + _SOON[-1]) if not entry["closed"]]
+    return "full" if still_open else "closed"
 
 
 def _placed(store: Store, now: datetime, until: datetime) -> list[Plain]:
-    """Cards of what begins until then and takes people now or later."""
-    return [one for one in _beginning(store, now, until) if one["free"] and not one["closed"]]
+    """Return cards starting before ``until`` that have a free place and are not closed."""
+    return [
+        entry for entry in _beginning(store, now, until) if entry["free"] and not entry["closed"]
+    ]
 
 
 def _beginning(store: Store, now: datetime, until: datetime) -> list[Plain]:
-    """Cards of what begins until then."""
+    """Return cards for all activities starting before ``until``."""
     rows = store.programme.beginning(now, until, _LOOKED_THROUGH, over=False)
     counters = store.places.get_many(_counters(rows, now, until))
     items = [row | {"activity_id": row["_id"], "shifts": counted(row, counters)} for row in rows]
-    made = (card(item, now, now, until) for item in items)
-    return [one for one in made if one]
+    candidates = (card(item, now, now, until) for item in items)
+    return [entry for entry in candidates if entry]
 
 
 def _counters(rows: Iterable[Document], begin: datetime, end: datetime) -> list[str]:
-    """The ids of the counters of what begins in this time: an activity may have years of shifts."""
+    """Return the counter ids for this period only, as an activity may have years of shifts."""
     return [
         counter_id(shift["shift_id"], role["role_id"])
         for row in rows
@@ -98,37 +105,54 @@ def _counters(rows: Iterable[Document], begin: datetime, end: datetime) -> list[
 def cards(
     items: Iterable[Plain], now: datetime, bounds: tuple[datetime, datetime] | None = None
 ) -> list[Plain]:
-    """A card for each activity, the next first; its shift is the next one, within ``bounds``, with
-    a place if any has one."""
+    """Build a card for each activity, soonest first.
+
+    Each shows the next shift within ``bounds``, preferring one with a free place.
+    """
     since, until = bounds or (now, None)
-    made = (card(item, now, since, until) for item in items)
-    return sorted((one for one in made if one), key=lambda one: one["start"])
+    candidates = (card(item, now, since, until) for item in items)
+    return sorted((entry for entry in candidates if entry), key=lambda entry: entry["start"])
 
 
-def one_a_series(found: Iterable[Plain]) -> list[Plain]:
-    """``found`` with one card for all weeks of a series: the next one with a free place, or the
-    next; ``weekly`` says how many others there are."""
+def one_a_series(entries: Iterable[Plain]) -> list[Plain]:
+    """Reduce each series to its next card, preferring one with a free place.
+
+    ``weekly`` is set to the number of other occurrences.
+    """
     groups: dict[str, list[Plain]] = {}
-    for one in found:
-        groups.setdefault(one["series"], []).append(one)
-    shown = []
-    for weeks in groups.values():
-        free = [one for one in weeks if one["free"] and not one["closed"]]
-        shown.append((free or weeks)[0] | {"weekly": len(weeks) - 1})
-    return sorted(shown, key=lambda one: one["start"])
+    for entry in entries:
+        groups.setdefault(entry["series"], []).append(entry)
+    collapsed = []
+    for occurrences in groups.values():
+        free = [entry for entry in occurrences if entry["free"] and not entry["closed"]]
+        collapsed.append((free or occurrences)[0] | {"weekly": len(occurrences) - 1})
+    return sorted(collapsed, key=lambda entry: entry["start"])
 
 
 def card(
     item: Plain, now: datetime, since: datetime, until: datetime | None = None
 ) -> Plain | None:
-    """None: no shift of it is ahead. ``until``: only shifts that begin before it count."""
-    held = [one for one in open_to_newcomers(item["shifts"], now) if one["cancelled"] is None]
-    ahead = [one for one in held if one["end"] > max(since, now)]
-    if not ahead:
+    """Build an activity's card, or return None if it has no upcoming shift.
+
+    Only shifts starting before ``until`` count as open for sign-up.
+    """
+    active = [
+        candidate
+        for candidate in open_to_newcomers(item["shifts"], now)
+        if candidate["cancelled"] is None
+    ]
+    upcoming = [candidate for candidate in active if candidate["end"] > max(since, now)]
+    if not upcoming:
         return None
-    open_ones = [one for one in ahead if now < one["start"] < (until or one["end"])]
-    placed = [one for one in open_ones if any(role["free"] for role in one["roles"])]
-    shift = (placed or open_ones or ahead)[0]
+    open_shifts = [
+        candidate
+        for candidate in upcoming
+        if now < candidate["start"] < (until or candidate["end"])
+    ]
+    available = [
+        candidate for candidate in open_shifts if any(role["free"] for role in candidate["roles"])
+    ]
+    shift = (available or open_shifts or upcoming)[0]
     names = ("activity_id", "title", "kind", "address", "mode", "organisation_id")
     opens_at = item["opens_at"]
     return {
@@ -138,17 +162,17 @@ def card(
         "start": shift["start"],
         "end": shift["end"],
         **{name: sum(role[name] for role in shift["roles"]) for name in _NUMBERS},
-        "more": len(ahead) - 1,
+        "more": len(upcoming) - 1,
         "series": series_of(item),
         "weekly": 0,
-        "closed": not open_ones or (item["closes_at"] is not None and item["closes_at"] <= now),
+        "closed": not open_shifts or (item["closes_at"] is not None and item["closes_at"] <= now),
     }
 
 
 def month(first: date, context: Context) -> dict[date, list[Plain]]:
-    """The shifts of the month that begins on ``first`` by local day: {start, title, activity_id}.
+    """Return a month's shifts by local day, as {start, title, activity_id}.
 
-    A shift that lasts over midnight stands on the day it starts.
+    ``first`` is the month's first day. An overnight shift is listed on the day it starts.
     """
     begin = datetime.combine(first, time(), context.zone)
     end = datetime.combine(following(first), time(), context.zone)
@@ -157,42 +181,50 @@ def month(first: date, context: Context) -> dict[date, list[Plain]]:
     for row in rows:
         for shift in row["shifts"]:
             if shift["cancelled"] is None and begin <= shift["start"] < end:
-                told = {"activity_id": row["_id"], "title": row["title"], "start": shift["start"]}
-                days[shift["start"].astimezone(context.zone).date()].append(told)
-    return {day: sorted(days[day], key=lambda one: one["start"]) for day in sorted(days)}
+                entry = {"activity_id": row["_id"], "title": row["title"], "start": shift["start"]}
+                days[shift["start"].astimezone(context.zone).date()].append(entry)
+    return {day: sorted(days[day], key=lambda item: item["start"]) for day in sorted(days)}
 
 
 def following(first: date) -> date:
-    """The first of the next month."""
+    """Return the first day of the next month."""
     return (first.replace(day=1) + timedelta(days=32)).replace(day=1)
 
 
 def districts(*, store: Store, now: datetime) -> list[Plain]:
-    """The towns, or units above them, in which something is on: {organisation_id, name}."""
-    units = store.copies.organisations(store.programme.organisation_ids(now))
-    above = {one for unit in units.values() for one in unit["path"].strip("/").split("/")}
-    known = units | store.copies.organisations(above - set(units))
-    found = {_district(unit["path"], known) for unit in units.values()}
-    named = [{"organisation_id": one, "name": _name(known, one)} for one in found if one in known]
-    return sorted(named, key=lambda one: one["name"])
+    """Return {organisation_id, name} for each district that has upcoming activities."""
+    organisations = store.copies.organisations(store.programme.organisation_ids(now))
+    ancestor_ids = {
+        key
+        for organisation in organisations.values()
+        for key in organisation["path"].strip("/").split("/")
+    }
+    by_id = organisations | store.copies.organisations(ancestor_ids - set(organisations))
+    district_ids = {
+        _district(organisation["path"], by_id) for organisation in organisations.values()
+    }
+    options = [
+        {"organisation_id": key, "name": _name(by_id, key)} for key in district_ids if key in by_id
+    ]
+    return sorted(options, key=lambda option: option["name"])
 
 
 def near(volunteer_id: str, *, store: Store) -> str | None:
-    """The district of a volunteer: her town, or her own unit where there is none above it."""
+    """Return the id of the volunteer's town, or of their organisation if it is in no town."""
     person = store.people.get(volunteer_id)
     if person is None:
         return None
     path = person["organisation_path"]
-    known = store.copies.organisations(path.strip("/").split("/"))
-    return _district(path, known)
+    by_id = store.copies.organisations(path.strip("/").split("/"))
+    return _district(path, by_id)
 
 
-def _district(path: str, known: Mapping[str, Document]) -> str:
-    """The town in a path of the tree, else its last unit."""
+def _district(path: str, by_id: Mapping[str, Document]) -> str:
+    """Return the id of the town in an organisation path, or else the path's last id."""
     ids: Sequence[str] = path.strip("/").split("/")
-    towns = [one for one in ids if known.get(one, {}).get("level") == "town"]
+    towns = [key for key in ids if by_id.get(key, {}).get("level") == "town"]
     return towns[0] if towns else ids[-1]
 
 
-def _name(units: Mapping[str, Document], organisation_id: str) -> str:
-    return str(units[organisation_id]["name"]) if organisation_id in units else ""
+def _name(organisations: Mapping[str, Document], organisation_id: str) -> str:
+    return str(organisations[organisation_id]["name"]) if organisation_id in organisations else ""

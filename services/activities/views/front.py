@@ -1,4 +1,4 @@
-"""What the front page shows beside the activities: news of the office, and pictures."""
+"""News and pictures for the home page."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -14,51 +14,51 @@ Plain = dict[str, Any]
 
 
 def pictured(cards: Iterable[Plain], *, store: Store) -> list[Plain]:
-    """``cards`` with ``picture``: the office's for this kind, or ``drawing``: one of ours."""
-    found = list(cards)
-    theirs = store.news.pictures({f"kind/{one['kind']}" for one in found})
+    """Add ``picture`` (uploaded for the kind) and ``drawing`` (the default) to each card."""
+    card_list = list(cards)
+    uploaded = store.news.pictures({f"kind/{card['kind']}" for card in card_list})
     return [
-        one
+        card
         | {
-            "picture": theirs.get(f"kind/{one['kind']}"),
-            "drawing": drawing_of(one["title"], one["kind"]),
+            "picture": uploaded.get(f"kind/{card['kind']}"),
+            "drawing": drawing_of(card["title"], card["kind"]),
         }
-        for one in found
+        for card in card_list
     ]
 
 
 def front_picture(*, store: Store) -> str | None:
-    """The id of the large picture the office has chosen."""
+    """Return the id of the uploaded banner picture, if any."""
     return store.news.pictures([FRONT]).get(FRONT)
 
 
 def news(*, store: Store, now: datetime, most: int) -> list[Plain]:
-    """What is shown now, the newest first."""
+    """Return the published news, newest first."""
     return _with_pictures(store.news.shown(now, most), store)
 
 
 def all_news(*, store: Store, most: int) -> list[Plain]:
-    """For the office: also what is to come, and what was taken back."""
+    """Return the news for the office, including scheduled and withdrawn items."""
     return _with_pictures(store.news.latest(most), store)
 
 
 def one_news(news_id: str, *, store: Store, now: datetime) -> Plain:
-    """Raises NoSuchNews."""
-    found = store.news.get(news_id)
-    if found is None or found["taken_back"] or found["shown_from"] > now:
+    """Return a published news item. Raises NoSuchNews."""
+    item = store.news.get(news_id)
+    if item is None or item["taken_back"] or item["shown_from"] > now:
         raise NoSuchNews
-    return _with_pictures([found], store)[0]
+    return _with_pictures([item], store)[0]
 
 
 def _with_pictures(rows: list[Document], store: Store) -> list[Plain]:
-    pictures = store.news.pictures([f"news/{one['_id']}" for one in rows])
-    units = store.copies.organisations({one["organisation_id"] for one in rows})
+    pictures = store.news.pictures([f"news/{item['_id']}" for item in rows])
+    organisations = store.copies.organisations({item["organisation_id"] for item in rows})
     return [
-        one
+        item
         | {
-            "picture": pictures.get(f"news/{one['_id']}"),
-            "drawing": drawing_of(one["title"], one["text"]),
-            "organisation": units.get(one["organisation_id"], {}).get("name", ""),
+            "picture": pictures.get(f"news/{item['_id']}"),
+            "drawing": drawing_of(item["title"], item["text"]),
+            "organisation": organisations.get(item["organisation_id"], {}).get("name", ""),
         }
-        for one in rows
+        for item in rows
     ]

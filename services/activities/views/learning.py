@@ -1,4 +1,4 @@
-"""Courses as a learner sees hers, and as their organiser's attendance sheet (出勤簿) has them."""
+"""Course views: a learner's progress and the organiser's attendance sheet (出勤簿)."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -15,26 +15,37 @@ _MOST_OPEN = 5
 
 
 def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
-    """{learning, passed, open}: her courses that go on, each with its lessons; what she has passed,
-    the latest first, with the next course where it ends soon; and activities that what she has
-    earned lets her into."""
+    """Return a learner's courses as {learning, passed, open, today}.
+
+    ``learning``: courses in progress, with their lessons.
+    ``passed``: passes, latest first, with the next course if the qualification expires soon.
+    ``open``: activities that the earned qualifications make the learner eligible for.
+    """
     store, today = context.store, context.today
     rows = _by(store.learners.of_person(volunteer_id, now - timedelta(days=366)), "activity_id")
     activities = store.activities.get_many(rows)
-    learning = [_course(one, rows[key], context, now) for key, one in activities.items()]
+    learning = [_course(activity, rows[key], context, now) for key, activity in activities.items()]
     person = store.people.get(volunteer_id) or {"qualifications": []}
     earned = courses.valid_passes(person)
-    soon = (today + timedelta(days=60)).isoformat()
-    for one in earned:
-        ends = one["qualification"] and one["until"] and one["until"] <= soon
-        one["following"] = store.learners.next_course(one["qualification"], now) if ends else None
-    held = courses.holds(person, today)
-    names = sorted({one["qualification"] for one in earned if one["qualification"]} & held)
-    asking = store.learners.asking(names, now) if names else []
+    expiry_horizon = (today + timedelta(days=60)).isoformat()
+    for result in earned:
+        expires_soon = (
+            result["qualification"] and result["until"] and result["until"] <= expiry_horizon
+        )
+        result["following"] = (
+            store.learners.next_course(result["qualification"], now) if expires_soon else None
+        )
+    qualifications = courses.holds(person, today)
+    names = sorted(
+        {result["qualification"] for result in earned if result["qualification"]} & qualifications
+    )
+    candidates = store.learners.asking(names, now) if names else []
     return {
-        "learning": sorted(filter(None, learning), key=lambda one: one["next"]["start"]),
-        "passed": sorted(earned, key=lambda one: one["date"], reverse=True),
-        "open": [one for one in asking if set(one["qualifications"]) <= held][:_MOST_OPEN],
+        "learning": sorted(filter(None, learning), key=lambda course: course["next"]["start"]),
+        "passed": sorted(earned, key=lambda result: result["date"], reverse=True),
+        "open": [
+            activity for activity in candidates if set(activity["qualifications"]) <= qualifications
+        ][:_MOST_OPEN],
         "today": today.isoformat(),
     }
 
@@ -42,35 +53,41 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
 def _course(
     activity: Document, rows: Iterable[Document], context: Context, now: datetime
 ) -> Plain | None:
-    """None: nothing of it is ahead of her."""
-    mine = {row["shift_id"]: row for row in rows}
+    """Return the learner's progress in a course, or None if they have no lessons left."""
+    by_shift = {row["shift_id"]: row for row in rows}
     lessons = [
-        {**lesson, "row": mine[lesson["shift_id"]]}
-        | {"standing": _standing(lesson, mine[lesson["shift_id"]], context, now)}
+        {**lesson, "row": by_shift[lesson["shift_id"]]}
+        | {"standing": _standing(lesson, by_shift[lesson["shift_id"]], context, now)}
         for lesson in courses.lessons(activity)
-        if lesson["shift_id"] in mine
+        if lesson["shift_id"] in by_shift
     ]
-    ahead = [one for one in lessons if one["end"] > now and one["row"]["status"] in LIVE]
-    if not ahead or activity["status"] == "cancelled":
+    upcoming = [
+        lesson for lesson in lessons if lesson["end"] > now and lesson["row"]["status"] in LIVE
+    ]
+    if not upcoming or activity["status"] == "cancelled":
         return None
-    terms, whole = courses.terms_of(activity) or courses.USUAL, len(courses.lessons(activity))
+    terms, total = courses.terms_of(activity) or courses.USUAL, len(courses.lessons(activity))
     return {
         "activity": activity,
         "terms": terms,
         "lessons": lessons,
-        "next": ahead[0],
-        "whole": whole,
-        "needed": courses.needed(terms, whole),
+        "next": upcoming[0],
+        "whole": total,
+        "needed": courses.needed(terms, total),
         "been": sum(
-            courses.attended(one, one["row"], context.settings.lesson_percent) for one in lessons
+            courses.attended(lesson, lesson["row"], context.settings.lesson_percent)
+            for lesson in lessons
         ),
     }
 
 
 def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> Plain:
-    """{lessons, learners}: by name; each learner has {name, number, volunteer_id, cells, attended,
-    passed}, a cell is {standing, sign_up_id, attendance_id}; None in lessons before she joined."""
-    lessons, least = courses.lessons(activity), context.settings.lesson_percent
+    """Return a course's attendance sheet as {lessons, learners}, with learners sorted by name.
+
+    A learner is {name, number, volunteer_id, cells, attended, passed}. A cell is {standing,
+    sign_up_id, attendance_id}, or None for a lesson before the learner joined.
+    """
+    lessons, min_percent = courses.lessons(activity), context.settings.lesson_percent
     learners = []
     by_volunteer = _by(context.store.learners.rows(activity["_id"]), "volunteer_id")
     revoked = {
@@ -80,17 +97,17 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
         if entry["activity_id"] == activity["_id"] and entry.get("revoked")
     }
     for volunteer_id, rows in by_volunteer.items():
-        mine = {row["shift_id"]: row for row in rows if row["status"] != "declined"}
-        pairs = [(lesson, mine.get(lesson["shift_id"])) for lesson in lessons]
-        if not mine:
+        by_shift = {row["shift_id"]: row for row in rows if row["status"] != "declined"}
+        pairs = [(lesson, by_shift.get(lesson["shift_id"])) for lesson in lessons]
+        if not by_shift:
             continue
-        found = courses.outcome(activity, rows, least, context.zone) or {}
+        outcome = courses.outcome(activity, rows, min_percent, context.zone) or {}
         learners.append(
             {
                 **{name: rows[0][name] for name in ("name", "number", "volunteer_id")},
                 "cells": [_cell(lesson, row, context, now) for lesson, row in pairs],
-                "attended": found["attended"],
-                "passed": not found["void"] and volunteer_id not in revoked,
+                "attended": outcome["attended"],
+                "passed": not outcome["void"] and volunteer_id not in revoked,
             }
         )
     return {"lessons": lessons, "learners": learners}
@@ -101,11 +118,13 @@ def _cell(
 ) -> Plain | None:
     if row is None:
         return None
-    stands = [one["attendance_id"] for one in row["intervals"] if not one["void"]]
+    attendance_ids = [
+        interval["attendance_id"] for interval in row["intervals"] if not interval["void"]
+    ]
     return {
         "standing": _standing(lesson, row, context, now),
         "sign_up_id": row["_id"],
-        "attendance_id": stands[-1] if stands else None,
+        "attendance_id": attendance_ids[-1] if attendance_ids else None,
     }
 
 
@@ -115,7 +134,7 @@ def _standing(lesson: Mapping[str, Any], row: Document, context: Context, now: d
 
 
 def _by(rows: Iterable[Document], name: str) -> dict[str, list[Document]]:
-    found: defaultdict[str, list[Document]] = defaultdict(list)
+    groups: defaultdict[str, list[Document]] = defaultdict(list)
     for row in rows:
-        found[row[name]].append(row)
-    return found
+        groups[row[name]].append(row)
+    return groups

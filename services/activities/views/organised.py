@@ -1,4 +1,4 @@
-"""One activity as those see it who run it."""
+"""Load an activity and check that the caller may manage it."""
 
 from services.activities.domain.missing import NoSuchActivity
 from services.activities.store import Store
@@ -7,7 +7,7 @@ from shared.storage.mongo import Document
 
 
 def run_by(activity_id: str, identity: Identity, *, store: Store) -> Document:
-    """The record, for the person in charge and organisers over its unit.
+    """Return the activity if the caller is its person in charge or an organiser in scope.
 
     Raises NoSuchActivity, OutOfScope.
     """

@@ -1,4 +1,4 @@
-"""Who of a list has two places at the same time, since a change of times."""
+"""Find volunteers on a roster who are double-booked after a shift was rescheduled."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -8,15 +8,15 @@ from services.activities.domain.placing import clash
 from services.activities.store import Store
 
 
-def overlapping(lines: Sequence[dict[str, Any]], *, store: Store, now: datetime) -> dict[str, str]:
-    """By sign-up of these roster lines the title of the other activity."""
-    held = [one for one in lines if one["status"] == "accepted" and one["end"] > now]
-    people = store.people.those({one["volunteer_id"] for one in held}) if held else {}
-    found = {
-        one["sign_up_id"]: clash(
-            people[one["volunteer_id"]]["busy"], {**one, "_id": one["sign_up_id"]}
+def overlapping(rows: Sequence[dict[str, Any]], *, store: Store, now: datetime) -> dict[str, str]:
+    """Map the id of each double-booked sign-up to the title of the conflicting activity."""
+    accepted = [row for row in rows if row["status"] == "accepted" and row["end"] > now]
+    people = store.people.those({row["volunteer_id"] for row in accepted}) if accepted else {}
+    conflicts = {
+        row["sign_up_id"]: clash(
+            people[row["volunteer_id"]]["busy"], {**row, "_id": row["sign_up_id"]}
         )
-        for one in held
-        if one["volunteer_id"] in people
+        for row in accepted
+        if row["volunteer_id"] in people
     }
-    return {key: other["title"] for key, other in found.items() if other}
+    return {key: other["title"] for key, other in conflicts.items() if other}

@@ -1,4 +1,4 @@
-"""Being there, as the volunteer herself and the office see it."""
+"""Attendance views for volunteers and staff: check-in state and minutes volunteered."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -22,8 +22,10 @@ _RECENT = 100
 
 
 class Given(NamedTuple):
-    """The closed ``intervals`` of a row that stand, each with its ``minutes``; these together; and
-    what the hour bank counts of them, None until it has told."""
+    """A sign-up's completed, non-void intervals and their total minutes.
+
+    ``credited`` is None until the hours service reports the credited minutes.
+    """
 
     intervals: list[Plain]
     minutes: int
@@ -31,7 +33,10 @@ class Given(NamedTuple):
 
 
 def here(row: Document | None, now: datetime, rules: CheckInRules) -> Plain:
-    """What a person may do at the screen now: {row, since, refusal}; ``since`` when she is in."""
+    """Return the check-in state as {row, since, refusal}.
+
+    ``since`` is the check-in time, if checked in; ``refusal`` is why the volunteer cannot proceed.
+    """
     if row is not None and row["open"]:
         return {"row": row, "since": row["open"]["at"], "refusal": own_code_refusal(row)}
     refusal = check_in_refusal(row, now, rules)
@@ -43,19 +48,19 @@ def here(row: Document | None, now: datetime, rules: CheckInRules) -> Plain:
 def at_shift(
     shift_id: str, volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
 ) -> Plain:
-    """``here`` for one shift."""
+    """Return a volunteer's check-in state for a shift."""
     row = store.sign_ups.get(id_from(shift_id, volunteer_id))
     return here(row, now, rules)
 
 
 def given(row: Document) -> Given:
-    """What somebody gave at a shift."""
-    stood = [{**one, "minutes": minutes_of(one)} for one in counted(row)]
-    return Given(stood, minutes_present(row), minutes_credited(row))
+    """Summarise the time volunteered on a sign-up."""
+    intervals = [{**interval, "minutes": minutes_of(interval)} for interval in counted(row)]
+    return Given(intervals, minutes_present(row), minutes_credited(row))
 
 
 def one_interval(attendance_id: str, by: Identity, *, store: Store) -> tuple[Document, Plain]:
-    """The row and the closed interval in it, with its ``minutes``, for who runs the activity.
+    """Return a sign-up and one of its completed intervals, if the caller manages the activity.
 
     Raises NoSuchAttendance, OutOfScope.
     """
@@ -68,6 +73,6 @@ def one_interval(attendance_id: str, by: Identity, *, store: Store) -> tuple[Doc
 
 
 def of_person(volunteer_id: str, *, store: Store) -> list[Plain]:
-    """Her last sign-ups with what came of them, the newest first: rows with ``given``."""
+    """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``given``."""
     rows = store.mine.latest(volunteer_id, _RECENT)
     return [{**row, "given": given(row)} for row in rows]

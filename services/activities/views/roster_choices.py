@@ -1,4 +1,4 @@
-"""What a roster can be asked for: the organisations, teams and activities within one's reach."""
+"""Options for the roster filters: the organisations, teams and activities in the caller's scope."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ MOST_CHOICES = 300
 
 @dataclass(frozen=True, slots=True)
 class Choices:
-    """Each a list of documents: by the tree, by name, the latest first, by start."""
+    """Options: organisations in tree order, teams by name, activities and shifts by start."""
 
     organisations: list[Document]
     teams: list[Document]
@@ -30,27 +30,30 @@ def roster_choices(
     store: Store,
     now: datetime,
 ) -> Choices:
-    """Also the teams she leads. Activities: those of ``organisation_id``, where it is chosen;
-    ``activity_id`` is listed however old it is, with its shifts."""
+    """Return the caller's filter options, including the teams they lead.
+
+    ``organisation_id`` narrows the activities. ``activity_id`` is listed regardless of its date,
+    and provides the shifts.
+    """
     paths = identity.paths("organiser")
     organisation = store.copies.organisation(organisation_id) if organisation_id else None
     narrow = organisation and identity.reaches("organiser", organisation["path"])
-    within = [organisation["path"]] if organisation and narrow else paths
-    found = store.overview.around(within, now, BACK, AHEAD, MOST_CHOICES)
-    chosen = next((one for one in found if one["_id"] == activity_id), None)
+    activity_paths = [organisation["path"]] if organisation and narrow else paths
+    activities = store.overview.around(activity_paths, now, BACK, AHEAD, MOST_CHOICES)
+    chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)
     if activity_id and chosen is None:
         chosen = store.activities.get(activity_id)
-        reached = chosen and identity.reaches("organiser", chosen["organisation_path"])
-        found = [chosen, *found] if chosen and reached else found
+        in_scope = chosen and identity.reaches("organiser", chosen["organisation_path"])
+        activities = [chosen, *activities] if chosen and in_scope else activities
     return Choices(
         organisations=store.copies.organisations_within(paths, MOST_CHOICES),
         teams=store.copies.teams_within(paths, identity.volunteer_id, MOST_CHOICES),
-        activities=found,
+        activities=activities,
         shifts=list(chosen["shifts"]) if chosen else [],
     )
 
 
 def team_names(rows: Iterable[Document], *, store: Store) -> dict[str, str]:
-    """The names of all teams on these roster lines."""
+    """Return the names of the teams in these roster rows, keyed by team id."""
     ids = {team_id for row in rows for team_id in row["team_ids"]}
     return {key: team["name"] for key, team in store.copies.teams(ids).items()}

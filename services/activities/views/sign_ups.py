@@ -1,4 +1,4 @@
-"""Sign-ups as the person and her organisers see them."""
+"""Look up and serialise sign-ups for the volunteer and their organisers."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -16,41 +16,41 @@ Plain = dict[str, Any]
 
 
 def mine(args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime) -> Plain:
-    """A page of one person's sign-ups; ``args`` as MineArgs says. Raises CursorInvalid."""
+    """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
     rows = context.store.sign_ups.of_person(
         volunteer_id, now, after, args["limit"] + 1, past=args["past"]
     )
     page = rows[: args["limit"]]
-    more = len(rows) > len(page)
-    last = paging.encode([page[-1]["start"], page[-1]["_id"]]) if more else None
-    return {"items": many_shown(page, context=context, now=now), "next_cursor": last}
+    has_more = len(rows) > len(page)
+    next_cursor = paging.encode([page[-1]["start"], page[-1]["_id"]]) if has_more else None
+    return {"items": many_shown(page, context=context, now=now), "next_cursor": next_cursor}
 
 
 def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> Plain:
-    """One sign-up. Raises NoSuchSignUp, also when it is none of the caller's business."""
+    """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:
         raise NoSuchSignUp()
-    own = row["volunteer_id"] == identity.volunteer_id
-    if not own and not identity.reaches("organiser", row["organisation_path"]):
+    is_own = row["volunteer_id"] == identity.volunteer_id
+    if not is_own and not identity.reaches("organiser", row["organisation_path"]):
         raise NoSuchSignUp()
     return shown(row, context=context, now=now)
 
 
 def shown(row: Document, *, context: Context, now: datetime) -> Plain:
-    """One sign-up, ready for its answer."""
+    """Serialise one sign-up for a response."""
     return many_shown([row], context=context, now=now)[0]
 
 
 def many_shown(rows: Sequence[Document], *, context: Context, now: datetime) -> list[Plain]:
-    """Sign-ups with position, deadline and whom to call."""
+    """Serialise sign-ups with their waitlist position, cancellation deadline and contact."""
     if not rows:
         return []
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    calls = context.store.people.to_call(activities.values())
-    held = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
-    people = context.store.people.those(held) if held else {}
+    contacts = context.store.people.to_call(activities.values())
+    accepted_ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
+    people = context.store.people.those(accepted_ids) if accepted_ids else {}
     return [
         {
             **row,
@@ -58,7 +58,7 @@ def many_shown(rows: Sequence[Document], *, context: Context, now: datetime) -> 
             "position": context.store.sign_ups.position(row)
             if row["status"] == "waitlisted"
             else None,
-            "contact": calls[row["activity_id"]] if row["status"] == "accepted" else None,
+            "contact": contacts[row["activity_id"]] if row["status"] == "accepted" else None,
             **_answerable(row, activities[row["activity_id"]], people, now, context.settings),
         }
         for row in rows
@@ -72,8 +72,7 @@ def _answerable(
     now: datetime,
     settings: ActivitySettings,
 ) -> Plain:
-    """{withdraw_until, overlaps}: until when she can say no, and which other place of hers is at
-    the same time: then she has to choose."""
+    """Return {withdraw_until, overlaps}: the cancellation deadline and any conflicting shift."""
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
     until = placing.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now

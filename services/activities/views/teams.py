@@ -1,4 +1,4 @@
-"""The life of a team: its activities, and what its members lack for those ahead."""
+"""A team's activities, and the qualifications its members lack for upcoming ones."""
 
 from datetime import datetime
 from typing import Any
@@ -10,23 +10,27 @@ _A_FEW, _MEMBERS = 5, 1000
 
 
 def team_life(team_id: str, *, context: Context, now: datetime) -> dict[str, Any]:
-    """{ahead, over, lacking}: a few activities for this team alone or with others; and for each
-    qualification that those ahead ask for {name, people, members, course}: how many of so many
-    members are without it, and the next course that gives it."""
+    """Return a team's upcoming and past activities and qualification gaps: {ahead, over, lacking}.
+
+    A gap is {name, people, members, course}: ``people`` out of ``members`` lack the qualification,
+    and ``course`` is the next course that awards it.
+    """
     store = context.store
-    whose = {"team_ids": team_id, "status": {"$in": ["published", "ended", "closed"]}}
-    ahead = store.organised.activities(whose, {"starts_at": {"$gt": now}}, _A_FEW)
-    over = store.organised.activities(whose, {"starts_at": {"$lte": now}}, _A_FEW, newest=True)
-    needed = sorted({name for one in ahead for name in one["qualifications"]})
+    team_filter = {"team_ids": team_id, "status": {"$in": ["published", "ended", "closed"]}}
+    upcoming = store.organised.activities(team_filter, {"starts_at": {"$gt": now}}, _A_FEW)
+    past = store.organised.activities(
+        team_filter, {"starts_at": {"$lte": now}}, _A_FEW, newest=True
+    )
+    needed = sorted({name for activity in upcoming for name in activity["qualifications"]})
     members = store.people.of_team(team_id, _MEMBERS) if needed else []
-    held = [courses.holds(one, context.today) for one in members]
+    member_qualifications = [courses.holds(member, context.today) for member in members]
     lacking = [
         {
             "name": name,
-            "people": sum(name not in one for one in held),
+            "people": sum(name not in qualifications for qualifications in member_qualifications),
             "members": len(members),
             "course": store.learners.next_course(name, now),
         }
         for name in needed
     ]
-    return {"ahead": ahead, "over": over, "lacking": [one for one in lacking if one["people"]]}
+    return {"ahead": upcoming, "over": past, "lacking": [gap for gap in lacking if gap["people"]]}

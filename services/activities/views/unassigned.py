@@ -1,4 +1,4 @@
-"""Activities that count for no item of the plan yet, each with the item it may belong to."""
+"""Activities not yet linked to a plan item, with a suggested item for each."""
 
 from datetime import datetime
 from typing import Any
@@ -16,30 +16,40 @@ _ITEMS, _LATEST = 200, 200
 def unassigned(
     year: int, by: Identity, *, context: Context
 ) -> tuple[list[Document], list[Document]]:
-    """The latest of a year that have begun, at most one more than MOST, with ``likely``: the
-    item that the last one of its kind belongs to; and that year's items to choose from. What
-    belongs to an item of another year counts for none.
+    """Return a year's unlinked activities that have started, and its plan items to choose from.
 
-    Without any items there is nothing to choose, and nothing is missing.
+    Returns the latest 50 activities, plus one to show that there are more. ``likely`` is the item
+    linked to the last activity of the same kind. Links to another year's items do not count. Both
+    lists are empty if the year has no open plan items.
     """
     store, now, paths = context.store, context.clock(), by.paths("organiser")
-    items = [one for one in store.copies.open_cases(TASK, paths, _ITEMS) if one["year"] == year]
+    items = [item for item in store.copies.open_cases(TASK, paths, _ITEMS) if item["year"] == year]
     if not items:
         return [], []
-    whose = store.organised.hers(by.volunteer_id, paths)
-    first, next_first = (datetime(one, 1, 1, tzinfo=context.zone) for one in (year, year + 1))
-    held = {"status": _HELD, "starts_at": {"$gte": first, "$lt": min(now, next_first)}}
-    other = {**held, "belongs_to": {"$nin": store.copies.tasks_of(year)}}
-    found = store.organised.activities(whose, other, MOST + 1, newest=True)
-    likely = _likely(whose, held, {one["_id"] for one in items}, context) if found else {}
-    return [{**one, "likely": likely.get(one["kind"], "")} for one in found], items
+    owner_filter = store.organised.hers(by.volunteer_id, paths)
+    year_start, year_end = (
+        datetime(number, 1, 1, tzinfo=context.zone) for number in (year, year + 1)
+    )
+    started = {"status": _HELD, "starts_at": {"$gte": year_start, "$lt": min(now, year_end)}}
+    unlinked = {**started, "belongs_to": {"$nin": store.copies.tasks_of(year)}}
+    activities = store.organised.activities(owner_filter, unlinked, MOST + 1, newest=True)
+    suggestions = (
+        _likely(owner_filter, started, {item["_id"] for item in items}, context)
+        if activities
+        else {}
+    )
+    return [
+        {**activity, "likely": suggestions.get(activity["kind"], "")} for activity in activities
+    ], items
 
 
-def _likely(whose: Document, held: Document, items: set[str], context: Context) -> dict[str, Any]:
-    """By kind of activity the item its last one belongs to."""
-    alike = {**held, "belongs_to": {"$in": [*items]}}
-    rows = context.store.organised.activities(whose, alike, _LATEST, newest=True)
+def _likely(
+    owner_filter: Document, started: Document, items: set[str], context: Context
+) -> dict[str, Any]:
+    """Map each activity kind to the plan item of its latest linked activity."""
+    linked = {**started, "belongs_to": {"$in": [*items]}}
+    rows = context.store.organised.activities(owner_filter, linked, _LATEST, newest=True)
     return {
-        row["kind"]: next(one for one in row["belongs_to"] if one in items)
+        row["kind"]: next(item_id for item_id in row["belongs_to"] if item_id in items)
         for row in reversed(rows)
     }

@@ -1,4 +1,4 @@
-"""One activity as a visitor sees it, with what she has to do with it herself."""
+"""Data for the public activity page and for a volunteer's own sign-up page."""
 
 from datetime import datetime
 from typing import Any
@@ -19,24 +19,28 @@ _MOST_SHOWN = 20
 
 
 def visit(activity_id: str, identity: Identity | None, *, context: Context, now: datetime) -> Plain:
-    """The activity as views.activities shows it; each shift with ``over`` and ``mine``, her
-    sign-up for it as views.sign_ups shows it, or None. Raises NoSuchActivity."""
-    shown = activities.activity(activity_id, identity, store=context.store)
+    """Return the serialised activity with the caller's sign-ups. Raises NoSuchActivity.
+
+    Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
+    """
+    activity = activities.activity(activity_id, identity, store=context.store)
     rows = context.store.mine.in_activity(identity.volunteer_id, activity_id) if identity else {}
-    told = sign_ups.many_shown(list(rows.values()), context=context, now=now)
-    mine = {one["shift_id"]: {**one, "again": _may_return(one)} for one in told}
+    own_sign_ups = sign_ups.many_shown(list(rows.values()), context=context, now=now)
+    by_shift = {
+        sign_up["shift_id"]: {**sign_up, "again": _may_return(sign_up)} for sign_up in own_sign_ups
+    }
     if not courses.places_held(row for row in rows.values() if gives(row) == TRAINING):
-        shown["shifts"] = courses.open_to_newcomers(shown["shifts"], now)
+        activity["shifts"] = courses.open_to_newcomers(activity["shifts"], now)
     shifts = [
         {**shift, "over": shift["end"] <= now, "begun": shift["start"] <= now}
-        | {"mine": mine.get(shift["shift_id"])}
-        for shift in shown["shifts"]
+        | {"mine": by_shift.get(shift["shift_id"])}
+        for shift in activity["shifts"]
     ]
-    return {**shown, "shifts": shifts}
+    return {**activity, "shifts": shifts}
 
 
 def _may_return(row: Document) -> bool:
-    """Whether she may sign up once more with this row."""
+    """Return whether the volunteer may sign up for this shift again."""
     try:
         placing.check_again(row)
     except Refusal:
@@ -45,25 +49,24 @@ def _may_return(row: Document) -> bool:
 
 
 def my_sign_up(sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime) -> Plain:
-    """Her own sign-up, with the activity's texts under ``activity`` and what was written to
-    all in her place under ``messages``; ``lessons``: how many its course has.
+    """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
 
     Raises NoSuchSignUp.
     """
     row = my_row(sign_up_id, volunteer_id, store=context.store)
     activity = whole(context.store.activities.require(row["activity_id"]))
-    shown = sign_ups.shown(row, context=context, now=now)
-    written = (
+    sign_up = sign_ups.shown(row, context=context, now=now)
+    messages = (
         context.store.messages.to_those_with(row, _MOST_SHOWN)
         if row["status"] == "accepted"
         else []
     )
     lessons = len(courses.lessons(activity)) if gives(row) == TRAINING else 0
-    return {**shown, "activity": activity, "messages": written, "lessons": lessons}
+    return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
 
 
 def my_row(sign_up_id: str, volunteer_id: str, *, store: Store) -> Document:
-    """Her own sign-up as it is kept. Raises NoSuchSignUp."""
+    """Return the volunteer's own sign-up as stored. Raises NoSuchSignUp."""
     row = store.sign_ups.get(sign_up_id)
     if row is None or row["volunteer_id"] != volunteer_id:
         raise NoSuchSignUp()

@@ -1,4 +1,4 @@
-"""What waits for somebody's decision in activities."""
+"""This service's items for the office's to-do list."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -13,7 +13,7 @@ _MAX_FLAGGED = 20
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """Numbers within one's subtrees."""
+    """Outstanding tasks within the caller's subtrees."""
 
     applications: int
     without_charge: int
@@ -23,15 +23,19 @@ class Waiting:
 
 
 def waiting(identity: Identity, *, store: Store, now: datetime) -> Waiting:
-    """Applications nobody answered, activities whose person in charge has gone, those that are over
-    and open, imports to decide upon."""
+    """Count pending applications and imports, and the activities that need attention.
+
+    These lack a person in charge, are due to be closed or have ineligible people signed up.
+    """
     paths = identity.paths("organiser")
-    chosen = store.overview.choosing(paths)
-    mine = jobs.undecided(store.database, "activities", identity.paths("coordinator"), now)
+    activity_ids = store.overview.choosing(paths)
+    pending_imports = jobs.undecided(
+        store.database, "activities", identity.paths("coordinator"), now
+    )
     return Waiting(
-        applications=store.places.applied(chosen) if chosen else 0,
+        applications=store.places.applied(activity_ids) if activity_ids else 0,
         without_charge=store.overview.without_charge(paths),
         to_close=store.overview.count_ended(paths),
-        imports=mine,
+        imports=pending_imports,
         flagged=store.followers.flagged(paths, now, _MAX_FLAGGED),
     )
