@@ -1,4 +1,4 @@
-"""Routes: schema → operation → answer. One file a resource."""
+"""The REST API of the activities service, with one module per resource."""
 
 from flask_smorest import Blueprint
 
@@ -22,7 +22,7 @@ from services.activities.http import (
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    """All routes of the service, each resource its own blueprint."""
+    """Return the service's API blueprints."""
     return [
         imports.blueprint(context),
         held.blueprint(context),

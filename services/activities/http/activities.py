@@ -1,4 +1,4 @@
-"""/activities: the public list and each activity; drafting and changing them."""
+"""API routes to list, read, create and edit activities."""
 
 from typing import Any
 
@@ -33,14 +33,13 @@ Plain = dict[str, Any]
 
 
 class IfMatchMissing(Invalid):
-    """Raised when a change does not say which revision it was made from."""
+    """Raised when an update has no valid If-Match header."""
 
     zh = "修改时请在 If-Match 中带上读取时的 ETag。"
-    en = "Send the ETag you have read as If-Match."
+    en = "Send the current ETag in the If-Match header."
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Reading and writing what an activity says."""
     routes = Blueprint("activities", __name__, url_prefix="/api/v1/activities")
     _reading(routes, context)
     _writing(routes, context)
@@ -54,16 +53,19 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.arguments(ActivitiesArgs(), location="query")
     @routes.response(200, ActivitiesAnswer())
     def activities(args: Plain) -> Plain:
-        """Activities by start: what is on, near me, with free places."""
+        """List activities in order of start time."""
         return views.activities(args, current_or_none(), store=context.store, now=context.clock())
 
     @routes.get("/<string:activity_id>")
     @allow("public")
     @routes.response(200, ActivityAnswer())
     def activity(activity_id: str) -> Any:
-        """One activity with its shifts, roles and places. Drafts are shown to organisers."""
-        found = views.activity(activity_id, current_or_none(), store=context.store)
-        return found, 200, etag(found)
+        """Get an activity with its shifts and roles.
+
+        Only organisers can see drafts.
+        """
+        body = views.activity(activity_id, current_or_none(), store=context.store)
+        return body, 200, etag(body)
 
 
 def _writing(routes: Blueprint, context: Context) -> None:
@@ -72,7 +74,7 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(NewActivity())
     @routes.response(201, ActivityAnswer())
     def draft(fields: Plain) -> Any:
-        """Draft an activity."""
+        """Create a draft activity."""
         message = DraftActivity(fields, current())
         return made(draft_activity(message, context=context), context.store)
 
@@ -80,7 +82,7 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.response(201, ActivityAnswer())
     def copy(activity_id: str) -> Any:
-        """A new draft that says the same."""
+        """Copy an activity to a new draft."""
         message = CopyActivity(activity_id, current())
         return made(copy_activity(message, context=context), context.store)
 
@@ -90,11 +92,14 @@ def _writing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(ActivityFields())
     @routes.response(200, ActivityAnswer())
     def change(fields: Plain, activity_id: str) -> Any:
-        """Change some fields; a list of shifts replaces the shifts. Needs If-Match."""
+        """Update an activity.
+
+        A list of shifts replaces the existing shifts. Requires If-Match.
+        """
         message = ChangeActivity(activity_id, revision_seen(), fields, current())
         changed = change_activity(message, context=context)
-        answer = views.shown(changed, context.store)
-        return answer, 200, etag(answer)
+        body = views.shown(changed, context.store)
+        return body, 200, etag(body)
 
 
 class EffectsArgs(Schema):
@@ -108,26 +113,29 @@ def _foreseeing(routes: Blueprint, context: Context) -> None:
     @routes.arguments(EffectsArgs(), location="query")
     @routes.response(200, EffectsAnswer())
     def effects(fields: Plain, query: Plain, activity_id: str) -> Effects:
-        """Whom a change would touch. Takes what PATCH takes, and writes nothing."""
+        """Preview who an update would affect.
+
+        Accepts the same body as PATCH and saves nothing.
+        """
         message = ChangeActivity(activity_id, revision_seen(), fields, current())
         return foresee_change(message, context=context, whole_series=query["series"])
 
 
 def made(activity: Document, store: Store) -> Any:
-    """The answer to a command that made an activity."""
-    answer = views.shown(activity, store)
-    place = {"Location": f"/api/v1/activities/{answer['activity_id']}"}
-    return answer, 201, etag(answer) | place
+    """Build the 201 response for a new activity."""
+    body = views.shown(activity, store)
+    location = {"Location": f"/api/v1/activities/{body['activity_id']}"}
+    return body, 201, etag(body) | location
 
 
 def revision_if_seen() -> int | None:
-    """The same for commands that also go without it."""
+    """Return the revision in If-Match, or None if the header is absent."""
     return revision_seen() if "If-Match" in request.headers else None
 
 
 def revision_seen() -> int:
-    """The revision in If-Match. Raises IfMatchMissing."""
-    seen = request.headers.get("If-Match", "").strip().removeprefix("W/").strip('"')
-    if not (seen.isascii() and seen.isdigit() and len(seen) < 10):
+    """Return the revision in If-Match. Raises IfMatchMissing."""
+    revision = request.headers.get("If-Match", "").strip().removeprefix("W/").strip('"')
+    if not (revision.isascii() and revision.isdigit() and len(revision) < 10):
         raise IfMatchMissing(field="If-Match")
-    return int(seen)
+    return int(revision)

@@ -1,4 +1,4 @@
-"""What is answered about activities and sign-ups. Times are RFC 3339 in UTC."""
+"""Response schemas for activities and sign-ups. Times are RFC 3339 in UTC."""
 
 from typing import ClassVar
 
@@ -13,7 +13,7 @@ class RoleAnswer(Schema):
     role_id = fields.String(required=True)
     name = fields.String(required=True)
     places = fields.Integer(required=True)
-    minimum = fields.Integer(metadata={"description": "Where so many people are needed."})
+    minimum = fields.Integer(metadata={"description": "Minimum number of people needed, if set."})
     gives = fields.String(
         required=True,
         dump_default="service",
@@ -26,7 +26,7 @@ class RoleAnswer(Schema):
 
 
 class ShiftAnswer(Schema):
-    """``cancelled`` is the reason of a cancelled shift, null for one that is held."""
+    """A shift. ``cancelled`` is the cancellation reason, or null."""
 
     shift_id = fields.String(required=True)
     start = Instant(required=True)
@@ -58,20 +58,22 @@ class ResultsAnswer(Schema):
 
 class CourseAnswer(Schema):
     qualification = fields.String(required=True, allow_none=True)
-    share = fields.Integer(required=True, metadata={"description": "per cent of the lessons"})
+    share = fields.Integer(
+        required=True, metadata={"description": ("Percentage of lessons to pass.")}
+    )
     months = fields.Integer(required=True, allow_none=True)
 
 
 class ActivityAnswer(Schema):
     class Meta(Schema.Meta):
         include: ClassVar = {
-            one.name: answered(one) for one in FIELDS if one.kind not in ("other", "person")
+            field.name: answered(field) for field in FIELDS if field.kind not in ("other", "person")
         }
 
     activity_id = fields.String(required=True)
     status = fields.String(required=True)
     point = fields.Nested(PointAnswer(), required=True, allow_none=True)
-    organisation = fields.String(required=True, metadata={"description": "the unit's name"})
+    organisation = fields.String(required=True, metadata={"description": "Organisation name."})
     person_in_charge = fields.Nested(PersonAnswer(), required=True)
     check_in = fields.Nested(CheckInAnswer(), required=True)
     shifts = fields.List(fields.Nested(ShiftAnswer()), required=True)
@@ -79,29 +81,29 @@ class ActivityAnswer(Schema):
         CourseAnswer(),
         required=True,
         allow_none=True,
-        metadata={"description": "null unless a role gives training"},
+        metadata={"description": "Null unless the activity has a training role."},
     )
     results = fields.Nested(
         ResultsAnswer(),
         required=True,
         allow_none=True,
         dump_default=None,
-        metadata={"description": "what it came to; null until somebody counted"},
+        metadata={"description": "Null until results have been entered."},
     )
     starts_at = Instant(required=True, allow_none=True)
     ends_at = Instant(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
     voided = fields.Boolean(
-        required=True, metadata={"description": "cancelled, and not even its past shifts count"}
+        required=True, metadata={"description": "Cancelled, including its past shifts."}
     )
     copied_from = fields.String(required=True, allow_none=True)
     published_at = Instant(required=True, allow_none=True)
     take_back_until = Instant(
         required=True,
         allow_none=True,
-        metadata={"description": "until when the last change or cancellation can be taken back"},
+        metadata={"description": "Deadline for undoing the last edit or cancellation."},
     )
-    revision = fields.Integer(required=True, metadata={"description": "also the ETag"})
+    revision = fields.Integer(required=True, metadata={"description": "Also sent as the ETag."})
 
 
 class ActivitiesAnswer(Schema):
@@ -110,7 +112,7 @@ class ActivitiesAnswer(Schema):
 
 
 class OverlappedAnswer(Schema):
-    """Somebody in the activity, and the other place she would have at the same time."""
+    """A volunteer and their other shift that would overlap."""
 
     sign_up_id = fields.String(required=True)
     name = fields.String(required=True)
@@ -129,9 +131,10 @@ class AffectedAnswer(Schema):
 
 
 class EffectsAnswer(Schema):
-    """``people`` would be told of it; ``overlapping`` of them would have another place at the same
-    time and be asked. Up to 50 of these are ``named``. ``ineligible`` people would no longer
-    meet the requirements; ``affected`` names up to 50 people, those first."""
+    """The effects of an update. ``people`` would be notified. ``overlapping`` of them would have a
+    clash with another shift; ``named`` lists up to 50. ``ineligible`` people would no longer meet
+    the requirements. ``affected`` lists up to 50 people, the ineligible first.
+    """
 
     people = fields.Integer(required=True)
     ineligible = fields.Integer(required=True)
@@ -141,14 +144,14 @@ class EffectsAnswer(Schema):
 
 
 class ContactAnswer(Schema):
-    """Whom to call; the phone is told to those who have a place."""
+    """The contact for an activity, shown to accepted volunteers."""
 
     name = fields.String(required=True)
     phone = fields.String(required=True)
 
 
 class OverlapAnswer(Schema):
-    """Another place of the same person at the same time: she has to choose."""
+    """An overlapping sign-up of the same volunteer, who must choose between the two."""
 
     sign_up_id = fields.String(required=True)
     activity_title = fields.String(required=True, attribute="title")
@@ -157,8 +160,9 @@ class OverlapAnswer(Schema):
 
 
 class SignUpAnswer(Schema):
-    """``position``: the place on the waitlist, from 1; ``withdraw_until``: null when too late;
-    ``overlaps``: null unless a change of times put two places of hers at the same time."""
+    """A sign-up. ``position`` is the waitlist position, from 1. ``withdraw_until`` is null after
+    the cancellation deadline. ``overlaps`` is null unless rescheduling caused a clash.
+    """
 
     sign_up_id = fields.String(required=True)
     status = fields.String(required=True)

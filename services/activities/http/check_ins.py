@@ -1,4 +1,4 @@
-"""Codes, check-in, check-out, roll call and corrections."""
+"""API routes for check-in codes, check-in, check-out, roll call and attendance corrections."""
 
 from typing import Any
 
@@ -24,7 +24,6 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The routes of presence."""
     routes = Blueprint("check_ins", __name__, url_prefix="/api/v1")
     _for_volunteers(routes, context)
     _for_organisers(routes, context)
@@ -37,7 +36,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.PresenceAnswer())
     def come(body: Plain) -> Plain:
-        """Check in with a scanned token, typed digits or a location."""
+        """Check in with a QR token, a six-digit code or a location."""
         return check_in(claim_of(body), context=context)
 
     @routes.post("/check-outs")
@@ -45,27 +44,30 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.AttendanceAnswer())
     def go(body: Plain) -> Plain:
-        """Check out the same way; the hours follow by themselves."""
+        """Check out. Hours are credited automatically."""
         return check_out(claim_of(body), context=context)
 
 
 def _for_organisers(routes: Blueprint, context: Context) -> None:
-    """Open to all who are signed in: a person in charge need not have an organiser's role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
 
     @routes.get("/shifts/<string:shift_id>/code")
     @allow("volunteer")
     @routes.response(200, answers.CodeAnswer())
     def code(shift_id: str) -> Plain:
-        """The code to show now, for those who run the activity; the next is at ``next_at``."""
-        shown = show_code(shift_id, current(), context=context)
-        return {**shown, "svg": _svg(shown["url"])}
+        """Get a shift's current check-in code.
+
+        For the activity's organisers. The code changes at ``next_at``.
+        """
+        current_code = show_code(shift_id, current(), context=context)
+        return {**current_code, "svg": _svg(current_code["url"])}
 
     @routes.post("/shifts/<string:shift_id>/roll-call")
     @allow("volunteer")
     @routes.arguments(schemas.RollInput())
     @routes.response(200, answers.RollAnswer())
     def roll(body: Plain, shift_id: str) -> Plain:
-        """Check up to 500 people in or out; each has an outcome of her own."""
+        """Check up to 500 people in or out, with an outcome for each."""
         calls = [Call(**row) for row in body["rows"]]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
         return answers.roll_answer(outcomes, language())
@@ -75,18 +77,22 @@ def _for_organisers(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.CorrectionInput())
     @routes.response(200, answers.AttendanceAnswer())
     def correct(body: Plain, attendance_id: str) -> Plain:
-        """Other times, or ``void``, with a reason; by those who run the activity."""
+        """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
 
 def claim_of(body: Plain) -> Claim:
     """Build the caller's claim from a loaded ``ClaimInput``."""
-    where = {name: body.pop(name, None) for name in ("latitude", "longitude")}
-    phone = None if where["latitude"] is None else Point(where["latitude"], where["longitude"])
-    who = current()
-    return Claim(volunteer_id=who.volunteer_id, phone=phone, by=who, **body)
+    coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
+    location = (
+        None
+        if coordinates["latitude"] is None
+        else Point(coordinates["latitude"], coordinates["longitude"])
+    )
+    caller = current()
+    return Claim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)
 
 
 def _svg(url: str) -> str:
-    """The QR picture: large modules and high contrast, for old phones and projectors."""
+    """Render the QR code with large modules and high contrast, for old phones and projectors."""
     return str(segno.make(url, error="m", micro=False).svg_inline(scale=8, border=4, light="white"))

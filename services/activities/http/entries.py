@@ -1,4 +1,4 @@
-"""/shifts/{id}/entries: an organiser enters people, before the shift or on site."""
+"""The API route with which organisers add people to a shift, in advance or on site."""
 
 from typing import Any
 
@@ -20,21 +20,22 @@ MOST = 200
 
 
 class PersonInput(Input):
-    """``written``: name, phone or volunteer number; to enter her for the first time also sex and
-    age, as in "Mary Li f 62". ``volunteer_id``: one who was found. ``new``: none of those is."""
+    """A person to add, by ``volunteer_id`` or ``written`` (name, phone or volunteer number). For a
+    new person, include gender and age: "Mary Li f 62". ``new`` ignores existing matches.
+    """
 
     written = Prose(max=100)
     volunteer_id = Id()
     new = YesNo()
 
     @validates_schema
-    def _one_way(self, data: Plain, **_: Any) -> None:
+    def _require_one_identifier(self, data: Plain, **_: Any) -> None:
         if len({"written", "volunteer_id"} & set(data)) != 1:
             raise WhoIsThat(field="people")
 
 
 class EntriesInput(Input):
-    """``word``: how they agreed, as in "by phone". ``here``: they are there and are checked in."""
+    """People to add. ``word`` is how they consented, e.g. "by phone". ``here`` checks them in."""
 
     people = fields.List(
         fields.Nested(PersonInput()), required=True, validate=validate.Length(1, MOST)
@@ -43,7 +44,7 @@ class EntriesInput(Input):
     role_id = Id(load_default=None, allow_none=True)
     here = YesNo(load_default=False)
     over_places = YesNo(load_default=False)
-    dry_run = YesNo(load_default=False, metadata={"description": "Preview: enter nobody."})
+    dry_run = YesNo(load_default=False, metadata={"description": "Preview without saving."})
 
 
 class FoundAnswer(Schema):
@@ -55,16 +56,17 @@ class FoundAnswer(Schema):
 
 
 class EntryAnswer(Schema):
-    """``outcome``: done, repeated (she had a place), choose (among ``found``), unknown (say more of
-    her) or refused."""
+    """The outcome for one person: done, repeated (already accepted), choose (pick a match from
+    ``found``), unknown (more details needed) or refused.
+    """
 
-    row = fields.Integer(required=True, metadata={"description": "Counted from 0."})
+    row = fields.Integer(required=True, metadata={"description": "Zero-based index."})
     outcome = fields.String(
         required=True,
         validate=validate.OneOf(("done", "repeated", "choose", "unknown", "refused")),
     )
     person = fields.Nested(FoundAnswer(), required=True, allow_none=True)
-    new = fields.Boolean(metadata={"description": "The line registers a new person."})
+    new = fields.Boolean(metadata={"description": "The row registers a new person."})
     found = fields.List(fields.Nested(FoundAnswer()), required=True)
     problem = fields.String(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
@@ -75,7 +77,7 @@ class EntriesAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Open to a person in charge without a role too."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Blueprint("entries", __name__, url_prefix="/api/v1")
 
     @routes.post("/shifts/<string:shift_id>/entries")
@@ -83,26 +85,28 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(EntriesInput())
     @routes.response(200, EntriesAnswer())
     def enter(body: Plain, shift_id: str) -> Plain:
-        """Give several people a place, each with an outcome; who is nobody's volunteer yet is
-        entered by her name, and the office completes who she is."""
-        people = [Person(**one) for one in body.pop("people")]
+        """Add people to a shift, with an outcome for each.
+
+        Unregistered people are recorded by name; the office completes their profiles later.
+        """
+        people = [Person(**person) for person in body.pop("people")]
         message = EnterPeople(shift_id, people, current(), **body)
         outcomes = enter_people(message, context=context)
-        return {"rows": [shown(at, one) for at, one in enumerate(outcomes)]}
+        return {"rows": [shown(index, outcome) for index, outcome in enumerate(outcomes)]}
 
     return routes
 
 
-def shown(row: int, one: Entered) -> Plain:
-    """An outcome in the reader's language."""
+def shown(row: int, outcome: Entered) -> Plain:
+    """Serialise one person's outcome in the request's language."""
     return {
         "row": row,
-        "outcome": one.word,
-        "person": _person(one.person) if one.person else None,
-        "new": one.is_new,
-        "found": [_person(person) for person in one.found],
-        "problem": one.refusal and slug_of(one.refusal),
-        "reason": one.refusal and one.refusal.text(language()),
+        "outcome": outcome.word,
+        "person": _person(outcome.person) if outcome.person else None,
+        "new": outcome.is_new,
+        "found": [_person(person) for person in outcome.found],
+        "problem": outcome.refusal and slug_of(outcome.refusal),
+        "reason": outcome.refusal and outcome.refusal.text(language()),
     }
 
 

@@ -1,4 +1,4 @@
-"""/activities/{id}/summary and /photos: the file for the archive."""
+"""API routes for an activity's archive: summary, results and photos."""
 
 from typing import Any
 
@@ -36,20 +36,23 @@ class SummaryInput(Input):
 
 
 class ResultsInput(Input):
-    """What is left out is 0."""
+    """An activity's results. Omitted values default to 0."""
 
     guests = WholeNumber(
-        load_default=0, min=0, max=_MOST, metadata={"description": "People without a sign-up."}
+        load_default=0,
+        min=0,
+        max=_MOST,
+        metadata={"description": ("People reached, without a sign-up.")},
     )
     goods = fields.Dict(
         keys=Text(max=30),
         values=WholeNumber(min=0, max=_MOST),
         load_default=dict,
         validate=validate.Length(max=MOST_GOODS),
-        metadata={"description": "How many of what was handed out, by its name."},
+        metadata={"description": "Quantities of goods distributed, by name."},
     )
     fen = WholeNumber(
-        load_default=0, min=0, max=100 * _MOST, metadata={"description": "Money, in 分."}
+        load_default=0, min=0, max=100 * _MOST, metadata={"description": "Amount in fen (分)."}
     )
 
 
@@ -60,7 +63,7 @@ class SummaryAnswer(Schema):
 
 
 class PhotoForm(Input):
-    """``about``: what can be seen, for those who do not see it."""
+    """A photo upload. ``about`` is its alternative text."""
 
     photo = File(required=True)
     about = Text(load_default="", min=0, max=200)
@@ -79,7 +82,7 @@ class PhotosAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The file is open to a person in charge without a role too."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Routes("files", __name__, url_prefix="/api/v1/activities")
     _photos(routes, context)
 
@@ -89,8 +92,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
     def summary(body: Plain, activity_id: str) -> Plain:
-        """Write what was done, for the archive: from the start until it is closed. With If-Match it
-        is refused where somebody has written it since."""
+        """Save an activity's summary.
+
+        Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
+        """
         message = KeepFile(activity_id, body["summary"], current(), revision_if_seen())
         return keep_file(message, context=context)
 
@@ -100,18 +105,20 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(ResultsInput())
     @routes.response(200, ActivityAnswer())
     def results(body: Plain, activity_id: str) -> Any:
-        """Say what it came to, from its start on; also when it is closed. With If-Match it is
-        refused where somebody has said so since."""
-        kept = keep_results(activity_id, body, current(), revision_if_seen(), context=context)
-        answer = shown(kept, context.store)
-        return answer, 200, etag(answer)
+        """Save an activity's results.
+
+        Allowed from its start, even after closing. Send If-Match to detect concurrent edits.
+        """
+        activity = keep_results(activity_id, body, current(), revision_if_seen(), context=context)
+        response = shown(activity, context.store)
+        return response, 200, etag(response)
 
     return routes
 
 
 def _photos(routes: Routes, context: Context) -> None:
     @routes.before_request
-    def widen() -> None:
+    def raise_upload_limit() -> None:
         if request.endpoint == "files.add":
             request.max_content_length = LARGEST + 64 * 1024
 
@@ -120,7 +127,10 @@ def _photos(routes: Routes, context: Context) -> None:
     @routes.arguments(PhotoForm(), location="files", unknown=None)
     @routes.response(201, PhotoAnswer())
     def add(form: dict[str, FileStorage], activity_id: str) -> Plain:
-        """Add a JPEG, PNG, HEIC or WebP of up to 30 MB; it is shrunk and its metadata removed."""
+        """Upload a photo.
+
+        Accepts JPEG, PNG, HEIC or WebP up to 30 MB. It is resized and its metadata removed.
+        """
         message = AddPhoto(activity_id, form["photo"].read(), str(form["about"]), current())
         return add_photo(message, context=context)
 
@@ -128,16 +138,16 @@ def _photos(routes: Routes, context: Context) -> None:
     @allow("volunteer")
     @routes.response(200, PhotosAnswer())
     def listed(activity_id: str) -> Plain:
-        """The photos of the file."""
+        """List an activity's photos."""
         return {"items": views.photos(activity_id, current(), store=context.store)}
 
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
     @sends(routes, "image/jpeg")
     def one(activity_id: str, photo_id: str) -> Response:
-        """One photo."""
-        found = views.photo(activity_id, photo_id, current(), store=context.store)
-        response = Response(found["data"], mimetype="image/jpeg")
+        """Download a photo."""
+        photo = views.photo(activity_id, photo_id, current(), store=context.store)
+        response = Response(photo["data"], mimetype="image/jpeg")
         response.headers["X-Content-Type-Options"] = "nosniff"
         return response
 
@@ -145,5 +155,5 @@ def _photos(routes: Routes, context: Context) -> None:
     @allow("volunteer")
     @routes.response(204)
     def remove(activity_id: str, photo_id: str) -> None:
-        """Take a photo out, until the activity is closed."""
+        """Delete a photo from an activity that is not yet closed."""
         remove_photo(activity_id, photo_id, current(), context=context)

@@ -1,4 +1,4 @@
-"""/api/v1/activities/held: record what was held without having been published."""
+"""The API route to log a past activity that was never published."""
 
 from typing import Any, ClassVar
 
@@ -29,12 +29,13 @@ class HeldInput(Input):
     summary = Prose(load_default="", min=0, max=5000)
     closed = YesNo(
         load_default=True,
-        metadata={"description": "False: photos follow. It is closed by itself later."},
+        metadata={
+            "description": ("False leaves it open for photos; it closes automatically later.")
+        },
     )
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The route over its dependencies."""
     routes = Blueprint("held", __name__, url_prefix="/api/v1/activities")
 
     @routes.post("/held")
@@ -42,14 +43,14 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(HeldInput())
     @routes.response(201, ActivityAnswer())
     def record(body: dict[str, Any]) -> Any:
-        """Record an activity that was held without having been published."""
+        """Log a past activity that was never published."""
         return made(recorded(body, context), context.store)
 
     return routes
 
 
-def recorded(typed: dict[str, Any], context: Context) -> Document:
-    """The record of what was typed. Raises the refusals of record_held."""
-    said = {name: typed[name] for name in _NAMES}
-    more = {name: typed[name] for name in ("start", "end", "results", "summary", "closed")}
-    return record_held(RecordHeld(said, by=current(), **more), context=context)
+def recorded(body: dict[str, Any], context: Context) -> Document:
+    """Log a past activity from a loaded ``HeldInput`` and return it. Domain errors propagate."""
+    activity_fields = {name: body[name] for name in _NAMES}
+    details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}
+    return record_held(RecordHeld(activity_fields, by=current(), **details), context=context)

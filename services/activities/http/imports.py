@@ -1,4 +1,4 @@
-"""/imports/activities: lists of activities, for coordinators."""
+"""API routes with which coordinators import activities from spreadsheets."""
 
 from flask_smorest import Blueprint
 
@@ -9,13 +9,13 @@ from shared.imports import http
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Template, upload, job and error sheet; see shared.imports.http."""
+    """Build the template, upload, job and error sheet routes; see shared.imports.http."""
 
     def scope_of(organisation_id: str) -> str:
-        found = context.store.copies.organisation(organisation_id)
-        if found is None or found["status"] != "active":
+        organisation = context.store.copies.organisation(organisation_id)
+        if organisation is None or organisation["status"] != "active":
             raise UnknownOrganisation(field="organisation_id")
-        path: str = found["path"]
+        path: str = organisation["path"]
         return path
 
     importer = ImportActivities(context)

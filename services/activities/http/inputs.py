@@ -1,4 +1,4 @@
-"""What may be sent about activities and sign-ups."""
+"""Request schemas for activities and sign-ups."""
 
 from typing import Any, ClassVar
 
@@ -28,14 +28,14 @@ _PLACES = 100_000
 class Degrees(fields.Float):
     """Degrees, as a JSON number."""
 
-    def __init__(self, most: int) -> None:
-        super().__init__(required=True, allow_nan=False, validate=validate.Range(-most, most))
+    def __init__(self, limit: int) -> None:
+        super().__init__(required=True, allow_nan=False, validate=validate.Range(-limit, limit))
 
-    def _deserialize(self, value: Any, attr: Any, data: Any, **more: Any) -> float:
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> float:
         if isinstance(value, bool | str):
             raise self.make_error("invalid", input=value)
-        found: float = super()._deserialize(value, attr, data, **more)
-        return found
+        degrees: float = super()._deserialize(value, attr, data, **kwargs)
+        return degrees
 
 
 class PointInput(Input):
@@ -50,17 +50,17 @@ class PointInput(Input):
 
 
 def _minimum() -> WholeNumber:
-    text = "So many people are needed; organisers see which roles are below."
+    text = "Minimum number of people needed. Organisers see which roles fall short."
     return WholeNumber(min=0, max=_PLACES, allow_none=True, metadata={"description": text})
 
 
 def _gives() -> fields.String:
-    text = "Only service is credited. Left out: what it gave, or service."
+    text = "Only service is credited. Defaults to the current value, or service for a new role."
     return fields.String(validate=validate.OneOf([*GIVES]), metadata={"description": text})
 
 
 class RoleInput(Input):
-    """``role_id`` names a role that exists; a new one has none."""
+    """A role in a shift. Omit ``role_id`` for a new role."""
 
     role_id = Id()
     name = Text(required=True, max=50)
@@ -70,7 +70,7 @@ class RoleInput(Input):
 
 
 class ShiftInput(Input):
-    """``shift_id`` names a shift that exists; a new one has none."""
+    """A shift. Omit ``shift_id`` for a new shift."""
 
     shift_id = Id()
     start = Instant(required=True)
@@ -81,14 +81,14 @@ class ShiftInput(Input):
 
 
 class CheckInInput(Input):
-    """Codes and roll call are always allowed. ``radius``: metres around the point."""
+    """Location check-in, with ``radius`` in metres. Codes and roll call are always allowed."""
 
     location = YesNo(required=True)
     radius = WholeNumber(unit=METRES, load_default=None, allow_none=True, min=20, max=5000)
 
 
 class CourseInput(Input):
-    """Passed at so many per cent of the lessons; ``qualification`` is what that gives."""
+    """Course settings. Attending ``share`` per cent of the lessons earns ``qualification``."""
 
     qualification = Text(load_default=None, allow_none=True, max=50)
     share = WholeNumber(unit=PERCENT, load_default=courses.USUAL["share"], min=1, max=100)
@@ -96,10 +96,12 @@ class CourseInput(Input):
 
 
 class ActivityFields(Input):
-    """All of them may be changed; what is left out of a draft has its default."""
+    """The editable fields of an activity. Fields omitted from a new draft take their defaults."""
 
     class Meta(Input.Meta):
-        include: ClassVar = {one.name: changed(one) for one in FIELDS if one.kind != "other"}
+        include: ClassVar = {
+            field.name: changed(field) for field in FIELDS if field.kind != "other"
+        }
 
     point = fields.Nested(PointInput(), allow_none=True)
     check_in = fields.Nested(CheckInInput())
@@ -124,7 +126,7 @@ class NewShift(Input):
 
 class NewActivity(ActivityFields):
     class Meta(Input.Meta):
-        include: ClassVar = {one.name: taken(one) for one in FIELDS if one.needed}
+        include: ClassVar = {field.name: taken(field) for field in FIELDS if field.needed}
 
     shifts = fields.List(fields.Nested(NewShift()), validate=validate.Length(max=200))
 
@@ -138,14 +140,15 @@ class OptionalReason(Input):
 
 
 class DeclineInput(OptionalReason):
-    """``again``: whether she may sign up once more; left out: yes where she had a place, no where
-    she had applied."""
+    """A decision to decline. ``again`` allows the volunteer to sign up again; it defaults to true
+    for accepted volunteers and false for applicants.
+    """
 
     again = YesNo(load_default=None, allow_none=True)
 
 
 class MoveInput(Input):
-    """``shift_id``: another shift of the activity; left out, the same one."""
+    """The target of a move within an activity. ``shift_id`` defaults to the current shift."""
 
     shift_id = Id(load_default=None, allow_none=True)
     role_id = Id(load_default=None, allow_none=True)
@@ -159,7 +162,7 @@ class SignUpInput(Input):
 
 
 class ActivitiesArgs(CursorArgs):
-    """Filters of the public list. Without ``from`` it begins now; drafts are for organisers."""
+    """Filters for the activity list. ``from`` defaults to now. Only organisers can see drafts."""
 
     from_ = Instant(data_key="from", load_default=None)
     to = Instant(load_default=None)
@@ -175,6 +178,6 @@ class ActivitiesArgs(CursorArgs):
 
 
 class MineArgs(CursorArgs):
-    """``past``: sign-ups of shifts that are over, the last first."""
+    """Filters for the caller's sign-ups. ``past`` selects finished shifts, latest first."""
 
     past = fields.Boolean(load_default=False)

@@ -1,4 +1,4 @@
-"""Courses: the attendance sheet 出勤簿, and leaving one."""
+"""API routes for course attendance (出勤簿) and for leaving a course."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ class CellAnswer(Schema):
     standing = fields.String(
         required=True,
         validate=validate.OneOf(("", *STANDINGS)),
-        metadata={"description": "Empty: nothing can be said yet."},
+        metadata={"description": "Empty if not yet known."},
     )
 
 
@@ -42,9 +42,9 @@ class LearnerAnswer(Schema):
     cells = fields.List(
         fields.Nested(CellAnswer(), allow_none=True),
         required=True,
-        metadata={"description": "One a lesson; null before she joined."},
+        metadata={"description": "One per lesson; null before the learner joined."},
     )
-    attended = fields.Integer(required=True, metadata={"description": "So many lessons."})
+    attended = fields.Integer(required=True, metadata={"description": "Lessons attended."})
     passed = fields.Boolean(required=True)
 
 
@@ -54,14 +54,14 @@ class SheetAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Open to all who are signed in: a person in charge need not have an organiser's role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Blueprint("lessons", __name__, url_prefix="/api/v1")
 
     @routes.get("/activities/<string:activity_id>/lessons")
     @allow("volunteer")
     @routes.response(200, SheetAnswer())
     def sheet(activity_id: str) -> Plain:
-        """Who was in which lesson of a course, for those who run it."""
+        """Get a course's attendance sheet, as its organiser."""
         activity = run_by(activity_id, current(), store=context.store)
         return attendance_sheet(activity, context=context, now=context.clock())
 
@@ -69,21 +69,24 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.response(204)
     def excuse(sign_up_id: str) -> None:
-        """A learner who was absent from a lesson had said so."""
+        """Excuse a learner's absence from a lesson."""
         excuse_absence(sign_up_id, current(), context=context)
 
     @routes.post("/sign-ups/<string:sign_up_id>/was-there")
     @allow("volunteer")
     @routes.response(204)
     def was_there(sign_up_id: str) -> None:
-        """A learner whom nobody checked in was in the whole lesson."""
+        """Mark a learner who did not check in as present throughout."""
         vouch_presence(sign_up_id, current(), context=context)
 
     @routes.post("/activities/<string:activity_id>/sign-ups/withdraw")
     @allow("volunteer", provisional=True)
     @routes.response(200, SignUpsAnswer())
     def leave(activity_id: str) -> Plain:
-        """Leave a course: give my places in all lessons ahead back for which it is not too late."""
+        """Leave a course.
+
+        Cancels your sign-ups for all lessons whose cancellation deadline has not passed.
+        """
         rows = leave_course(activity_id, current().volunteer_id, context=context)
         now = context.clock()
         items = [views.shown(row, context=context, now=now) for row in rows]

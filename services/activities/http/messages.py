@@ -1,4 +1,4 @@
-"""/activities/{id}/messages: writing to those who signed up."""
+"""API routes for messages to the volunteers who signed up for an activity."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ Plain = dict[str, Any]
 
 
 class MessageInput(Input):
-    """To all shifts, or to those of ``shift_id``; to all who are in, wait or applied, or some."""
+    """A message. ``shift_id``, ``role`` and ``statuses`` narrow down the recipients."""
 
     text = Prose(required=True, max=LONGEST)
     shift_id = Id(load_default=None, allow_none=True)
@@ -24,7 +24,7 @@ class MessageInput(Input):
         load_default=None,
         allow_none=True,
         max=50,
-        metadata={"description": "Only to those in the role of this name."},
+        metadata={"description": "Send only to volunteers in the role with this name."},
     )
     statuses = fields.List(
         fields.String(validate=validate.OneOf(AUDIENCES)),
@@ -34,7 +34,7 @@ class MessageInput(Input):
 
 
 class MessageAnswer(Schema):
-    """``people``: how many are told, each once."""
+    """A sent message. ``people`` is the number of distinct recipients."""
 
     message_id = fields.String(required=True, attribute="_id")
     activity_id = fields.String(required=True)
@@ -52,7 +52,7 @@ class MessagesAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Open to all who are signed in: a person in charge need not have an organiser's role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Blueprint("messages", __name__, url_prefix="/api/v1/activities")
 
     @routes.post("/<string:activity_id>/messages")
@@ -60,7 +60,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(MessageInput())
     @routes.response(201, MessageAnswer())
     def send(body: Plain, activity_id: str) -> Plain:
-        """Write to those who signed up; the inbox and, where wanted, e-mail bring it."""
+        """Send a message to the volunteers who signed up.
+
+        It goes to their inbox and, if they have chosen so, by email.
+        """
         message = SendMessage(activity_id, by=current(), **body)
         return send_message(message, context=context)
 
@@ -68,7 +71,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.response(200, MessagesAnswer())
     def sent(activity_id: str) -> Plain:
-        """What was written so far, the latest first."""
+        """List an activity's sent messages, newest first."""
         return {"items": views.messages(activity_id, current(), store=context.store)}
 
     return routes

@@ -1,4 +1,4 @@
-"""/shifts/{id}/sheet: the sheet to sign as PDF, and what was signed on it typed back in."""
+"""API routes to print a shift's sign-in sheet and enter the completed sheet."""
 
 from typing import Any
 from urllib.parse import quote
@@ -27,15 +27,15 @@ Plain = dict[str, Any]
 
 
 class SignedInput(PersonInput):
-    """``sign_up_id`` of who is listed; or whoever was written below them, as in an entry."""
+    """A row of a sign-in sheet: ``sign_up_id`` for a listed volunteer, or a walk-in's details."""
 
     sign_up_id = Id()
-    role_id = Id(metadata={"description": "Of who is not listed, where there are several."})
+    role_id = Id(metadata={"description": "A walk-in's role, if the shift has several."})
     came_at = Instant(required=True)
     left_at = Instant(allow_none=True, load_default=None)
 
     @validates_schema
-    def _one_way(self, data: Plain, **_: Any) -> None:
+    def _require_one_identifier(self, data: Plain, **_: Any) -> None:
         if len({"written", "volunteer_id", "sign_up_id"} & set(data)) != 1:
             raise WhoIsThat(field="rows")
 
@@ -44,48 +44,58 @@ class SheetInput(Input):
     rows = fields.List(
         fields.Nested(SignedInput()), required=True, validate=validate.Length(1, MOST_ROWS)
     )
-    dry_run = YesNo(load_default=False, metadata={"description": "Preview: enter nobody."})
+    dry_run = YesNo(load_default=False, metadata={"description": "Preview without saving."})
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Open to a person in charge without a role too."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Blueprint("papers", __name__, url_prefix="/api/v1/shifts")
 
     @routes.get("/<string:shift_id>/sheet")
     @allow("volunteer")
     @sends(routes, "application/pdf")
     def sheet(shift_id: str) -> Response:
-        """The list of a shift to be signed on site, by role. From now on it can be typed back."""
-        found = print_sheet(shift_id, current(), context=context)
-        return pdf(sheet_pdf(found, language(), context.zone), f"签到表-{found['title']}", "sheet")
+        """Download a shift's sign-in sheet as a PDF.
+
+        A sheet can only be entered after it has been downloaded.
+        """
+        sheet_data = print_sheet(shift_id, current(), context=context)
+        return pdf(
+            sheet_pdf(sheet_data, language(), context.zone),
+            f"签到表-{sheet_data['title']}",
+            "sheet",
+        )
 
     @routes.post("/<string:shift_id>/sheet")
     @allow("volunteer")
     @routes.arguments(SheetInput())
     @routes.response(200, EntriesAnswer())
     def type_back(body: Plain, shift_id: str) -> Plain:
-        """What was signed, until a day after the shift; each line with an outcome."""
+        """Enter a completed sign-in sheet, with an outcome for each row.
+
+        Allowed until a day after the shift.
+        """
         rows = [signed(row) for row in body["rows"]]
         message = TypeSheet(shift_id, rows, current(), body["dry_run"])
         outcomes = type_sheet(message, context=context)
-        return {"rows": [shown(at, one) for at, one in enumerate(outcomes)]}
+        return {"rows": [shown(index, outcome) for index, outcome in enumerate(outcomes)]}
 
     return routes
 
 
 def signed(row: Plain) -> Signed:
-    """A line as it is sent."""
+    """Convert a loaded ``SignedInput`` for the operation."""
     times = {name: row.pop(name, None) for name in ("came_at", "left_at", "role_id")}
     if "sign_up_id" in row:
         return Signed(**times, sign_up_id=row["sign_up_id"])
     return Signed(**times, person=Person(**row))
 
 
-def pdf(file: bytes, name: str, plain: str) -> Response:
-    """A PDF that the browser shows and saves under its name."""
+def pdf(file: bytes, name: str, ascii_name: str) -> Response:
+    """Build an inline PDF response, with an ASCII file name as the fallback for old browsers."""
     response = Response(file, mimetype="application/pdf")
-    kept = "".join(sign for sign in name if sign not in '\\/:*?"<>|')[:60]
-    named = f"filename=\"{plain}.pdf\"; filename*=UTF-8''{quote(kept)}.pdf"
-    response.headers["Content-Disposition"] = f"inline; {named}"
+    safe_name = "".join(char for char in name if char not in '\\/:*?"<>|')[:60]
+    filenames = f"filename=\"{ascii_name}.pdf\"; filename*=UTF-8''{quote(safe_name)}.pdf"
+    response.headers["Content-Disposition"] = f"inline; {filenames}"
     response.headers["X-Content-Type-Options"] = "nosniff"
     return response

@@ -1,4 +1,4 @@
-"""What goes out around presence. Instants are RFC 3339 with their offset."""
+"""Response schemas for check-in, check-out and roll call. Times are RFC 3339 with an offset."""
 
 import re
 from collections.abc import Sequence
@@ -28,7 +28,7 @@ class AttendanceAnswer(PresenceAnswer):
 
 class CodeAnswer(Schema):
     url = fields.String(required=True)
-    svg = fields.String(required=True, metadata={"description": "The QR picture."})
+    svg = fields.String(required=True, metadata={"description": "The QR code as SVG."})
     digits = fields.String(required=True)
     at = Instant(required=True)
     next_at = Instant(required=True)
@@ -36,7 +36,7 @@ class CodeAnswer(Schema):
 
 
 class CalledAnswer(PresenceAnswer):
-    """Somebody called in, or out: then with the check-out."""
+    """An attendance recorded by roll call, with the check-out if there is one."""
 
     check_out_at = Instant()
     checked_out_by = fields.String()
@@ -45,7 +45,7 @@ class CalledAnswer(PresenceAnswer):
 
 
 class OutcomeAnswer(Schema):
-    row = fields.Integer(required=True, metadata={"description": "Counted from 0."})
+    row = fields.Integer(required=True, metadata={"description": "Zero-based index."})
     outcome = fields.String(required=True, validate=validate.OneOf(("done", "repeated", "refused")))
     attendance = fields.Nested(CalledAnswer(), allow_none=True, required=True)
     problem = fields.String(required=True, allow_none=True)
@@ -59,22 +59,25 @@ class RollAnswer(Schema):
     rows = fields.List(fields.Nested(OutcomeAnswer()), required=True)
 
 
-def slug_of(no: Refusal) -> str:
-    """The last part of a refusal's problem type: ``too-early``."""
-    return re.sub(r"(?<!^)(?=[A-Z])", "-", type(no).__name__).lower()
+def slug_of(error: Refusal) -> str:
+    """Return the last segment of an error's problem type, e.g. ``too-early``."""
+    return re.sub(r"(?<!^)(?=[A-Z])", "-", type(error).__name__).lower()
 
 
 def roll_answer(outcomes: Sequence[Outcome], language: str) -> dict[str, Any]:
-    """The outcomes, counted and with their reasons in the reader's ``language``."""
-    words = [outcome.word for outcome in outcomes]
+    """Serialise roll call outcomes with totals, giving error messages in ``language``."""
+    statuses = [outcome.word for outcome in outcomes]
     rows = [
         {
-            "row": at,
+            "row": index,
             "outcome": outcome.word,
             "attendance": outcome.attendance or None,
             "problem": outcome.refusal and slug_of(outcome.refusal),
             "reason": outcome.refusal and outcome.refusal.text(language),
         }
-        for at, outcome in enumerate(outcomes)
+        for index, outcome in enumerate(outcomes)
     ]
-    return {**{word: words.count(word) for word in ("done", "repeated", "refused")}, "rows": rows}
+    return {
+        **{status: statuses.count(status) for status in ("done", "repeated", "refused")},
+        "rows": rows,
+    }

@@ -1,4 +1,4 @@
-"""What comes in around presence: strict, and refused with what to send instead."""
+"""Request schemas and validation errors for check-in, roll call and attendance corrections."""
 
 import re
 from typing import Any
@@ -14,33 +14,33 @@ _TOKEN_IN_URL = re.compile(r"/c/([A-Za-z0-9_-]+)\s*$")
 
 
 class NoProof(Invalid):
-    """Raised when a claim shows nothing, or several things at once."""
+    """Raised when a request has no proof of attendance, or more than one kind."""
 
     zh = "请提交 token；或 shift_id 和 digits；或 shift_id、latitude、longitude（可附 accuracy）。"
     en = (
-        "Send token; or shift_id and digits; or shift_id, latitude and longitude, "
-        "with accuracy if you like."
+        "Send token; or shift_id and digits; or shift_id, latitude and longitude, with "
+        "optional accuracy."
     )
 
 
 class NotSixDigits(Invalid):
     zh = "请输入6位数字。"
-    en = "Type the six digits."
+    en = "Enter the six-digit code."
 
 
 class NobodyNamed(Invalid):
-    """Raised when a row of a roll names nobody, or one person in several ways."""
+    """Raised when a roll call row does not have exactly one identifier."""
 
-    zh = "每行请用 sign_up_id、volunteer_id、number 之一指明一人；现场登记不能用 sign_up_id。"
+    zh = "每行请用 sign_up_id、volunteer_id、number 之一指明一人；现场报名不能用 sign_up_id。"
     en = (
-        "Each row names one person by sign_up_id, volunteer_id or number; "
-        "a walk-in not by sign_up_id."
+        "Each row needs exactly one of sign_up_id, volunteer_id or number. A walk-in "
+        "cannot use sign_up_id."
     )
 
 
 class NothingCorrected(Invalid):
     zh = "请填写更正后的时间，或作废（void），二者选一。"
-    en = "Send other times or void, one of them."
+    en = "Either change the times or void the attendance."
 
 
 class Number(fields.Float):
@@ -53,16 +53,16 @@ class Number(fields.Float):
 
 
 class Token(fields.String):
-    """A code's token, or the whole URL that a scanner hands over; read_token judges it."""
+    """A check-in token, or the scanned URL that contains it. read_token verifies it later."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         text = str(super()._deserialize(value, attr, data, **kwargs))
-        found = _TOKEN_IN_URL.search(text)
-        return found[1] if found else text
+        match = _TOKEN_IN_URL.search(text)
+        return match[1] if match else text
 
 
 class Digits(Text):
-    """Six digits, full-width ones and blanks between them too."""
+    """A six-digit code. Full-width digits and spaces are accepted."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
         digits = "".join(super()._deserialize(value, attr, data, **kwargs).split())
@@ -72,11 +72,11 @@ class Digits(Text):
 
 
 class ClaimInput(Input):
-    """``token``; or ``shift_id`` with ``digits``, or with ``latitude`` and ``longitude``."""
+    """Proof of attendance: ``token``, or ``shift_id`` with either ``digits`` or coordinates."""
 
     token = Token(
         validate=validate.Length(1, 500),
-        metadata={"description": f"{TOKEN_LETTERS} letters, or the QR's URL."},
+        metadata={"description": f"{TOKEN_LETTERS} characters, or the QR code's URL."},
     )
     shift_id = Id()
     digits = Digits(max=20)
@@ -84,36 +84,40 @@ class ClaimInput(Input):
     longitude = Number(validate=validate.Range(-180, 180))
     accuracy = Number(
         validate=validate.Range(0, 1_000_000),
-        metadata={"description": "Metres, as the phone tells it."},
+        metadata={"description": "In metres, as reported by the device."},
     )
 
     device = fields.String(
         validate=validate.Length(8, 64),
-        metadata={"description": "A random mark the page keeps. We keep a keyed hash of it."},
+        metadata={"description": "A random device ID. Only a keyed hash is stored."},
     )
 
     @validates_schema
-    def _one_way(self, data: dict[str, Any], **_: Any) -> None:
-        ways = ({"token"}, {"shift_id", "digits"}, {"shift_id", "latitude", "longitude"})
-        if set(data) - {"accuracy", "device"} not in ways or (
+    def _require_one_proof(self, data: dict[str, Any], **_: Any) -> None:
+        valid_combinations = (
+            {"token"},
+            {"shift_id", "digits"},
+            {"shift_id", "latitude", "longitude"},
+        )
+        if set(data) - {"accuracy", "device"} not in valid_combinations or (
             "accuracy" in data and "latitude" not in data
         ):
             raise NoProof(field="token")
 
 
 class CallInput(Input):
-    """One person, by one of ``sign_up_id``, ``volunteer_id`` and ``number``."""
+    """A roll call row, identified by ``sign_up_id``, ``volunteer_id`` or ``number``."""
 
     action = fields.String(required=True, validate=validate.OneOf(("in", "out")))
     sign_up_id = Id()
     volunteer_id = Id()
     number = Text(max=40)
-    walk_in = YesNo(metadata={"description": "Enter her if she has not signed up."})
+    walk_in = YesNo(metadata={"description": "Add the volunteer if they have not signed up."})
     role_id = Id(metadata={"description": "A walk-in's role, where the shift has several."})
-    over_places = YesNo(metadata={"description": "Enter a walk-in though all places are taken."})
+    over_places = YesNo(metadata={"description": "Add a walk-in even if the role is full."})
 
     @validates_schema
-    def _one_name(self, data: dict[str, Any], **_: Any) -> None:
+    def _require_one_identifier(self, data: dict[str, Any], **_: Any) -> None:
         if len({"sign_up_id", "volunteer_id", "number"} & set(data)) != 1:
             raise NobodyNamed(field="rows")
         if data.get("walk_in") and "sign_up_id" in data:
@@ -127,7 +131,7 @@ class RollInput(Input):
 
 
 class CorrectionInput(Input):
-    """Other times or ``void``. ``revision``: what the corrector saw; 412 when it has changed."""
+    """A correction: new times or ``void``. An outdated ``revision`` returns 412."""
 
     reason = Prose(required=True, min=2, max=500)
     check_in_at = Instant()
@@ -136,7 +140,7 @@ class CorrectionInput(Input):
     revision = WholeNumber(min=1)
 
     @validates_schema
-    def _something(self, data: dict[str, Any], **_: Any) -> None:
+    def _require_times_or_void(self, data: dict[str, Any], **_: Any) -> None:
         times = {"check_in_at", "check_out_at"} & set(data)
         if data.get("void", False) == bool(times):
             raise NothingCorrected(field="check_out_at")

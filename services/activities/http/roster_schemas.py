@@ -1,4 +1,4 @@
-"""What a roster is asked for, and what it tells."""
+"""Request and response schemas for rosters, saved views and the roster access log."""
 
 from typing import Any, ClassVar
 
@@ -12,28 +12,28 @@ from shared.refusal import Invalid
 from shared.web.described import answered
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Text
 
-_SORT_WORDS = [sign + word for word in SORTS for sign in ("", "-")]
+_SORT_WORDS = [sign + key for key in SORTS for sign in ("", "-")]
 
 
 class UnknownStatus(Invalid):
     zh = "状态只能是：{words}，多个用逗号分开。"
-    en = "A status is one of {words}; several with commas between."
+    en = "Status must be one of {words}. Separate multiple values with commas."
 
 
 class NotATail(Invalid):
     zh = "请输入电话号码的最后2到11位数字。"
-    en = "Send the last 2 to 11 digits of the phone number."
+    en = "Enter the last 2 to 11 digits of the phone number."
 
 
 class Statuses(Text):
-    """Status words with commas between them, as a tuple."""
+    """A comma-separated list of statuses, loaded as a tuple."""
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
-        words = super()._deserialize(value, attr, data, **kwargs).split(",")
-        found = tuple(dict.fromkeys(word.strip() for word in words))
-        if not set(found) <= set(STATUS_WORDS):
+        parts = super()._deserialize(value, attr, data, **kwargs).split(",")
+        statuses = tuple(dict.fromkeys(part.strip() for part in parts))
+        if not set(statuses) <= set(STATUS_WORDS):
             raise UnknownStatus(field="status", words=", ".join(STATUS_WORDS))
-        return found
+        return statuses
 
 
 class PhoneTail(Text):
@@ -45,7 +45,7 @@ class PhoneTail(Text):
 
 
 class CriteriaArgs(Input):
-    """``from`` ≤ start of the shift < ``to``; ``organisation_id`` means its whole subtree."""
+    """Roster filters. ``from`` ≤ shift start < ``to``; ``organisation_id`` includes its subtree."""
 
     activity_id = Id()
     shift_id = Id()
@@ -56,7 +56,7 @@ class CriteriaArgs(Input):
     statuses = Statuses(data_key="status", max=200)
     presence = fields.String(
         validate=validate.OneOf(list(PRESENCE)),
-        metadata={"description": "in: there now; came: was there; absent: not yet, or never."},
+        metadata={"description": "in: checked in now; came: attended; absent: never checked in."},
     )
     text = Text(
         data_key="q",
@@ -76,7 +76,7 @@ class ExportArgs(CriteriaArgs):
 
 
 class ViewInput(Input):
-    """A saved view: ``words`` are filters as a page's address spells them."""
+    """A saved view. ``words`` holds the roster page's query parameters."""
 
     name = Text(required=True, max=40)
     words = fields.Dict(
@@ -101,12 +101,12 @@ class AttendanceLine(Schema):
     check_out_at = Instant(required=True, allow_none=True)
     checked_out_by = fields.String(required=True, allow_none=True)
     void = fields.Boolean(required=True)
-    revision = fields.Integer(required=True, metadata={"description": "0 while it is open."})
+    revision = fields.Integer(required=True, metadata={"description": "0 until check-out."})
 
 
 class RosterLine(Schema):
     class Meta(Schema.Meta):
-        include: ClassVar = {one.name: answered(one) for one in SAID}
+        include: ClassVar = {field.name: answered(field) for field in SAID}
 
     sign_up_id = fields.String(required=True)
     activity_id = fields.String(required=True)
@@ -125,13 +125,13 @@ class RosterLine(Schema):
     status = fields.String(required=True, validate=validate.OneOf(list(STATUS_WORDS)))
     marks = fields.List(fields.String(), required=True)
     signed_up_at = Instant(required=True)
-    present = fields.Boolean(required=True, metadata={"description": "In and not out yet."})
+    present = fields.Boolean(required=True, metadata={"description": "Currently checked in."})
     check_in_at = Instant(required=True, allow_none=True)
     minutes_present = fields.Integer(required=True)
     minutes_credited = fields.Integer(
         required=True,
         allow_none=True,
-        metadata={"description": "What the hour bank counts; null until it has told."},
+        metadata={"description": "Null until the hours service has credited the attendance."},
     )
     attendances = fields.List(fields.Nested(AttendanceLine()), required=True)
 
@@ -144,12 +144,12 @@ class RosterAnswer(Schema):
         values=fields.Integer(),
         required=True,
         allow_none=True,
-        metadata={"description": "Rows by status, with the first page."},
+        metadata={"description": "Row counts by status; first page only."},
     )
     counted_all = fields.Boolean(
         required=True,
         allow_none=True,
-        metadata={"description": "false: there are more than 10,000 rows, and so many counted."},
+        metadata={"description": "False if counting stopped at the limit of 10,000 rows."},
     )
 
 

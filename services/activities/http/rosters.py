@@ -1,4 +1,4 @@
-"""/rosters: who is on it, as pages and as tables; and who has looked."""
+"""API routes for rosters, their exports, saved views and the access log."""
 
 from typing import Any
 from urllib.parse import quote
@@ -26,7 +26,7 @@ _TYPES = {
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Open to all who are signed in: team leaders and persons in charge need no role."""
+    """Build the routes. Team leaders and people in charge can read rosters without a role."""
     routes = Blueprint("rosters", __name__, url_prefix="/api/v1/rosters")
     _rosters(routes, context)
     _looks(routes, context.store)
@@ -40,20 +40,24 @@ def _rosters(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.RosterArgs(), location="query")
     @routes.response(200, schemas.RosterAnswer())
     def page(args: Plain) -> Plain:
-        """A page of the roster; ``counts`` by status come with the first."""
+        """List roster rows. The first page includes counts by status."""
         sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
-        criteria, who = Criteria(**args), current()
-        return look_at_roster(criteria, sort, cursor, limit, who, context=context)
+        criteria, caller = Criteria(**args), current()
+        return look_at_roster(criteria, sort, cursor, limit, caller, context=context)
 
     @routes.get("/export")
     @allow("volunteer")
     @routes.arguments(schemas.ExportArgs(), location="query")
     @sends(routes, *_TYPES.values())
     def export(args: Plain) -> Response:
-        """The same rows as a table for Excel: CSV in UTF-8 with BOM, or XLSX."""
-        sort, form = args.pop("sort"), args.pop("format")
-        table = export_roster(Criteria(**args), sort, form, current(), language(), context=context)
-        return download(table, form, f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}")
+        """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
+        sort, file_format = args.pop("sort"), args.pop("format")
+        table = export_roster(
+            Criteria(**args), sort, file_format, current(), language(), context=context
+        )
+        return download(
+            table, file_format, f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}"
+        )
 
 
 def _looks(routes: Blueprint, store: Store) -> None:
@@ -62,7 +66,7 @@ def _looks(routes: Blueprint, store: Store) -> None:
     @routes.arguments(schemas.LooksArgs(), location="query")
     @routes.response(200, schemas.LooksAnswer())
     def seen(args: Plain) -> Plain:
-        """Who looked at rosters within my subtrees, the newest first."""
+        """List the roster access log of your organisations, newest first."""
         return accesses(current(), store=store, **args)
 
 
@@ -71,7 +75,7 @@ def _views(routes: Blueprint, store: Store) -> None:
     @allow("volunteer")
     @routes.response(200, schemas.ViewsAnswer())
     def views() -> Plain:
-        """The filters I have saved under names, by name."""
+        """List your saved views by name."""
         return {"items": store.roster_views.of(current().volunteer_id)}
 
     @routes.put("/views")
@@ -79,24 +83,24 @@ def _views(routes: Blueprint, store: Store) -> None:
     @routes.arguments(schemas.ViewInput())
     @routes.response(200, schemas.ViewAnswer())
     def save(given: Plain) -> Plain:
-        """Save filters under a name; what had the name is replaced."""
-        who = current().volunteer_id
-        return save_roster_view(given["name"], given["words"], who, store=store)
+        """Save a view, replacing any with the same name."""
+        volunteer_id = current().volunteer_id
+        return save_roster_view(given["name"], given["words"], volunteer_id, store=store)
 
     @routes.delete("/views/<string:view_id>")
     @allow("volunteer")
     @routes.response(204)
     def delete(view_id: str) -> None:
-        """Forget one of mine; one that is gone stays gone."""
+        """Delete a saved view. Safe to repeat."""
         delete_roster_view(view_id, current().volunteer_id, store=store)
 
 
 def download(
-    table: bytes, form: str, stamp: str, called: tuple[str, str] = ("花名册", "roster")
+    table: bytes, file_format: str, stamp: str, names: tuple[str, str] = ("花名册", "roster")
 ) -> Response:
-    """``called``: the file's name in Chinese, and for old browsers in plain letters."""
-    name = f"{called[0]}-{stamp}.{form}"
-    plain = f'attachment; filename="{called[1]}-{stamp}.{form}"'
-    response = Response(table, content_type=_TYPES[form])
-    response.headers["Content-Disposition"] = f"{plain}; filename*=UTF-8''{quote(name)}"
+    """Build a spreadsheet download. ``names``: the Chinese file name and its ASCII fallback."""
+    name = f"{names[0]}-{stamp}.{file_format}"
+    disposition = f'attachment; filename="{names[1]}-{stamp}.{file_format}"'
+    response = Response(table, content_type=_TYPES[file_format])
+    response.headers["Content-Disposition"] = f"{disposition}; filename*=UTF-8''{quote(name)}"
     return response

@@ -1,4 +1,4 @@
-"""/activities/{id}/repeat and /series: the weeks of a series, each with its own outcome."""
+"""API routes to create, update and cancel a weekly series, with an outcome for each week."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -27,7 +27,7 @@ Plain = dict[str, Any]
 
 
 class RepeatInput(Input):
-    """``times``: in how many of the weeks to come; ``weeks``: in these of them, as 1, 2, 4."""
+    """A weekly repeat for the next ``times`` weeks. ``weeks`` selects a subset, e.g. 1, 2, 4."""
 
     times = WholeNumber(required=True, min=1, max=MOST_WEEKS)
     publish = YesNo(load_default=False)
@@ -40,9 +40,9 @@ class RepeatInput(Input):
 
 
 class WeekAnswer(Schema):
-    """``status``: done, repeated (it stood there already) or refused; then ``reason`` says why.
+    """The outcome for one week: done, repeated (it already existed) or refused, with a ``reason``.
 
-    ``kept``: the fields in which a series edit left this week's exception alone.
+    ``kept`` lists the fields whose week-specific values a series edit preserved.
     """
 
     starts_at = Instant(required=True)
@@ -57,7 +57,6 @@ class WeeksAnswer(Schema):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Repeating, and changing or cancelling what follows too."""
     routes = Blueprint("series", __name__, url_prefix="/api/v1/activities")
 
     @routes.post("/<string:activity_id>/repeat")
@@ -65,8 +64,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(RepeatInput())
     @routes.response(200, WeeksAnswer())
     def repeat(body: Plain, activity_id: str) -> Plain:
-        """The same in the weeks to come, as drafts or published; one a week, however often it is
-        asked for."""
+        """Repeat an activity weekly, as drafts or published.
+
+        Weeks that already exist are not duplicated.
+        """
         message = RepeatWeekly(
             activity_id, body["times"], body["publish"], current(), body["weeks"]
         )
@@ -78,7 +79,10 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(ActivityFields())
     @routes.response(200, WeeksAnswer())
     def change(body: Plain, activity_id: str) -> Plain:
-        """Change this activity and all that follow it in its series alike. Needs If-Match."""
+        """Update this and all later activities in the series.
+
+        Requires If-Match.
+        """
         message = ChangeActivity(activity_id, revision_seen(), body, current())
         return _answer(change_series(message, context=context))
 
@@ -87,7 +91,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(Reason())
     @routes.response(200, WeeksAnswer())
     def cancel(body: Plain, activity_id: str) -> Plain:
-        """Cancel this activity and all that follow it in its series."""
+        """Cancel this and all later activities in the series."""
         message = CancelActivity(activity_id, body["reason"], current())
         return _answer(cancel_series(message, context=context))
 
@@ -98,12 +102,12 @@ def _answer(weeks: Sequence[Repeated]) -> Plain:
     return {
         "items": [
             {
-                "starts_at": one.starts_at,
-                "status": one.status,
-                "activity_id": one.activity and one.activity["_id"],
-                "reason": one.refusal and one.refusal.text(language()),
-                "kept": one.kept,
+                "starts_at": week.starts_at,
+                "status": week.status,
+                "activity_id": week.activity and week.activity["_id"],
+                "reason": week.refusal and week.refusal.text(language()),
+                "kept": week.kept,
             }
-            for one in weeks
+            for week in weeks
         ]
     }

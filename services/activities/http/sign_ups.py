@@ -1,4 +1,4 @@
-"""/shifts/{id}/sign-ups and /sign-ups: signing up, giving back, choosing."""
+"""API routes to create, list, cancel, accept, decline and move sign-ups."""
 
 from typing import Any
 
@@ -24,7 +24,6 @@ Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
-    """The volunteer's own sign-ups, and the organiser's decisions."""
     routes = Blueprint("sign_ups", __name__, url_prefix="/api/v1")
     _own(routes, context)
     _deciding(routes, context)
@@ -37,25 +36,28 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.arguments(SignUpInput())
     @routes.response(201, SignUpAnswer())
     def enter(body: Plain, shift_id: str) -> Any:
-        """Sign myself up: accepted, waitlisted, or applied where the organiser chooses."""
+        """Sign up for a shift.
+
+        The status is accepted, waitlisted, or applied if the organiser selects volunteers.
+        """
         message = SignUp(shift_id, current().volunteer_id, body["role_id"])
         row = sign_up(message, context=context)
-        answer = views.shown(row, context=context, now=context.clock())
-        return answer, 201, {"Location": f"/api/v1/sign-ups/{row['_id']}"}
+        response = views.shown(row, context=context, now=context.clock())
+        return response, 201, {"Location": f"/api/v1/sign-ups/{row['_id']}"}
 
     @routes.get("/sign-ups/mine")
     @allow("volunteer")
     @routes.arguments(MineArgs(), location="query")
     @routes.response(200, SignUpsAnswer())
     def mine(args: Plain) -> Plain:
-        """My sign-ups: those ahead, the next first; or those that are over."""
+        """List your upcoming sign-ups, soonest first, or past ones."""
         return views.mine(args, current().volunteer_id, context=context, now=context.clock())
 
     @routes.get("/sign-ups/<string:sign_up_id>")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
     def one(sign_up_id: str) -> Plain:
-        """One sign-up, for the person and for her organisers."""
+        """Get a sign-up, as its volunteer or organiser."""
         return views.one(sign_up_id, current(), context=context, now=context.clock())
 
     @routes.post("/sign-ups/<string:sign_up_id>/withdraw")
@@ -63,21 +65,24 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.arguments(OptionalReason())
     @routes.response(200, SignUpAnswer())
     def give_back(body: Plain, sign_up_id: str) -> Plain:
-        """Give my place back, until the deadline; who waits first has it then. An organiser does it
-        at any time for somebody who told her, with the ``reason``."""
+        """Cancel a sign-up.
+
+        The place goes to the first person on the waitlist. Volunteers can cancel until the
+        deadline; organisers can cancel on their behalf at any time, with a ``reason``.
+        """
         message = Withdraw(sign_up_id, current(), body["reason"])
         row = withdraw(message, context=context)
         return views.shown(row, context=context, now=context.clock())
 
 
 def _deciding(routes: Blueprint, context: Context) -> None:
-    """Open to all who are signed in: a person in charge need not have an organiser's role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
 
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
     def choose(sign_up_id: str) -> Plain:
-        """Give an applicant a place."""
+        """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
         return views.shown(row, context=context, now=context.clock())
@@ -87,7 +92,10 @@ def _deciding(routes: Blueprint, context: Context) -> None:
     @routes.arguments(DeclineInput())
     @routes.response(200, SignUpAnswer())
     def refuse(body: Plain, sign_up_id: str) -> Plain:
-        """Decline an application, or take a place away again. Accepting undoes it."""
+        """Decline an application or remove an accepted volunteer.
+
+        Accepting the sign-up undoes this.
+        """
         message = Decline(sign_up_id, current(), body["reason"], body["again"])
         row = decline(message, context=context)
         return views.shown(row, context=context, now=context.clock())
@@ -97,7 +105,10 @@ def _deciding(routes: Blueprint, context: Context) -> None:
     @routes.arguments(MoveInput())
     @routes.response(200, SignUpAnswer())
     def move(body: Plain, sign_up_id: str) -> Plain:
-        """Move somebody to another role or shift, also while she is there; she is told."""
+        """Move a volunteer to another role or shift.
+
+        Also works after check-in. The volunteer is notified.
+        """
         message = MoveSignUp(sign_up_id, current(), **body)
         row = move_sign_up(message, context=context)
         return views.shown(row, context=context, now=context.clock())

@@ -1,4 +1,4 @@
-"""/activities/{id}/publish, cancel, close and /shifts/{id}/cancel: the steps of an activity."""
+"""API routes to publish, cancel, close or reopen an activity, undo a change and link to plans."""
 
 from typing import Any
 
@@ -44,14 +44,17 @@ class BelongsTo(Input):
 
 
 def blueprint(context: Context) -> Blueprint:
-    """Each step answers the activity as it then is."""
+    """Build the routes; each returns the updated activity."""
     routes = Blueprint("steps", __name__, url_prefix="/api/v1")
 
     @routes.post("/activities/<string:activity_id>/publish")
     @allow("organiser")
     @routes.response(200, ActivityAnswer())
     def publish(activity_id: str) -> Any:
-        """Publish a draft; its shifts must lie ahead and its risks be stated."""
+        """Publish a draft.
+
+        Its shifts must be in the future and its risks must be stated.
+        """
         message = PublishActivity(activity_id, current())
         return _taken(publish_activity(message, context=context), context.store)
 
@@ -60,7 +63,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
     def cancel(body: Plain, activity_id: str) -> Any:
-        """Cancel the activity; everybody signed up is told the reason.
+        """Cancel an activity and notify everyone who signed up.
 
         An activity that was only logged afterwards is voided.
         """
@@ -71,7 +74,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.response(200, ActivityAnswer())
     def close(activity_id: str) -> Any:
-        """Close an activity that is over."""
+        """Close an activity that has ended."""
         message = CloseActivity(activity_id, current())
         return _taken(close_activity(message, context=context), context.store)
 
@@ -93,7 +96,7 @@ def _shifts(routes: Blueprint, context: Context) -> None:
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
     def drop(body: Plain, shift_id: str) -> Any:
-        """Cancel one shift; with the last one the activity is cancelled."""
+        """Cancel a shift. Cancelling the last one cancels the activity."""
         message = CancelShift(shift_id, body["reason"], current())
         return _taken(cancel_shift(message, context=context), context.store)
 
@@ -103,8 +106,10 @@ def _afterwards(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.response(200, ActivityAnswer())
     def undo(activity_id: str) -> Any:
-        """Take the last change or cancellation back, until ``take_back_until``: places are
-        restored, and those it concerns are told again."""
+        """Undo the last edit or cancellation.
+
+        Allowed until ``take_back_until``. Sign-ups are restored and the volunteers are notified.
+        """
         message = TakeBack(activity_id, current())
         return _taken(take_back(message, context=context), context.store)
 
@@ -114,12 +119,12 @@ def _afterwards(routes: Blueprint, context: Context) -> None:
     @routes.response(200, ActivityAnswer())
     @if_match(lambda key: run_by(key, current(), store=context.store))
     def assign(body: Plain, activity_id: str) -> Any:
-        """Say for which items of the plan and projects it counts, also after it was held."""
+        """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _taken(assign_activity(message, context=context), context.store)
 
 
 def _taken(activity: Document, store: Store) -> Any:
-    """The answer to a step: the activity as it then is."""
-    answer = views.shown(activity, store)
-    return answer, 200, etag(answer)
+    """Build the 200 response with the activity and its ETag."""
+    body = views.shown(activity, store)
+    return body, 200, etag(body)

@@ -1,4 +1,4 @@
-"""/activities/{id}/void and /restore: strike an activity from the records, and undo that."""
+"""API routes to void and restore an activity."""
 
 from typing import Any
 
@@ -28,7 +28,7 @@ def blueprint(context: Context) -> Blueprint:
     def void(body: dict[str, str], activity_id: str) -> Any:
         """Void an activity that was recorded twice or never held.
 
-        Its hours are reversed and it leaves all figures. With attendance, this takes a coordinator.
+        Its hours are reversed and statistics exclude it. Requires a coordinator if anyone attended.
         """
         return respond(VoidActivity(activity_id, body["reason"], current()))
 
