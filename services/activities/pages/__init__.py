@@ -1,4 +1,4 @@
-"""The pages of the activities: one file a subject, thin: form → schema → operation or view."""
+"""The activities service's pages. Handlers validate forms and call operations or views."""
 
 from services.activities.context import Context
 from services.activities.pages import (
@@ -45,7 +45,7 @@ from shared.pages import Pages
 
 
 def blueprints(context: Context) -> list[Pages]:
-    """All pages of this service."""
+    """Return the service's page blueprints."""
     return [
         front.pages(context),
         news.pages(context),
@@ -81,7 +81,7 @@ def blueprints(context: Context) -> list[Pages]:
 
 
 def _on_site(context: Context) -> list[Pages]:
-    """What an organiser needs in the square, with her phone or on paper."""
+    """Return the blueprints for recording attendance on site, by phone or on paper."""
     return [
         onsite.pages(context),
         screen.pages(context),

@@ -1,4 +1,4 @@
-"""/organise/<id>: an activity's shifts, who signed up, choosing among them, writing to them."""
+"""The organiser's page for an activity: view shifts, decide on sign-ups and send messages."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -37,7 +37,7 @@ _A_PAGE = 50
 
 
 class ChosenInput(Input):
-    """Who was ticked, and what is decided about them."""
+    """The selected sign-ups and the decision to apply to them."""
 
     people = fields.List(Id(), required=True, validate=validate.Length(min=1, max=200))
     verdict = fields.String(required=True, validate=validate.OneOf(VERDICTS))
@@ -45,7 +45,7 @@ class ChosenInput(Input):
 
 
 def pages(context: Context) -> Pages:
-    """Open to a person in charge without a role too: the operations look."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("applicants", __name__, url_prefix="/organise")
     _people(routes, context)
     _writing(routes, context)
@@ -63,47 +63,47 @@ def _people(routes: Pages, context: Context) -> None:
     def decide(activity_id: str) -> Any:
         form = Form()
 
-        def decided() -> Any:
+        def apply_decision() -> Any:
             chosen = form.load(ChosenInput())
             message = DecideSeveral(
                 activity_id, chosen["people"], chosen["verdict"], current(), chosen["reason"]
             )
             return chosen["verdict"], decide_several(message, context=context)
 
-        if not form.attempt(decided):
+        if not form.attempt(apply_decision):
             if "people" in form.errors:
-                form.errors["people"] = [t("请先勾选人员。", "Tick somebody first.")]
+                form.errors["people"] = [t("请先勾选人员。", "Select at least one person.")]
             return shown(activity_id, form, context)
-        verdict, (number, refused) = form.result
+        verdict, (count, refused) = form.result
         verb = {
             "accept": Both("已录取", "accepted"),
-            "decline": Both("已回绝或移出名单", "declined, or taken off the list"),
-            "withdraw": Both("已代为退出", "given back for them"),
+            "decline": Both("未录取或已移出名单", "declined or removed"),
+            "withdraw": Both("已代为取消报名", "cancelled on their behalf"),
         }[verdict]
-        told = [f"{name}：{no.text(language())}" for name, no in refused]
-        zh, en = words.lines_done(verb, number, told)
+        errors = [f"{name}：{error.text(language())}" for name, error in refused]
+        zh, en = words.lines_done(verb, count, errors)
         return done(f"/organise/{activity_id}?{request.query_string.decode()}#people", zh, en)
 
     @routes.get("/<string:activity_id>/decide")
     @allow("volunteer")
     def back(activity_id: str) -> Any:
-        """Where a browser lands that loads the page again after signing in."""
+        """Show the page when the browser returns to the form's URL after sign-in."""
         return shown(activity_id, Form(), context)
 
 
 def shown(activity_id: str, form: Form, context: Context) -> Response:
-    """The activity with its people; ``form`` says what was refused."""
-    store, me, now = context.store, current(), context.clock()
-    record = run_by(activity_id, me, store=store)
+    """Render the activity and its sign-ups, with any errors in ``form``."""
+    store, caller, now = context.store, current(), context.clock()
+    record = run_by(activity_id, caller, store=store)
     activity = as_shown(record, store)
-    looked: Plain = {"items": [], "next_cursor": None, "counts": {}}
+    roster: Plain = {"items": [], "next_cursor": None, "counts": {}}
     args: Plain = {}
     if record["status"] != "draft":
-        args, asked = _filters(activity), Form()
-        if asked.attempt(lambda: _look(activity_id, args, context)):
-            looked = asked.result
+        args, filter_form = _filters(activity), Form()
+        if filter_form.attempt(lambda: _look(activity_id, args, context)):
+            roster = filter_form.result
         elif form.status == 200:
-            form = asked
+            form = filter_form
     return show(
         "activities/organise/people.html",
         title=activity["title"],
@@ -111,27 +111,35 @@ def shown(activity_id: str, form: Form, context: Context) -> Response:
         back=("/organise", t("活动", "Activities")),
         activity=activity,
         form=form,
-        found=looked,
-        overlaps=overlapping(looked["items"], store=store, now=now),
+        found=roster,
+        overlaps=overlapping(roster["items"], store=store, now=now),
         back_until=take_back_until(record, now),
         later=following(record, store),
         args=args,
-        next_href=_next(activity_id, looked["next_cursor"]),
+        next_href=_next(activity_id, roster["next_cursor"]),
         words=words,
         now=now,
-        manages=me.reaches("organiser", record["organisation_path"]),
+        manages=caller.reaches("organiser", record["organisation_path"]),
         over=bool(record["ends_at"] and record["ends_at"] <= now),
     )
 
 
 def _filters(activity: Plain) -> Plain:
-    """What the page is asked for; where applications wait, they come first: of a course those for
-    one lesson, as a decision holds for all."""
-    asked = request.args
-    waiting = [s["shift_id"] for s in activity["shifts"] if any(r["applied"] for r in s["roles"])]
-    if not asked and waiting:
-        return {"status": "applied"} | ({"shift_id": waiting[0]} if activity["course"] else {})
-    return {key: asked[key] for key in ("shift_id", "status", "q", "cursor") if asked.get(key)}
+    """Return the roster filters, defaulting to pending applications if there are any.
+
+    For a course the default shows one lesson, because a decision applies to all lessons.
+    """
+    query = request.args
+    pending_shift_ids = [
+        shift["shift_id"]
+        for shift in activity["shifts"]
+        if any(role["applied"] for role in shift["roles"])
+    ]
+    if not query and pending_shift_ids:
+        return {"status": "applied"} | (
+            {"shift_id": pending_shift_ids[0]} if activity["course"] else {}
+        )
+    return {key: query[key] for key in ("shift_id", "status", "q", "cursor") if query.get(key)}
 
 
 def _look(activity_id: str, args: Plain, context: Context) -> Plain:
@@ -140,48 +148,50 @@ def _look(activity_id: str, args: Plain, context: Context) -> Plain:
     loaded.pop("limit")
     sort, cursor = loaded.pop("sort"), loaded.pop("cursor")
     criteria = Criteria(activity_id=activity_id, **loaded)
-    found: Plain = look_at_roster(criteria, sort, cursor, _A_PAGE, current(), context=context)
-    return found
+    roster: Plain = look_at_roster(criteria, sort, cursor, _A_PAGE, current(), context=context)
+    return roster
 
 
 def _next(activity_id: str, cursor: str | None) -> str:
     if not cursor:
         return ""
-    kept = {key: value for key, value in request.args.items() if key in ("shift_id", "status", "q")}
-    return f"/organise/{activity_id}?{urlencode({**kept, 'cursor': cursor})}#people"
+    filters = {
+        key: value for key, value in request.args.items() if key in ("shift_id", "status", "q")
+    }
+    return f"/organise/{activity_id}?{urlencode({**filters, 'cursor': cursor})}#people"
 
 
 def _writing(routes: Pages, context: Context) -> None:
-    own: ActivitySettings = context.settings
+    settings: ActivitySettings = context.settings
 
     @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
     @allow("volunteer")
     def write(activity_id: str) -> Any:
-        me, store = current(), context.store
-        activity = run_by(activity_id, me, store=store)
-        first = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
-        form = Form(first)
+        caller, store = current(), context.store
+        activity = run_by(activity_id, caller, store=store)
+        initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
+        form = Form(initial)
 
-        def sent() -> Any:
+        def send() -> Any:
             loaded = form.load(MessageInput())
-            return send_message(SendMessage(activity_id, by=me, **loaded), context=context)
+            return send_message(SendMessage(activity_id, by=caller, **loaded), context=context)
 
-        if form.sent and form.attempt(sent):
+        if form.sent and form.attempt(send):
             people = form.result["people"]
             return done(
                 f"/organise/{activity_id}/message",
                 f"消息已发给{people}人。",
                 f"Sent to {people} people." if people != 1 else "Sent to one person.",
             )
-        form.seconds = None  # until tomorrow, as the refusal says
+        form.seconds = None  # no countdown: the error says to try again tomorrow
         return show(
             "activities/organise/message.html",
-            title=t("给报名者发消息", "Write to those signed up"),
+            title=t("给报名者发消息", "Message volunteers"),
             status=form.status,
             back=(f"/organise/{activity_id}", activity["title"]),
             form=form,
             activity=activity,
-            sent=messages(activity_id, me, store=store),
-            most=own.messages_a_day,
+            sent=messages(activity_id, caller, store=store),
+            most=settings.messages_a_day,
             words=words,
         )

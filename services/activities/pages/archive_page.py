@@ -1,4 +1,4 @@
-"""/organise/<id>/archive and its photos: the file of an activity, kept for ten years and more."""
+"""The activity archive page, with routes to manage its photos and reopen the activity."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """Open to those who run the activity: its person in charge, organisers and coordinators."""
+    """Build the pages for the activity's person in charge, organisers and coordinators."""
     routes = Pages("archive", __name__, url_prefix="/organise")
     _reading(routes, context)
     _adding(routes, context)
@@ -42,7 +42,7 @@ def _reading(routes: Pages, context: Context) -> None:
         record = run_by(activity_id, current(), store=store)
         return show(
             "activities/organise/archive.html",
-            title=t("活动档案", "The activity's file"),
+            title=t("活动档案", "Activity archive"),
             back=(f"/organise/{activity_id}", record["title"]),
             activity=as_shown(record, store),
             found=views.archive(record, store=store, now=context.clock()),
@@ -53,11 +53,11 @@ def _reading(routes: Pages, context: Context) -> None:
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
     def picture(activity_id: str, photo_id: str) -> Response:
-        found = views.photo(activity_id, photo_id, current(), store=store)
-        response = Response(found["data"], mimetype="image/jpeg")
-        # A browser that keeps it asks each time whether it still may: phones are shared.
+        photo = views.photo(activity_id, photo_id, current(), store=store)
+        response = Response(photo["data"], mimetype="image/jpeg")
+        # Phones are shared, so the browser must revalidate access before using its cached copy.
         response.headers["Cache-Control"] = "private, no-cache"
-        response.set_etag(found["digest"])
+        response.set_etag(photo["digest"])
         response.make_conditional(request)
         return response
 
@@ -69,39 +69,41 @@ def _adding(routes: Pages, context: Context) -> None:
         form = Form()
         if not form.attempt(lambda: _put(activity_id, form, context)):
             return closing.shown(activity_id, context, form=form)
-        where, number = f"/organise/{activity_id}/close#photos", form.result
+        url, number = f"/organise/{activity_id}/close#photos", form.result
         if number == 1:
-            return done(where, "照片已添加。", "The photo is added.")
-        return done(where, f"{number}张照片已添加。", f"{number} photos are added.")
+            return done(url, "照片已添加。", "Photo added.")
+        return done(url, f"{number}张照片已添加。", f"{number} photos added.")
 
 
 def _put(activity_id: str, form: Form, context: Context) -> int:
-    """Add what was chosen; how many. Of several those that will do are kept, and it is said which
-    will not; one alone is refused by what it raises."""
-    about, chosen = _about(), request.files.getlist("photo")
-    if len(chosen) < 2:
-        data = chosen[0].read() if chosen else b""
-        add_photo(AddPhoto(activity_id, data, about, current()), context=context)
+    """Add the uploaded photos and return how many succeeded.
+
+    With several files, failures are reported on the form. With one, the error propagates.
+    """
+    caption, uploads = _about(), request.files.getlist("photo")
+    if len(uploads) < 2:
+        data = uploads[0].read() if uploads else b""
+        add_photo(AddPhoto(activity_id, data, caption, current()), context=context)
         return 1
-    refused = []
-    for file in chosen:
+    errors = []
+    for file in uploads:
         try:
-            add_photo(AddPhoto(activity_id, file.read(), about, current()), context=context)
-        except Refusal as no:
-            refused.append(f"{file.filename}: {no.text(language())}")
-            form.status = status_of(no)
-    added = len(chosen) - len(refused)
-    if refused and added:
-        refused.append(t(f"其余{added}张已添加。", f"The others are added: {added}."))
-    if refused:
-        form.errors["photo"] = refused
+            add_photo(AddPhoto(activity_id, file.read(), caption, current()), context=context)
+        except Refusal as error:
+            errors.append(f"{file.filename}: {error.text(language())}")
+            form.status = status_of(error)
+    added = len(uploads) - len(errors)
+    if errors and added:
+        errors.append(t(f"其余{added}张已添加。", f"Other photos added: {added}."))
+    if errors:
+        form.errors["photo"] = errors
     return added
 
 
 def _about() -> str:
-    """What is said about the photo. Raises ValidationError."""
-    found = PhotoForm(only=("about",)).load({"about": request.form.get("about", "")})
-    return str(found["about"])
+    """Return the submitted caption. Raises ValidationError."""
+    values = PhotoForm(only=("about",)).load({"about": request.form.get("about", "")})
+    return str(values["about"])
 
 
 def _keeping(routes: Pages, context: Context) -> None:
@@ -109,15 +111,15 @@ def _keeping(routes: Pages, context: Context) -> None:
     @allow("organiser")
     def reopen(activity_id: str) -> Response:
         reopen_activity(activity_id, current(), context=context)
-        where = f"/organise/{activity_id}/close"
-        return done(where, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
+        url = f"/organise/{activity_id}/close"
+        return done(url, "已撤销结项，改好后请重新结项。", "Reopened. Close it again when done.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/remove")
     @allow("volunteer")
     def remove(activity_id: str, photo_id: str) -> Any:
         remove_photo(activity_id, photo_id, current(), context=context)
-        where = f"/organise/{activity_id}/close#photos"
-        return done(where, "照片已删除。", "The photo is removed.")
+        url = f"/organise/{activity_id}/close#photos"
+        return done(url, "照片已删除。", "Photo deleted.")
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
     @allow("volunteer")
@@ -126,10 +128,10 @@ def _keeping(routes: Pages, context: Context) -> None:
         photo = views.photo(activity_id, photo_id, current(), store=context.store)
         form = closing.caption_form(photo, sent=True)
 
-        def described() -> Any:
+        def save_caption() -> Any:
             return describe_photo(activity_id, photo_id, _about(), current(), context=context)
 
-        if not form.attempt(described):
+        if not form.attempt(save_caption):
             return closing.shown(activity_id, context, form=form)
-        where = f"/organise/{activity_id}/close#photos"
-        return done(where, "说明已保存。", "The description is saved.")
+        url = f"/organise/{activity_id}/close#photos"
+        return done(url, "说明已保存。", "Caption saved.")

@@ -1,4 +1,4 @@
-"""/my/shifts/calendar : my shifts in the phone's own calendar, under an address nobody guesses."""
+"""A volunteer's iCalendar feed at a secret URL, and the page for subscribing to it."""
 
 import hashlib
 from collections.abc import Sequence
@@ -28,7 +28,6 @@ _FEED = "/my/shifts/calendar.ics"
 
 
 def pages(context: Context) -> Pages:
-    """The feed, and the page that tells its address. ``public_url``: of this site, without /."""
     routes = Pages("calendar_feed", __name__, url_prefix="/my/shifts")
     secret = context.settings.code_keys[0]
     _feed(routes, context)
@@ -41,8 +40,8 @@ def pages(context: Context) -> Pages:
         url = f"{context.url}{_FEED}?key={key}" + t("", "&lang=en")
         return show(
             "activities/calendar_feed.html",
-            title=t("把班次放进手机日历", "Your shifts in your own calendar"),
-            back=("/my/shifts", t("我的班次", "My shifts")),
+            title=t("将报名同步到手机日历", "Add your shifts to your calendar"),
+            back=("/my/shifts", t("我的报名", "My shifts")),
             url=url,
             subscribe="webcal:" + url.partition(":")[2],
         )
@@ -51,14 +50,14 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def renew() -> Any:
         renew_calendar(RenewCalendar(current().volunteer_id), store=context.store)
-        zh = "地址已更换，旧地址不再有效。请在日历中重新订阅。"
-        en = "The address is new and the old one is dead. Please subscribe again."
+        zh = "订阅链接已重置，旧链接不再有效。请在日历中重新订阅。"
+        en = "Your link has been reset and the old one no longer works. Subscribe again."
         return done("/my/shifts/calendar", zh, en)
 
     @routes.get("/calendar/renew")
     @allow("volunteer")
     def come_back() -> Any:
-        """Where a browser lands that signed in on the way."""
+        """Redirect a browser that returns to the form's URL after sign-in."""
         return redirect("/my/shifts/calendar", 303)
 
     return routes
@@ -68,27 +67,27 @@ def _feed(routes: Pages, context: Context) -> None:
     @routes.get("/calendar.ics")
     @allow("public")
     def feed() -> Response:
-        """For calendars, which do not sign in: the key says whose. Unchanged is 304."""
+        """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
         try:
             person = _whose(request.args.get("key", ""), context.settings.code_keys, context.store)
-        except NotFound as no:
-            return Response(no.text("en"), 404, mimetype="text/plain")
+        except NotFound as error:
+            return Response(error.text("en"), 404, mimetype="text/plain")
         rows = context.store.mine.since(person["_id"], context.clock() - _BACK, _MOST)
         english = request.args.get("lang") == "en"
         text = calendar_file(rows, context.zone, context.url, english=english)
-        answer = Response(text, mimetype="text/calendar")
-        answer.headers["Content-Disposition"] = "inline; filename=kindhours.ics"
-        answer.headers["Cache-Control"] = "private, max-age=300"
-        answer.headers["Referrer-Policy"] = "no-referrer"
-        answer.set_etag(hashlib.sha256(text).hexdigest()[:32])
-        answer.make_conditional(request)
-        return answer
+        response = Response(text, mimetype="text/calendar")
+        response.headers["Content-Disposition"] = "inline; filename=kindhours.ics"
+        response.headers["Cache-Control"] = "private, max-age=300"
+        response.headers["Referrer-Policy"] = "no-referrer"
+        response.set_etag(hashlib.sha256(text).hexdigest()[:32])
+        response.make_conditional(request)
+        return response
 
 
 def _whose(key: str, secrets: Sequence[bytes], store: Store) -> Document:
-    """The person of a key. Raises NoSuchCalendar, also for one who has left or is suspended."""
-    volunteer_id, turn = read_under(secrets, lambda secret: read_calendar_key(secret, key))
+    """Return the volunteer who owns a feed key. Raises NoSuchCalendar, also if inactive."""
+    volunteer_id, key_version = read_under(secrets, lambda secret: read_calendar_key(secret, key))
     person = store.people.get(volunteer_id)
-    if not person or person["status"] != "active" or person.get("calendar_turn", 0) != turn:
+    if not person or person["status"] != "active" or person.get("calendar_turn", 0) != key_version:
         raise NoSuchCalendar()
     return person

@@ -1,4 +1,4 @@
-"""Sign-ups as an iCalendar file (RFC 5545), in the office's own zone (VTIMEZONE)."""
+"""Render sign-ups as an iCalendar file (RFC 5545) in the office's time zone."""
 
 from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
@@ -14,26 +14,29 @@ _OPEN = ("applied", "waitlisted")
 _FIRST, _LAST = date(2024, 1, 1), date(2038, 1, 1)
 _ASK_AGAIN = timedelta(hours=1)
 _WAITING = {"applied": ("待确认：", "Applied: "), "waitlisted": ("候补：", "Waitlist: ")}
-_NAME = ("爱心计时·我的班次", "Kindhours: my shifts")
+_NAME = ("爱心计时·我的报名", "Kindhours: my shifts")
 
 
 def calendar_file(
     rows: Iterable[Document], zone: ZoneInfo, public_url: str, *, english: bool
 ) -> bytes:
-    """The file. What was cancelled or given back stays in it as CANCELLED: a calendar that has it
-    takes it out. The same sign-up keeps its UID, SEQUENCE grows with each change of it."""
-    file = Calendar()
-    file.add("prodid", "-//Kindhours//My shifts//ZH")
-    file.add("version", "2.0")
-    file.add("method", "PUBLISH")
-    file.add("x-wr-calname", vText(_NAME[english]))
-    file.add("x-wr-timezone", vText(zone.key))
-    file.add("refresh-interval", vDuration(_ASK_AGAIN), parameters={"VALUE": "DURATION"})
-    file.add("x-published-ttl", vDuration(_ASK_AGAIN))
-    file.add_component(_zone(zone.key))
+    """Build the iCalendar file.
+
+    Cancelled sign-ups stay in it as CANCELLED so that subscribed calendars remove them. A sign-up
+    keeps its UID, and SEQUENCE increases with each change.
+    """
+    calendar = Calendar()
+    calendar.add("prodid", "-//Kindhours//My shifts//ZH")
+    calendar.add("version", "2.0")
+    calendar.add("method", "PUBLISH")
+    calendar.add("x-wr-calname", vText(_NAME[english]))
+    calendar.add("x-wr-timezone", vText(zone.key))
+    calendar.add("refresh-interval", vDuration(_ASK_AGAIN), parameters={"VALUE": "DURATION"})
+    calendar.add("x-published-ttl", vDuration(_ASK_AGAIN))
+    calendar.add_component(_zone(zone.key))
     for row in rows:
-        file.add_component(_event(row, zone, public_url, english=english))
-    return bytes(file.to_ical())
+        calendar.add_component(_event(row, zone, public_url, english=english))
+    return bytes(calendar.to_ical())
 
 
 def _event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> Event:
@@ -59,7 +62,7 @@ def _event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> 
 
 
 def _changed(row: Document) -> datetime:
-    """When the row was written last, to the second as the format has it."""
+    """Return when the sign-up last changed, truncated to seconds as iCalendar requires."""
     last: datetime = max(row["signed_up_at"], row.get("changed_at") or row["signed_up_at"])
     return last.astimezone(UTC).replace(microsecond=0)
 

@@ -1,6 +1,6 @@
-"""/c : check in and out by six digits or by location; /c/<token> : by scanning a code.
+"""Self-service check-in and check-out by six-digit code or location (/c) or QR code (/c/<token>).
 
-Looking changes nothing: every step is a form with one big button.
+GET requests change nothing: the volunteer confirms each step with a button.
 """
 
 from typing import Any
@@ -29,21 +29,20 @@ _ROADS = {"in": check_in, "out": check_out}
 
 
 class DigitsInput(Input):
-    """The six digits alone; which shift is found out."""
+    """A six-digit check-in code, from which the shift is inferred."""
 
     digits = Digits(max=20, required=True)
     device = fields.String(validate=validate.Length(8, 64))
 
 
 class NotThere(Conflict):
-    """Raised when an attendance is looked at that does not exist."""
+    """Raised when a volunteer views their attendance before checking in."""
 
-    zh = "您还没有在这个班次签到。"
-    en = "You have not checked in at this shift."
+    zh = "您还没有在这个场次签到。"
+    en = "You have not checked in to this shift."
 
 
 def pages(context: Context) -> Pages:
-    """Presence, as the volunteer does it herself."""
     routes = Pages("check_in", __name__, url_prefix="/c")
     _by_digits(routes, context)
     _by_token(routes, context)
@@ -52,7 +51,7 @@ def pages(context: Context) -> Pages:
 
 
 def _by_digits(routes: Pages, context: Context) -> None:
-    def shown(form: Form) -> Response:
+    def render_page(form: Form) -> Response:
         store, now = context.store, context.clock()
         rows = store.mine.present(current().volunteer_id, now)
         return show(
@@ -69,7 +68,7 @@ def _by_digits(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def digits() -> Response:
-        return shown(Form())
+        return render_page(Form())
 
     @routes.post("/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
@@ -80,14 +79,17 @@ def _by_digits(routes: Pages, context: Context) -> None:
             if "latitude" in request.form:
                 return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
             body = form.load(DigitsInput())
-            who = current()
-            choice = ChooseShift(who.volunteer_id, body["digits"])
+            caller = current()
+            choice = ChooseShift(caller.volunteer_id, body["digits"])
             claim = Claim(
-                who.volunteer_id, shift_id=choose_shift(choice, context=context), by=who, **body
+                caller.volunteer_id,
+                shift_id=choose_shift(choice, context=context),
+                by=caller,
+                **body,
             )
             return _ROADS[way](claim, context=context)
 
-        return _on(way, form) if form.attempt(move) else shown(form)
+        return _on(way, form) if form.attempt(move) else render_page(form)
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
@@ -111,10 +113,10 @@ def _by_token(routes: Pages, context: Context) -> None:
     def move(token: str, way: str) -> Any:
         form = Form()
 
-        def moved() -> Any:
+        def submit() -> Any:
             return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
 
-        return _on(way, form) if form.attempt(moved) else _scanned(token, form, context)
+        return _on(way, form) if form.attempt(submit) else _scanned(token, form, context)
 
     @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer")
@@ -123,29 +125,31 @@ def _by_token(routes: Pages, context: Context) -> None:
 
 
 def _scanned(token: str, form: Form, context: Context) -> Response:
-    """What the screen's code leads to: in, out, or why not now; a spent code answers 409."""
-    now, own = context.clock(), context.settings
-    found: dict[str, Any] = {"row": None, "since": None, "refusal": None}
+    """Render the check-in or check-out page for a scanned code. An expired code returns 409."""
+    now, settings = context.clock(), context.settings
+    attendance: dict[str, Any] = {"row": None, "since": None, "refusal": None}
     activity = expired = None
     try:
-        code = codes_of(own).read_token(token, now)
-    except (CodeExpired, CodeNotOurs) as no:
-        expired = no
+        code = codes_of(settings).read_token(token, now)
+    except (CodeExpired, CodeNotOurs) as error:
+        expired = error
     else:
-        who, store = current().volunteer_id, context.store
-        found = presence.at_shift(code.shift_id, who, store=store, now=now, rules=rules_of(own))
-        if found["row"] is None:
+        volunteer_id, store = current().volunteer_id, context.store
+        attendance = presence.at_shift(
+            code.shift_id, volunteer_id, store=store, now=now, rules=rules_of(settings)
+        )
+        if attendance["row"] is None:
             activity = store.activities.of_shift(code.shift_id)
     return show(
         "activities/scanned.html",
-        title=t("签到", "Check in") if not found["since"] else t("签退", "Check out"),
+        title=t("签到", "Check in") if not attendance["since"] else t("签退", "Check out"),
         status=form.status if form.status != 200 else 409 if expired else 200,
         token=token,
         form=form,
         expired=expired and expired.text(language()),
-        refusal=_text(found["refusal"]),
-        row=found["row"],
-        since=found["since"],
+        refusal=_text(attendance["refusal"]),
+        row=attendance["row"],
+        since=attendance["since"],
         activity=activity,
     )
 
@@ -154,26 +158,31 @@ def _after(routes: Pages, store: Store) -> None:
     @routes.get("/attendances/<string:sign_up_id>")
     @allow("volunteer")
     def attendance(sign_up_id: str) -> Response:
-        """What stands now: in since when, or what was given."""
-        found = visiting.my_row(sign_up_id, current().volunteer_id, store=store)
-        given = presence.given(found)
-        if not given.intervals and not found["open"]:
+        """Show the volunteer's check-in time or completed attendance."""
+        sign_up = visiting.my_row(sign_up_id, current().volunteer_id, store=store)
+        totals = presence.given(sign_up)
+        if not totals.intervals and not sign_up["open"]:
             raise NotThere()
-        inside = bool(found["open"])
+        is_checked_in = bool(sign_up["open"])
         return show(
             "activities/attendance.html",
-            title=t("您已签到", "You are checked in") if inside else t("您已签退", "You are out"),
-            mine=found,
-            given=given,
+            title=t("您已签到", "You are checked in")
+            if is_checked_in
+            else t("您已签退", "You've checked out"),
+            mine=sign_up,
+            given=totals,
             ways=WAYS,
         )
 
 
 def _on(way: str, form: Form) -> Response:
-    """To the page that says what stands now."""
-    told = {"in": ("签到成功。", "You are checked in."), "out": ("签退成功。", "You are out.")}
-    return done(f"/c/attendances/{form.result['sign_up_id']}", *told[way])
+    """Redirect to the attendance page with a confirmation."""
+    notices = {
+        "in": ("签到成功。", "You are checked in."),
+        "out": ("签退成功。", "You've checked out."),
+    }
+    return done(f"/c/attendances/{form.result['sign_up_id']}", *notices[way])
 
 
-def _text(no: Refusal | None) -> str | None:
-    return no.text(language()) if no else None
+def _text(error: Refusal | None) -> str | None:
+    return error.text(language()) if error else None

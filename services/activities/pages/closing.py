@@ -1,4 +1,4 @@
-"""/organise/<id>/close: settle who came and how long, write the summary, close."""
+"""The page for closing an activity: review attendance and enter the results and summary."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -35,7 +35,7 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """Open to a person in charge without a role, but for closing itself."""
+    """Build the pages. A person in charge without a role can do everything except close."""
     routes = Pages("closing", __name__, url_prefix="/organise")
     _evening(routes, context)
     _settling(routes, context)
@@ -45,12 +45,12 @@ def pages(context: Context) -> Pages:
 def shown(
     activity_id: str, context: Context, *, form: Form | None = None, wrong_row: str = ""
 ) -> Response:
-    """The page of the evening; ``form`` is the one that was refused, ``wrong_row`` whose."""
-    me, now = current(), context.clock()
-    activity = run_by(activity_id, me, store=context.store)
+    """Render the closing page. ``form`` is a rejected form, ``wrong_row`` its attendance ID."""
+    caller, now = current(), context.clock()
+    activity = run_by(activity_id, caller, store=context.store)
     return show(
         "activities/organise/close.html",
-        title=t("结项", "Close it"),
+        title=t("结项", "Close activity"),
         status=form.status if form else 200,
         back=(f"/organise/{activity_id}", activity["title"]),
         activity=activity,
@@ -66,7 +66,7 @@ def shown(
         over=bool(activity["ends_at"] and activity["ends_at"] <= now),
         begun=bool(activity["starts_at"] and activity["starts_at"] <= now),
         open_file=activity["status"] in ("published", "ended"),
-        closes=me.reaches("organiser", activity["organisation_path"]),
+        closes=caller.reaches("organiser", activity["organisation_path"]),
         photos_most=context.settings.photos,
         words=words,
     )
@@ -100,40 +100,36 @@ def _evening(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/close")
     @allow("volunteer")
     def close(activity_id: str) -> Any:
-        """Save the numbers, and close it unless only they were to be saved."""
+        """Save the results and, unless the user chose only to save, close the activity."""
         form, revision = _submitted_file_form(activity_id, context)
-        only = request.form.get("do") == "count"
-        if not form.attempt(lambda: _closed(form, activity_id, revision, only, context)):
+        save_only = request.form.get("do") == "count"
+        if not form.attempt(lambda: _closed(form, activity_id, revision, save_only, context)):
             return shown(activity_id, context, form=form)
-        where = f"/organise/{activity_id}"
-        if not only:
-            return done(f"{where}/archive", "已结项，档案如下。", "Closed. This is its file.")
+        url = f"/organise/{activity_id}"
+        if not save_only:
+            return done(f"{url}/archive", "已结项，档案如下。", "Activity closed and archived.")
         closed = form.result["status"] == "closed"
-        where += "/archive" if closed else "/close#results"
-        return done(where, "数字已保存。", "The numbers are saved.")
+        url += "/archive" if closed else "/close#results"
+        return done(url, "成果已保存。", "Results saved.")
 
     @routes.post("/<string:activity_id>/summary")
     @allow("volunteer")
     def summarise(activity_id: str) -> Any:
         form, revision = _submitted_file_form(activity_id, context)
 
-        def kept() -> Any:
+        def save_summary() -> Any:
             text = form.load(SummaryInput(partial=True)).get("summary", "")
             return keep_file(KeepFile(activity_id, text, current(), revision), context=context)
 
-        if not form.attempt(kept):
+        if not form.attempt(save_summary):
             return shown(activity_id, context, form=form)
-        return done(
-            f"/organise/{activity_id}/close#summary", "总结已保存。", "The summary is saved."
-        )
+        return done(f"/organise/{activity_id}/close#summary", "总结已保存。", "Summary saved.")
 
 
-def _closed(
-    form: Form, activity_id: str, revision: int, only_numbers: bool, context: Context
-) -> Any:
+def _closed(form: Form, activity_id: str, revision: int, save_only: bool, context: Context) -> Any:
     results = typed(form) if "guests" in request.form else None
     summary = form.load(SummaryInput(partial=True)).get("summary")
-    if only_numbers:
+    if save_only:
         return keep_results(
             activity_id, results or {}, current(), revision, summary=summary, context=context
         )
@@ -145,15 +141,15 @@ def _settling(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/check-out")
     @allow("volunteer")
     def let_go(activity_id: str) -> Any:
-        """Check out those ticked now; nobody herself."""
+        """Check out the selected volunteers. Callers cannot check themselves out here."""
         run_by(activity_id, current(), store=context.store)
         ids = request.form.getlist("people")[:500]
         if not ids:
             form = Form()
-            form.wrong("people", t("请先勾选人员。", "Tick somebody first."))
+            form.wrong("people", t("请先勾选人员。", "Select at least one person."))
             return shown(activity_id, context, form=form)
-        number, refused = _called(activity_id, ids, context)
-        zh, en = words.lines_done(Both("已签退", "checked out"), number, refused)
+        count, errors = _called(activity_id, ids, context)
+        zh, en = words.lines_done(Both("已签退", "checked out"), count, errors)
         return done(f"/organise/{activity_id}/close#still-in", zh, en)
 
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
@@ -163,44 +159,44 @@ def _settling(routes: Pages, context: Context) -> None:
         row, interval = one_interval(attendance_id, current(), store=context.store)
         form = attendance_form(interval)
 
-        def corrected() -> Any:
+        def submit() -> Any:
             schema = CorrectionInput()
             body = filled(schema, request.form) | {"revision": interval["revision"]}
             if request.form.get("check_in_at") == form.first["check_in_at"]:
                 del body["check_in_at"]  # unchanged, so it keeps its seconds
             if body.get("void"):
-                body.pop("check_out_at", None)  # its field is filled in all the same
+                body.pop("check_out_at", None)  # the form submits it even when voiding
             fields = schema.load(body)
             return correct_attendance(
                 attendance_id, Correction(**fields), current(), context=context
             )
 
-        if not form.attempt(corrected):
+        if not form.attempt(submit):
             if form.has_conflict:  # a corrected attendance has left this page's list
                 return correction_page(row, interval, form)
             return shown(activity_id, context, form=form, wrong_row=attendance_id)
         return done(
             f"/organise/{activity_id}/close#forgotten",
             "已更正，本人会收到通知。",
-            "Corrected; the person is told.",
+            "Attendance corrected. The volunteer will be notified.",
         )
 
 
 def _called(
     activity_id: str, sign_up_ids: Sequence[str], context: Context
 ) -> tuple[int, list[str]]:
-    """How many were checked out, and who was not, and why."""
+    """Check out the sign-ups. Return the number checked out and a message for each failure."""
     rows = context.store.organised.named(activity_id, sign_up_ids)
     shifts: dict[str, list[Plain]] = {}
     for row in rows:
         shifts.setdefault(row["shift_id"], []).append(row)
-    number, refused = 0, []
+    count, errors = 0, []
     for shift_id, people in shifts.items():
         calls = [Call(action="out", sign_up_id=row["_id"]) for row in people]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
         for row, outcome in zip(people, outcomes, strict=True):
             if outcome.refusal is None:
-                number += 1
+                count += 1
             else:
-                refused.append(f"{row['name']}：{outcome.refusal.text(language())}")
-    return number, refused
+                errors.append(f"{row['name']}：{outcome.refusal.text(language())}")
+    return count, errors

@@ -1,4 +1,4 @@
-"""/organise/attendances/<id>: when somebody was there, put right by typing it."""
+"""The page on which an organiser corrects or voids an attendance."""
 
 from typing import Any
 
@@ -20,26 +20,26 @@ _TIMES = ("check_in_at", "check_out_at")
 
 
 def pages(context: Context) -> Pages:
-    """For who runs the activity. The office's page of a credit sends its form here."""
+    """Build the page. The office's page for an hours entry also posts its form here."""
     routes = Pages("correcting", __name__, url_prefix=HREF)
 
     @routes.route("/<string:attendance_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def one(attendance_id: str) -> Response:
-        """The times that stand, and the right ones; the hour bank counts anew by itself."""
+        """Show and correct the recorded times. The hours service then recalculates the hours."""
         lock_for_edit(attendance_id)
         row, interval = presence.one_interval(attendance_id, current(), store=context.store)
         form = attendance_form(interval)
 
-        def corrected() -> Any:
-            asked = _correction(form, interval)
-            return correct_attendance(attendance_id, asked, current(), context=context)
+        def submit() -> Any:
+            correction = _correction(form, interval)
+            return correct_attendance(attendance_id, correction, current(), context=context)
 
-        if form.sent and form.attempt(corrected):
+        if form.sent and form.attempt(submit):
             return done(
                 f"{HREF}/{attendance_id}",
-                "已改正，时长马上重新计算，本人会收到通知。",
-                "Corrected. The hours are counted anew at once, and she is told.",
+                "已更正，时长将重新计算，本人会收到通知。",
+                "Attendance corrected. Hours will be recalculated and the volunteer notified.",
             )
         return correction_page(row, interval, form)
 
@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
 def correction_page(row: dict[str, Any], interval: dict[str, Any], form: Form) -> Response:
     return show(
         "activities/organise/correct.html",
-        title=t("改正到场时间", "Correct the time"),
+        title=t("更正考勤时间", "Correct attendance"),
         status=form.status,
         back=(f"/organise/{row['activity_id']}", row["activity_title"]),
         row=row,
@@ -65,14 +65,16 @@ def attendance_form(interval: dict[str, Any], *, sent: bool | None = None) -> Ed
 
 
 def _correction(form: Form, interval: dict[str, Any]) -> Correction:
-    """What was typed. A time that was left as it is keeps its seconds. Raises ValidationError,
-    NothingCorrected."""
-    typed = filled(schema := CorrectionInput(), request.form) | {"revision": interval["revision"]}
-    if typed.get("void"):
-        typed = {name: value for name, value in typed.items() if name not in _TIMES}
+    """Parse the submitted correction. An unchanged time keeps its seconds.
+
+    Raises ValidationError, NothingCorrected.
+    """
+    values = filled(schema := CorrectionInput(), request.form) | {"revision": interval["revision"]}
+    if values.get("void"):
+        values = {name: value for name, value in values.items() if name not in _TIMES}
     else:
-        left = [name for name in _TIMES if request.form.get(name) == form.first[name]]
-        if len(left) == len(_TIMES) and not interval["void"]:
+        unchanged = [name for name in _TIMES if request.form.get(name) == form.first[name]]
+        if len(unchanged) == len(_TIMES) and not interval["void"]:
             raise NothingCorrected(field="check_out_at")
-        typed |= {name: interval[name].isoformat() for name in left}
-    return Correction(**schema.load(typed))
+        values |= {name: interval[name].isoformat() for name in unchanged}
+    return Correction(**schema.load(values))

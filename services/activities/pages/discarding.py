@@ -1,4 +1,4 @@
-"""/organise/<id>/discard: a draft that nobody wants any more."""
+"""The route that deletes a draft activity."""
 
 from typing import Any
 
@@ -11,7 +11,6 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """The button beside a draft, which asks once."""
     routes = Pages("discarding", __name__, url_prefix="/organise")
 
     @routes.post("/<string:activity_id>/discard")
@@ -19,18 +18,18 @@ def pages(context: Context) -> Pages:
     def discard(activity_id: str) -> Any:
         form, message = Form(), DiscardDraft(activity_id, current())
 
-        def discarded() -> str:
+        def submit() -> str:
             try:
                 return discard_draft(message, store=context.store)
             except NoSuchActivity:  # the button was pressed twice
                 return ""
 
-        if not form.attempt(discarded):
+        if not form.attempt(submit):
             return applicants.shown(activity_id, form, context)
         return done(
             "/organise",
             f"草稿{form.result and f'“{form.result}”'}已删除。",
-            f"The draft {form.result and f'“{form.result}” '}is deleted.",
+            f"The draft {form.result and f'“{form.result}” '}has been deleted.",
         )
 
     return routes

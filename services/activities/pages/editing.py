@@ -1,4 +1,4 @@
-"""/organise/<id>/edit: the sheet of an activity; whom a change touches is seen first."""
+"""The page for editing an activity, which previews who is affected before saving."""
 
 from datetime import tzinfo
 from typing import Any
@@ -32,7 +32,6 @@ _MAX_DATES = 6  # the notice travels in a cookie
 
 
 def pages(context: Context) -> Pages:
-    """Writing an activity again."""
     routes = Pages("editing", __name__, url_prefix="/organise")
     _edit(routes, context)
     return routes
@@ -43,28 +42,31 @@ def _edit(routes: Pages, context: Context) -> None:
     @allow("organiser")
     def edit(activity_id: str) -> Any:
         lock_for_edit(activity_id)
-        store, me = context.store, current()
-        activity = run_by(activity_id, me, store=store)
-        me.must_reach("organiser", activity["organisation_path"])
+        store, caller = context.store, current()
+        activity = run_by(activity_id, caller, store=store)
+        caller.must_reach("organiser", activity["organisation_path"])
         lifecycle.check_status(activity, "draft", "published")
-        sheet = EditSheet(_known(activity, context), record=activity)
+        form = EditSheet(_known(activity, context), record=activity)
         if (
-            sheet.sent
-            and not sheet.turn()
-            and sheet.attempt(lambda: _changed(sheet, activity, context))
-            and not sheet.touches
+            form.sent
+            and not form.turn()
+            and form.attempt(lambda: _changed(form, activity, context))
+            and not form.touches
         ):
-            return _saved(sheet.result, activity, context.zone)
-        return shown(sheet, activity, None, context)
+            return _saved(form.result, activity, context.zone)
+        return shown(form, activity, None, context)
 
 
 def _saved(weeks: list[Repeated], before: Plain, zone: tzinfo) -> Response:
-    """``weeks``: the activity, and those that follow it where they were changed too."""
-    now = weeks[0].activity or before
-    where = f"/organise/{now['_id']}"
+    """Redirect with a confirmation. ``weeks``: the outcomes for this and any later weeks."""
+    activity = weeks[0].activity or before
+    url = f"/organise/{activity['_id']}"
     if len(weeks) > 1:
         zh, en = told(weeks)
-        zh, en = f"已修改{zh}，报名者会收到通知。", f"Changed: {en}; those it concerns are told."
+        zh, en = (
+            f"已修改{zh}，报名者会收到通知。",
+            f"Updated: {en}. Affected volunteers will be notified.",
+        )
         if dates := _dates([week for week in weeks if week.kept], zone):
             zh += f"以下日期单独调整过的内容保持不变：{dates}。"
             en += f" Settings made for a single week were kept on: {dates}."
@@ -72,15 +74,15 @@ def _saved(weeks: list[Repeated], before: Plain, zone: tzinfo) -> Response:
             refusal = next(week.refusal for week in weeks if week.refusal)
             zh += f"未能修改：{dates}。{refusal.text('zh')}"
             en += f" Not changed: {dates}. {refusal.text('en')}"
-        return done(where, zh, en)
-    if now["status"] == "published" and before["status"] == "draft":
-        return done(where, "已发布，可以报名了。", "Published: people can sign up now.")
-    if now["status"] == "draft":
-        return done(where, "草稿已保存。", "The draft is saved.")
+        return done(url, zh, en)
+    if activity["status"] == "published" and before["status"] == "draft":
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+    if activity["status"] == "draft":
+        return done(url, "草稿已保存。", "Draft saved.")
     return done(
-        where,
+        url,
         "已修改，报名者会收到通知。",
-        "Changed; those it concerns are told.",
+        "Changes saved. Affected volunteers will be notified.",
     )
 
 
@@ -89,30 +91,28 @@ def _dates(weeks: list[Repeated], zone: tzinfo) -> str:
     return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
 
 
-def _changed(sheet: Sheet, activity: Plain, context: Context) -> Any:
+def _changed(form: Sheet, activity: Plain, context: Context) -> Any:
     schema = ActivityFields()
-    loaded = schema.load(filled(schema, sheet.typed()))
-    fields = whole(sheet, loaded, activity, context)
+    loaded = schema.load(filled(schema, form.typed()))
+    fields = whole(form, loaded, activity, context)
     fields.setdefault("shifts", [])
     key, revision, by = activity["_id"], activity["revision"], current()
     with beside(fields["shifts"], activity["shifts"]):
         change = ChangeActivity(key, revision, fields, by)
-        if _touches(sheet, change, context):
+        if _touches(form, change, context):
             return None
-        if sheet.step == "publish" and activity["status"] == "draft":
-            return _publish(sheet, activity, change, context)
-        if sheet.ticked("following"):
+        if form.step == "publish" and activity["status"] == "draft":
+            return _publish(form, activity, change, context)
+        if form.ticked("following"):
             return change_series(change, context=context)
         return [Repeated(None, "done", change_activity(change, context=context))]
 
 
-def _publish(
-    sheet: Sheet, draft: Plain, change: ChangeActivity, context: Context
-) -> list[Repeated]:
+def _publish(form: Sheet, draft: Plain, change: ChangeActivity, context: Context) -> list[Repeated]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
-    note_blanks(sheet, {**draft, **change.fields})
+    note_blanks(form, {**draft, **change.fields})
     fields, later = change.fields, list[Repeated]()
-    if sheet.ticked("following"):
+    if form.ticked("following"):
         lifecycle.check_publishable(checked_change(draft, change, context), context.clock())
         first, *later = change_series(change, context=context)
         fields, draft = {}, first.activity or draft
@@ -120,20 +120,20 @@ def _publish(
     return [Repeated(None, "done", publish_draft(message, context=context)), *later]
 
 
-def _touches(sheet: Sheet, change: ChangeActivity, context: Context) -> bool:
-    """Put the change's effects on the form, unless there are none or they were confirmed."""
-    effects = foresee_change(change, context=context, whole_series=sheet.ticked("following"))
-    seen = f"{effects.people}.{effects.overlapping}"
+def _touches(form: Sheet, change: ChangeActivity, context: Context) -> bool:
+    """Put the change's effects on the form and return True, unless none need confirming."""
+    effects = foresee_change(change, context=context, whole_series=form.ticked("following"))
+    fingerprint = f"{effects.people}.{effects.overlapping}"
     if effects.ineligible:
-        seen += f".{effects.ineligible}"
-    if not effects.people or sheet.value("seen") == seen:
+        fingerprint += f".{effects.ineligible}"
+    if not effects.people or form.value("seen") == fingerprint:
         return False
-    sheet.touches, sheet.first["seen"] = effects, seen
+    form.touches, form.first["seen"] = effects, fingerprint
     return True
 
 
 def _known(activity: Plain, context: Context) -> Plain:
-    """A record as the sheet shows it; what is cancelled is not changed here."""
-    held = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
-    typed = sheet_words.as_typed({**activity, "shifts": held}, context.store)
-    return numbered(flat(typed))
+    """Convert an activity to initial form values, omitting cancelled shifts."""
+    active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+    values = sheet_words.as_typed({**activity, "shifts": active_shifts}, context.store)
+    return numbered(flat(values))

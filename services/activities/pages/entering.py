@@ -1,4 +1,4 @@
-"""/onsite/<shift_id>/enter: the organiser types people in, one to a line."""
+"""The page on which an organiser adds people to a shift from a pasted list."""
 
 from flask import Response, request
 
@@ -37,12 +37,12 @@ def pages(context: Context) -> Pages:
                 raise EmptyList(field="people")
             return _enter(shift_id, pasted.people, form, context, dry_run=is_preview)
 
-        good = form.sent and form.attempt(submit)
+        succeeded = form.sent and form.attempt(submit)
         rows = build_rows(pasted.people, form.result or [], context)
         state = state_of(shift, context.clock())
         return show(
             "activities/enter.html",
-            title=t("登记人员", "Enter people"),
+            title=t("登记人员", "Add people"),
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             shift=shift,
@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
             is_preview=is_preview,
             words=_WORDS,
             arrived=form.ticked("here") if form.sent else state == "open",
-            fresh=not form.sent or good,
+            fresh=not form.sent or succeeded,
         )
 
     return routes

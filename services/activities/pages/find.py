@@ -1,4 +1,4 @@
-"""/activities : all that is on, by day, kind, district, free places and words."""
+"""The public activity search page, with filters for date, kind, district and available places."""
 
 from collections.abc import Mapping
 from datetime import date, datetime, time, timedelta
@@ -23,7 +23,7 @@ _DAYS: Mapping[str, Both] = {
     "": Both("任何时间", "Any time"),
     "today": Both("今天", "Today"),
     "saturday": Both("本周六", "This Saturday"),
-    "weekend": Both("周末", "At the weekend"),
+    "weekend": Both("周末", "This weekend"),
     "week": Both("本周", "This week"),
     "next": Both("下周", "Next week"),
     "month": Both("30天内", "Within 30 days"),
@@ -32,28 +32,28 @@ _WORDS = ("q", "when", "kind", "district", "near", "free", "place")
 
 
 def pages(context: Context) -> Pages:
-    """The list with its filters; a filter nobody knows is as good as none."""
+    """Build the search page. Unknown filters are ignored."""
     routes = Pages("find", __name__)
 
     @routes.get("/activities")
     @allow("public")
     def find() -> Response:
-        now, me = context.clock(), current_or_none()
-        typed = {word: request.args.get(word, "").strip()[:50] for word in _WORDS}
-        bounds = period(typed["when"], now.astimezone(context.zone))
-        args = _args(typed, bounds, me, context.store)
-        found = views.activities(args, me, store=context.store, now=now)
+        now, caller = context.clock(), current_or_none()
+        filters = {name: request.args.get(name, "").strip()[:50] for name in _WORDS}
+        bounds = period(filters["when"], now.astimezone(context.zone))
+        args = _args(filters, bounds, caller, context.store)
+        page = views.activities(args, caller, store=context.store, now=now)
         return show(
             "activities/find.html",
             title=t("找活动", "Find an activity"),
-            cards=pictured(_cards(found["items"], now, bounds, context.store), store=context.store),
-            typed=typed,
-            place=context.store.copies.case(typed["place"]),
-            days={word: str(text) for word, text in _DAYS.items()},
-            picked=bounds[0] if bounds and typed["when"] not in _DAYS else None,
+            cards=pictured(_cards(page["items"], now, bounds, context.store), store=context.store),
+            typed=filters,
+            place=context.store.copies.case(filters["place"]),
+            days={name: str(text) for name, text in _DAYS.items()},
+            picked=bounds[0] if bounds and filters["when"] not in _DAYS else None,
             kinds=context.store.programme.kinds(now),
             districts=finding.districts(store=context.store, now=now),
-            **_turning(typed, found["next_cursor"]),
+            **_turning(filters, page["next_cursor"]),
         )
 
     return routes
@@ -62,58 +62,63 @@ def pages(context: Context) -> Pages:
 def _cards(
     items: list[Plain], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
 ) -> list[Plain]:
-    """One for each activity, and one for a series, which no later page shows again."""
-    found = finding.one_a_series(finding.cards(items, now, bounds))
+    """Build one card per activity or series, omitting series shown on an earlier page."""
+    cards = finding.one_a_series(finding.cards(items, now, bounds))
     if not request.args.get("cursor"):
-        return found
+        return cards
     since = bounds[0] if bounds else now
-    shown = {
-        one["series"]: store.series.next(one["series"], since) for one in found if one["weekly"]
+    first_in_series = {
+        card["series"]: store.series.next(card["series"], since) for card in cards if card["weekly"]
     }
-    return [one for one in found if shown.get(one["series"]) in (None, one["activity_id"])]
+    return [
+        card for card in cards if first_in_series.get(card["series"]) in (None, card["activity_id"])
+    ]
 
 
-def _turning(typed: Mapping[str, str], cursor: str | None) -> dict[str, Any]:
-    """The addresses of the next and the first page, with the same filters."""
-    kept = {word: text for word, text in typed.items() if text}
-    first = f"/activities?{urlencode(kept)}" if request.args.get("cursor") else None
-    after = f"/activities?{urlencode({**kept, 'cursor': cursor})}" if cursor else None
-    return {"next_page": after, "first_page": first, "filtered": bool(kept)}
+def _turning(filters: Mapping[str, str], cursor: str | None) -> dict[str, Any]:
+    """Return the URLs of the next and first pages, preserving the filters."""
+    active = {name: text for name, text in filters.items() if text}
+    first_url = f"/activities?{urlencode(active)}" if request.args.get("cursor") else None
+    next_url = f"/activities?{urlencode({**active, 'cursor': cursor})}" if cursor else None
+    return {"next_page": next_url, "first_page": first_url, "filtered": bool(active)}
 
 
 def _args(
-    typed: Mapping[str, str],
+    filters: Mapping[str, str],
     bounds: tuple[datetime, datetime] | None,
-    me: Identity | None,
+    caller: Identity | None,
     store: Store,
 ) -> Plain:
-    """As the list of the API takes them."""
-    district = typed["district"]
-    if typed["near"] and me:
-        district = finding.near(me.volunteer_id, store=store) or ""
-    asked = {
-        "q": typed["q"],
-        "kind": typed["kind"],
+    """Convert the page's filters to the arguments of the activity list view."""
+    district = filters["district"]
+    if filters["near"] and caller:
+        district = finding.near(caller.volunteer_id, store=store) or ""
+    query = {
+        "q": filters["q"],
+        "kind": filters["kind"],
         "organisation_id": district if len(district) == 24 else "",
-        "place_id": typed["place"] if len(typed["place"]) == 24 else "",
+        "place_id": filters["place"] if len(filters["place"]) == 24 else "",
         "cursor": request.args.get("cursor", ""),
-        "free": "true" if typed["free"] else "",
+        "free": "true" if filters["free"] else "",
     }
-    args: Plain = ActivitiesArgs().load({name: text for name, text in asked.items() if text})
+    args: Plain = ActivitiesArgs().load({name: text for name, text in query.items() if text})
     args["limit"] = _A_PAGE
     if bounds:
         args["from_"], args["to"] = bounds
     return args
 
 
-def period(word: str, local: datetime) -> tuple[datetime, datetime] | None:
-    """From when to when ``word`` is, seen from ``local``, now in the office's zone: today,
-    saturday, weekend, week, next, month or a day as 2026-11-22; None: whenever."""
+def period(when: str, local: datetime) -> tuple[datetime, datetime] | None:
+    """Return the start and end of a date filter, or None for any time.
+
+    ``when`` is today, saturday, weekend, week, next, month or a date such as 2026-11-22. ``local``
+    is the current time in the office's time zone.
+    """
     midnight = datetime.combine(local.date(), time(), local.tzinfo)
     monday = midnight - timedelta(days=midnight.weekday())
     saturday = midnight + timedelta(days=(5 - midnight.weekday()) % 7)
     weekend = monday + timedelta(days=5)
-    known = {
+    periods = {
         "today": (local, midnight + timedelta(days=1)),
         "saturday": (max(local, saturday), saturday + timedelta(days=1)),
         "weekend": (max(local, weekend), monday + timedelta(days=7)),
@@ -121,10 +126,10 @@ def period(word: str, local: datetime) -> tuple[datetime, datetime] | None:
         "next": (monday + timedelta(days=7), monday + timedelta(days=14)),
         "month": (local, midnight + timedelta(days=30)),
     }
-    if word in known:
-        return known[word]
+    if when in periods:
+        return periods[when]
     try:
-        begin = datetime.combine(date.fromisoformat(word), time(), local.tzinfo)
+        begin = datetime.combine(date.fromisoformat(when), time(), local.tzinfo)
     except ValueError:
         return None
     plausible = abs(begin.year - local.year) <= 50

@@ -1,4 +1,4 @@
-"""/ : whose site this is, what is on this Saturday and soon, news, and my next shift."""
+"""The public home page: upcoming activities, news and the signed-in volunteer's next shift."""
 
 from datetime import datetime
 from typing import Any
@@ -17,22 +17,21 @@ _CARDS, _ON_SATURDAY, _NEWS, _KINDS = 9, 6, 3, 8
 
 
 def pages(context: Context) -> Pages:
-    """The front page; public, with what is one's own on top."""
     routes = Pages("front", __name__)
 
     @routes.get("/")
     @allow("public")
     def front() -> Response:
-        now, me = context.clock(), current_or_none()
-        mine = context.store.mine.next(me.volunteer_id, now) if me else None
+        now, caller = context.clock(), current_or_none()
+        next_sign_up = context.store.mine.next(caller.volunteer_id, now) if caller else None
         return show(
             "activities/front.html",
             title=t("近期志愿活动", "Volunteering near you"),
             heading=False,
-            mine=mine,
+            mine=next_sign_up,
             state=state,
-            at_the_door=mine is not None and check_in_time(mine, now),
-            picture=None if me else views.front_picture(store=context.store),
+            at_the_door=next_sign_up is not None and check_in_time(next_sign_up, now),
+            picture=None if caller else views.front_picture(store=context.store),
             news=views.news(store=context.store, now=now, most=_NEWS),
             **_activities(now, context),
         )
@@ -41,17 +40,17 @@ def pages(context: Context) -> Pages:
 
 
 def _activities(now: datetime, context: Context) -> dict[str, Any]:
-    """Each once: those of Saturday, and the others that begin soon."""
+    """Return this Saturday's and other upcoming activities, without duplicates."""
     store, saturday = context.store, period("saturday", now.astimezone(context.zone))
     begin, end = saturday or (now, now)
-    then = finding.during(begin, end, store=store, now=now, most=_ON_SATURDAY)
-    soon = finding.soon(store=store, now=now, most=_CARDS + len(then))
-    known = {one["series"] for one in then}
-    others = [one for one in soon if one["series"] not in known][:_CARDS]
+    saturday_cards = finding.during(begin, end, store=store, now=now, most=_ON_SATURDAY)
+    upcoming = finding.soon(store=store, now=now, most=_CARDS + len(saturday_cards))
+    saturday_series = {card["series"] for card in saturday_cards}
+    others = [card for card in upcoming if card["series"] not in saturday_series][:_CARDS]
     return {
-        "saturday": views.pictured(then, store=store),
+        "saturday": views.pictured(saturday_cards, store=store),
         "on": begin,
         "cards": views.pictured(others, store=store),
         "kinds": store.programme.kinds(now)[:_KINDS],
-        "why_none": "" if then or others else finding.why_none(store=store, now=now),
+        "why_none": "" if saturday_cards or others else finding.why_none(store=store, now=now),
     }

@@ -1,4 +1,4 @@
-"""/office/front: news and pictures of the front page, by the office."""
+"""Office pages for managing the home page's news and images."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ _MOST = 50
 
 
 class NewsPage(Input):
-    """The picture comes as a file beside it."""
+    """The news form. Its image is uploaded as a separate file field."""
 
     title = Text(required=True, max=60)
     text = Prose(required=True, max=3000)
@@ -29,13 +29,13 @@ class NewsPage(Input):
 
 
 class PicturePage(Input):
-    """``place``: "front", or "kind/" and a kind of activity."""
+    """The image form. ``place`` is "front" or "kind/<activity kind>"."""
 
     place = fields.String(required=True, validate=validate.Regexp(r"(front|kind/.{1,50})$"))
 
 
 def pages(context: Context) -> Pages:
-    """For coordinators; the pictures for who coordinates the whole tree."""
+    """Build the coordinators' pages. Only top-level coordinators can change images."""
     routes = Pages("front_office", __name__, url_prefix=HERE)
     _reading(routes, context)
     _writing(routes, context)
@@ -53,10 +53,10 @@ def _reading(routes: Pages, context: Context) -> None:
 def _shown(form: Form, context: Context) -> Response:
     store, root = context.store, context.store.copies.root()
     kinds = store.programme.kinds(context.clock())
-    places = [(FRONT, t("首页大图", "The large one of the front page"))]
+    places = [(FRONT, t("首页大图", "Home page banner"))]
     return show(
         "activities/front_office.html",
-        title=t("首页和新闻", "Front page and news"),
+        title=t("首页和新闻", "Home page and news"),
         status=form.status,
         form=form,
         news=views.all_news(store=store, most=_MOST),
@@ -72,24 +72,26 @@ def _writing(routes: Pages, context: Context) -> None:
     @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
     @allow("coordinator")
     def write(news_id: str | None = None) -> Response:
-        """News in two minutes: a title, a few lines, a picture."""
+        """Create or edit a news item."""
         if news_id:
             lock_for_edit(news_id)
-        known = context.store.news.get(news_id) if news_id else None
-        form = EditForm(known, record=known) if known else Form()
+        news_item = context.store.news.get(news_id) if news_id else None
+        form = EditForm(news_item, record=news_item) if news_item else Form()
 
         def act() -> str:
-            asked: dict[str, Any] = form.load(NewsPage())
-            message = WriteNews(**asked, picture=_file(), news_id=news_id)
+            values: dict[str, Any] = form.load(NewsPage())
+            message = WriteNews(**values, picture=_file(), news_id=news_id)
             return write_news(message, by=current(), context=context)
 
         if form.sent and form.attempt(act):
-            return done(HERE, "已保存，首页会显示。", "Saved. The front page shows it.")
+            return done(HERE, "已保存，首页会显示。", "Saved. It will appear on the home page.")
         return show(
             "activities/news_write.html",
-            title=t("写新闻", "Write news") if known is None else t("修改新闻", "Change the news"),
+            title=t("发布新闻", "Add news item")
+            if news_item is None
+            else t("修改新闻", "Edit news item"),
             status=form.status,
-            back=(HERE, t("首页和新闻", "Front page and news")),
+            back=(HERE, t("首页和新闻", "Home page and news")),
             form=form,
         )
 
@@ -98,15 +100,15 @@ def _writing(routes: Pages, context: Context) -> None:
     def take_back(news_id: str, way: str) -> Response:
         take_back_news(news_id, way == "back", by=current(), context=context)
         if way == "back":
-            return done(HERE, "已收回，首页不再显示。", "Taken back: nobody sees it any more.")
-        return done(HERE, "已重新显示。", "It is shown again.")
+            return done(HERE, "已撤回，首页不再显示。", "News item withdrawn.")
+        return done(HERE, "已恢复显示。", "News item restored.")
 
 
 def _picturing(routes: Pages, context: Context) -> None:
     @routes.post("/pictures")
     @allow("coordinator")
     def picture() -> Response:
-        """Another picture, or ours again."""
+        """Replace an image or restore the default."""
         form = Form()
 
         def act() -> None:
@@ -115,10 +117,10 @@ def _picturing(routes: Pages, context: Context) -> None:
             change_picture(place, data, by=current(), context=context)
 
         if form.attempt(act):
-            return done(HERE, "图片已更换。", "The picture was changed.")
+            return done(HERE, "图片已更换。", "Image updated.")
         return _shown(form, context)
 
 
 def _file() -> bytes:
-    sent = request.files.get("picture")
-    return sent.read() if sent else b""
+    upload = request.files.get("picture")
+    return upload.read() if upload else b""

@@ -1,4 +1,4 @@
-"""/organise/held: record an activity that was held without having been published (记活动)."""
+"""The page for logging a past activity that was never published (活动补录)."""
 
 from datetime import timedelta
 from typing import Any
@@ -19,7 +19,6 @@ _HERE = "/organise/held"
 
 
 def pages(context: Context) -> Pages:
-    """One form; what is usual is filled in."""
     routes = Pages("held", __name__)
 
     @routes.route(_HERE, methods=["GET", "POST"])
@@ -35,11 +34,11 @@ def pages(context: Context) -> Pages:
 
 def _record(form: Form, context: Context) -> Any:
     """Save and return the redirect; or flag the form and return the activity that it duplicates."""
-    said = form.load(HeldInput(exclude=["results", "closed"]))
+    values = form.load(HeldInput(exclude=["results", "closed"]))
     results, others = typed(form), []
     if not form.ticked("separate"):
         similar = context.store.voiding.duplicates_of(
-            said["organisation_id"], said["title"], said["start"], said["end"]
+            values["organisation_id"], values["title"], values["start"], values["end"]
         )
         others = [activity for activity in similar if activity["_id"] != command_id()]
     duplicate = next((other for other in others if other.get("results") in (None, results)), None)
@@ -55,33 +54,40 @@ def _record(form: Form, context: Context) -> Any:
         )
         return duplicate
     closed = request.form.get("do") != "photos"
-    activity = recorded({**said, "results": results, "closed": closed}, context)
-    zh, en = "已记下，并计入台账和总结。", "Recorded: registers and reports count it."
+    activity = recorded({**values, "results": results, "closed": closed}, context)
+    zh, en = "已补录，并计入台账和总结。", "Activity logged and included in registers and reports."
     if others:
         zh += "注意：同一时间还有一场同名活动，数字不同。如是同一场，请作废其中一条。"
-        en += " Another has the same title and time but other numbers. If they are one, void one."
+        en += (
+            " Another activity has the same title and time but different results. If it is "
+            "a duplicate, void one of them."
+        )
     return done(f"/organise/{activity['_id']}/{'archive' if closed else 'close#photos'}", zh, en)
 
 
 def _usual(context: Context) -> dict[str, Any]:
-    """Her organisation, or that of her last activity, and the two hours until the last full one."""
-    units = sheet_words.units(current(), context.store)
+    """Return the form defaults: the caller's only or last used organisation, and the last two full
+    hours.
+    """
+    organisations = sheet_words.units(current(), context.store)
     last = next(iter(latest(current(), store=context.store)), {"organisation_id": ""})
     end = context.clock().astimezone(zone()).replace(minute=0)
     return {
-        "organisation_id": units[0][0] if len(units) == 1 else last["organisation_id"],
+        "organisation_id": organisations[0][0]
+        if len(organisations) == 1
+        else last["organisation_id"],
         "start": f"{end - timedelta(hours=2):%Y-%m-%dT%H:%M}",
         "end": f"{end:%Y-%m-%dT%H:%M}",
     }
 
 
 def _shown(form: Form, context: Context) -> Response:
-    me, store = current(), context.store
+    caller, store = current(), context.store
     return show(
-        "activities/organise/held.html", title=t("记一场已办的活动", "Record what was held"),
-        status=form.status, form=form, said=BY_NAME, units=sheet_words.units(me, store),
-        cases=sheet_words.cases(me, form.list("belongs_to"), store),
-        places=[(one["_id"], one["title"]) for one in sheet_words.places(me, "", store)],
-        kinds=store.organised.kinds(me.paths("organiser")),
+        "activities/organise/held.html", title=t("活动补录", "Log a past activity"),
+        status=form.status, form=form, said=BY_NAME, units=sheet_words.units(caller, store),
+        cases=sheet_words.cases(caller, form.list("belongs_to"), store),
+        places=[(venue["_id"], venue["title"]) for venue in sheet_words.places(caller, "", store)],
+        kinds=store.organised.kinds(caller.paths("organiser")),
         back=("/organise", t("活动", "Activities")),
     )  # fmt: skip

@@ -1,4 +1,4 @@
-"""/office/activities/import: lists of activities, looked at first and decided upon afterwards."""
+"""Pages for importing activities from a spreadsheet, with a preview before confirming."""
 
 from services.activities.context import Context
 from services.activities.operations.publishing.draft_activity import UnknownOrganisation
@@ -12,20 +12,20 @@ _MOST_UNITS = 500
 
 
 def pages(context: Context) -> Pages:
-    """For coordinators, and their own organisations; see shared.imports.pages."""
+    """Build the pages, limited to the coordinator's organisations; see shared.imports.pages."""
 
     def scope_of(organisation_id: str) -> str:
-        found = context.store.copies.organisation(organisation_id)
-        if found is None or found["status"] != "active":
+        organisation = context.store.copies.organisation(organisation_id)
+        if organisation is None or organisation["status"] != "active":
             raise UnknownOrganisation(field="organisation_id")
-        return str(found["path"])
+        return str(organisation["path"])
 
     def organisations() -> list[tuple[str, str]]:
         paths = current().paths("coordinator")
-        found = context.store.copies.organisations_within(paths, _MOST_UNITS)
-        return [(unit["_id"], unit["name"]) for unit in found]
+        in_scope = context.store.copies.organisations_within(paths, _MOST_UNITS)
+        return [(organisation["_id"], organisation["name"]) for organisation in in_scope]
 
-    desk = Desk(
+    config = Desk(
         importer=ImportActivities(context),
         href="/office/activities/import",
         title=Both("导入活动", "Import activities"),
@@ -35,4 +35,4 @@ def pages(context: Context) -> Pages:
         database=context.store.database,
         clock=context.clock,
     )
-    return import_pages(desk)
+    return import_pages(config)

@@ -1,7 +1,7 @@
-"""/onsite/<shift_id>/kept: the roll without network, and what the phone's script asks for.
+"""The offline roll call page and the JSON endpoints that its script calls.
 
-The page itself holds nobody's name, so that the browser may keep it; the names come by ``prepare``
-into the phone's own store, and go from there.
+The page contains no names, so the browser may cache it. The script downloads the roster from
+``prepare`` into the device's storage.
 """
 
 from datetime import timedelta
@@ -31,7 +31,7 @@ _WORKER = Path(__file__).parents[1] / "static" / "onsite_worker.js"
 
 
 def pages(context: Context) -> Pages:
-    """Open to all who are signed in: a person in charge needs no role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("kept", __name__, url_prefix="/onsite")
     _page(routes, context)
     _talk(routes, context)
@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/worker.js")
     @allow("public")
     def worker() -> Response:
-        """The service worker; it may look after what lies below its own address only."""
+        """Serve the service worker here, because its scope is limited to its own path."""
         response = Response(_WORKER.read_bytes(), mimetype="text/javascript")
         response.headers["Cache-Control"] = "no-cache"
         return response
@@ -51,11 +51,11 @@ def _page(routes: Pages, context: Context) -> None:
     @routes.get("/<string:shift_id>/kept")
     @allow("volunteer")
     def kept(shift_id: str) -> Response:
-        """The list the phone fills in, with network and without."""
+        """Render the empty roll call page, which the script fills in online or offline."""
         shift = see_shift(shift_id, current(), context=context)
         return show(
             "activities/kept.html",
-            title=t("断网点名", "Roll without network"),
+            title=t("离线点名", "Offline roll call"),
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             shift=shift,
         )
@@ -63,7 +63,7 @@ def _page(routes: Pages, context: Context) -> None:
     @routes.get("/<string:shift_id>/fresh")
     @allow("volunteer")
     def fresh(shift_id: str) -> Response:
-        """The mark forms bear now: the kept page has an old one."""
+        """Return a current CSRF token, as the cached page's token may be stale."""
         response = answer({"csrf": csrf(), "shift_id": shift_id})
         if not cookies.get(cookies.CSRF):
             cookies.put(response, cookies.CSRF, csrf())
@@ -74,51 +74,51 @@ def _talk(routes: Pages, context: Context) -> None:
     @routes.post("/<string:shift_id>/prepare")
     @allow("volunteer")
     def prepare(shift_id: str) -> Response:
-        """The roster to take along."""
+        """Return the roster for offline use."""
         roster = prepare_roster(shift_id, current(), context=context)
         for person in roster["people"]:
             person["unmet"] = [t(*UNMET_WORDS[name]) for name in person["unmet"]]
-        moments = ("at", "start", "end", "opens_at", "until")
-        told = {name: roster[name].isoformat(timespec="milliseconds") for name in moments}
-        return answer(roster | told)
+        time_fields = ("at", "start", "end", "opens_at", "until")
+        times = {name: roster[name].isoformat(timespec="milliseconds") for name in time_fields}
+        return answer(roster | times)
 
     @routes.post("/<string:shift_id>/sync")
     @allow("volunteer")
     def sync(shift_id: str) -> Response:
-        """What the phone has kept; each tap has an outcome of its own."""
+        """Apply check-ins and check-outs recorded offline, returning an outcome for each."""
         body = request.get_json(silent=True)
         if not isinstance(body, dict):
             raise BadRequest
         try:
-            asked = BatchInput().load(body)
-        except ValidationError as wrong:
-            return _not_valid(wrong)
-        taps = [Tap(**row) for row in asked.pop("taps")]
+            batch = BatchInput().load(body)
+        except ValidationError as error:
+            return _not_valid(error)
+        taps = [Tap(**row) for row in batch.pop("taps")]
         synced = sync_taps(
-            Batch(shift_id=shift_id, taps=taps, by=current(), **asked), context=context
+            Batch(shift_id=shift_id, taps=taps, by=current(), **batch), context=context
         )
         return answer(_synced(synced))
 
 
-def _not_valid(wrong: ValidationError) -> Response:
-    rows = list(flat_messages(wrong.normalized_messages()))  # type: ignore[no-untyped-call]
-    detail = "；".join(f"{one['field']}: {one['message']}" for one in rows[:3])
+def _not_valid(error: ValidationError) -> Response:
+    rows = list(flat_messages(error.normalized_messages()))  # type: ignore[no-untyped-call]
+    detail = "；".join(f"{row['field']}: {row['message']}" for row in rows[:3])
     return problem(422, "not-valid", detail, rows)
 
 
 def _synced(synced: Synced) -> Plain:
-    """{taps, clock}: ``clock`` says what is wrong with the phone's, null when nothing is."""
-    return {"taps": [_tap(one) for one in synced.settled], "clock": _clock(synced)}
+    """Serialise a sync result. ``clock`` is a warning about the device's clock, or None."""
+    return {"taps": [_tap(result) for result in synced.settled], "clock": _clock(synced)}
 
 
-def _tap(one: Settled) -> Plain:
-    no = one.outcome.refusal
+def _tap(result: Settled) -> Plain:
+    error = result.outcome.refusal
     return {
-        "id": one.tap_id,
-        "outcome": one.outcome.word,
-        "at": one.at and one.at.isoformat(timespec="milliseconds"),
-        "problem": no and slug_of(no),
-        "told": told(one.outcome),
+        "id": result.tap_id,
+        "outcome": result.outcome.word,
+        "at": result.at and result.at.isoformat(timespec="milliseconds"),
+        "problem": error and slug_of(error),
+        "told": told(result.outcome),
     }
 
 
@@ -126,8 +126,9 @@ def _clock(synced: Synced) -> str | None:
     if not synced.steady:
         return t(
             "手机时钟在保存名单后被调整过：签到按较晚、签退按较早的时间计算，请核对。",
-            "The phone's clock was set after the roster was kept: coming counts from the later "
-            "and going until the earlier time. Please check them.",
+            "The phone's clock was changed after the roster was downloaded. The later "
+            "time was used for check-ins and the earlier time for check-outs. Check "
+            "these times.",
         )
     off = round(abs(synced.ahead) / timedelta(minutes=1))
     if abs(synced.ahead) <= STEADY:
@@ -135,5 +136,5 @@ def _clock(synced: Synced) -> str | None:
     fast = synced.ahead > timedelta()
     return t(
         f"手机时钟{'快' if fast else '慢'}了{off}分钟，时间已自动校正。",
-        f"The phone's clock is {off} min {'fast' if fast else 'slow'}; the times were set right.",
+        f"The phone's clock is {off} min {'fast' if fast else 'slow'}. Times have been corrected.",
     )

@@ -1,4 +1,4 @@
-"""/my/courses, and /organise/<id>/lessons: the attendance sheet of a course."""
+"""Course pages: a learner's courses, and the organiser's attendance sheet with its exports."""
 
 from collections.abc import Callable
 from typing import Any
@@ -30,37 +30,36 @@ STANDINGS = {
 
 
 def pages(context: Context) -> Pages:
-    """The learner's page, and the organiser's."""
     routes = Pages("learning", __name__)
 
-    def shown(form: Form) -> Response:
-        found = views.my_courses(current().volunteer_id, context=context, now=context.clock())
+    def render_page(form: Form) -> Response:
+        courses = views.my_courses(current().volunteer_id, context=context, now=context.clock())
         return show(
-            "activities/my_courses.html", title=t("我的课程", "My courses"), found=found,
+            "activities/my_courses.html", title=t("我的课程", "My courses"), found=courses,
             standings=STANDINGS, form=form, status=form.status,
         )  # fmt: skip
 
     @routes.get("/my/courses")
     @allow("volunteer")
     def mine() -> Response:
-        return shown(Form())
+        return render_page(Form())
 
     @routes.post("/my/courses/<string:activity_id>/leave")
     @allow("volunteer", provisional=True)
     def leave(activity_id: str) -> Any:
-        form, her = Form(), current().volunteer_id
-        if not form.attempt(lambda: leave_course(activity_id, her, context=context)):
-            return shown(form)
-        many = len(form.result)
-        en = agree(f"You have left the course: {many} lesson[s] given back.", many)
-        return done("/my/courses", f"已退出课程，共{many}节课的名额已让出。", en)
+        form, volunteer_id = Form(), current().volunteer_id
+        if not form.attempt(lambda: leave_course(activity_id, volunteer_id, context=context)):
+            return render_page(form)
+        count = len(form.result)
+        en = agree(f"You have left the course: {count} lesson[s] cancelled.", count)
+        return done("/my/courses", f"已退出课程，已取消{count}个课次的报名。", en)
 
     _sheet(routes, context)
     return routes
 
 
 def _sheet(routes: Pages, context: Context) -> None:
-    def shown(activity_id: str, form: Form) -> Response:
+    def render_page(activity_id: str, form: Form) -> Response:
         activity = run_by(activity_id, current(), store=context.store)
         return show(
             "activities/organise/lessons.html",
@@ -73,30 +72,32 @@ def _sheet(routes: Pages, context: Context) -> None:
             standings=STANDINGS,
         )
 
-    def put_right(
-        step: Callable[..., Any], activity_id: str, sign_up_id: str, zh: str, en: str
+    def apply_correction(
+        operation: Callable[..., Any], activity_id: str, sign_up_id: str, zh: str, en: str
     ) -> Response:
         form = Form()
-        if not form.attempt(lambda: step(sign_up_id, current(), context=context)):
-            return shown(activity_id, form)
+        if not form.attempt(lambda: operation(sign_up_id, current(), context=context)):
+            return render_page(activity_id, form)
         return done(f"/organise/{activity_id}/lessons", zh, en)
 
     @routes.get("/organise/<string:activity_id>/lessons")
     @allow("volunteer")
     def lessons(activity_id: str) -> Response:
-        return shown(activity_id, Form())
+        return render_page(activity_id, Form())
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/excuse")
     @allow("volunteer")
     def excuse(activity_id: str, sign_up_id: str) -> Any:
-        return put_right(
+        return apply_correction(
             excuse_absence, activity_id, sign_up_id, "已改为告假。", "Marked as excused."
         )
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/was-there")
     @allow("volunteer")
     def was_there(activity_id: str, sign_up_id: str) -> Any:
-        return put_right(vouch_presence, activity_id, sign_up_id, "已记为到课。", "She was there.")
+        return apply_correction(
+            vouch_presence, activity_id, sign_up_id, "已记为到课。", "Marked as present."
+        )
 
     _table(routes, context)
 
@@ -106,23 +107,23 @@ def _table(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def table(activity_id: str) -> Response:
         activity = run_by(activity_id, current(), store=context.store)
-        found = views.attendance_sheet(activity, context=context, now=context.clock())
-        head = [t("姓名", "Name"), t("编号", "Number")]
-        head += [str(day(one["start"])) for one in found["lessons"]]
-        head += [t("到课节数", "Lessons attended"), t("结果", "Result")]
-        made = write_xlsx(head, map(_line, found["learners"]), t("出勤簿", "Attendance"))
-        return download(made, "xlsx", f"{context.today:%Y%m%d}", ("出勤簿", "attendance"))
+        sheet = views.attendance_sheet(activity, context=context, now=context.clock())
+        headings = [t("姓名", "Name"), t("编号", "Number")]
+        headings += [str(day(lesson["start"])) for lesson in sheet["lessons"]]
+        headings += [t("到课节数", "Lessons attended"), t("结果", "Result")]
+        workbook = write_xlsx(headings, map(_line, sheet["learners"]), t("出勤簿", "Attendance"))
+        return download(workbook, "xlsx", f"{context.today:%Y%m%d}", ("出勤簿", "attendance"))
 
     @routes.get("/organise/<string:activity_id>/learners.xlsx")
     @allow("volunteer")
     def learners(activity_id: str) -> Response:
-        """Each with age and phone, as such lists are handed in."""
-        made = export_learners(activity_id, current(), language(), context=context)
-        return download(made, "xlsx", f"{context.today:%Y%m%d}", ("学员花名册", "learners"))
+        """Export the learner roster with ages and phone numbers, as required for reporting."""
+        workbook = export_learners(activity_id, current(), language(), context=context)
+        return download(workbook, "xlsx", f"{context.today:%Y%m%d}", ("学员花名册", "learners"))
 
 
 def _line(learner: dict[str, Any]) -> list[object]:
-    said = [one["standing"] if one else "" for one in learner["cells"]]
-    words = [str(STANDINGS[one][0]) if one else "" for one in said]
+    statuses = [cell["standing"] if cell else "" for cell in learner["cells"]]
+    labels = [str(STANDINGS[status][0]) if status else "" for status in statuses]
     passed = t("通过", "passed") if learner["passed"] else ""
-    return [learner["name"], learner["number"], *words, learner["attended"], passed]
+    return [learner["name"], learner["number"], *labels, learner["attended"], passed]

@@ -1,4 +1,4 @@
-"""/calendar : a month of activities; a table where there is routes, a list by day on a phone."""
+"""The public monthly calendar: a table on wide screens and a list by day on phones."""
 
 from calendar import Calendar
 from datetime import date, timedelta
@@ -14,7 +14,6 @@ _YEARS = range(2000, 2101)
 
 
 def pages(context: Context) -> Pages:
-    """The public calendar."""
     routes = Pages("month", __name__)
 
     @routes.get("/calendar")
@@ -39,9 +38,9 @@ def pages(context: Context) -> Pages:
 
 
 def month_of(text: str, today: date) -> date:
-    """The first day of the month written 2026-11, else of this one."""
+    """Return the first day of a month such as 2026-11, or of the current month if it is invalid."""
     try:
-        found = date.fromisoformat(f"{text}-01")
+        first_day = date.fromisoformat(f"{text}-01")
     except ValueError:
         return today.replace(day=1)
-    return found if found.year in _YEARS else today.replace(day=1)
+    return first_day if first_day.year in _YEARS else today.replace(day=1)

@@ -1,4 +1,4 @@
-"""/onsite/<shift_id>/move/<sign_up_id>: somebody to another role or shift, in two taps."""
+"""The page for moving a volunteer to another role or shift."""
 
 from typing import Any
 
@@ -18,8 +18,10 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """Open to a person in charge without a role too. Where every place is taken, the page asks once
-    whether to go over."""
+    """Build the page, which is also open to a person in charge without a role.
+
+    If the target role is full, the page asks whether to exceed its capacity.
+    """
     routes = Pages("moving", __name__, url_prefix="/onsite")
 
     @routes.route("/<string:shift_id>/move/<string:sign_up_id>", methods=["GET", "POST"])
@@ -32,26 +34,29 @@ def pages(context: Context) -> Pages:
         full: list[str] = []
         form = Form()
         if form.sent and form.attempt(lambda: _moved(sign_up_id, form, full, context)):
-            now = form.result
-            back = f"/onsite/{now['shift_id']}/roll#p-{now['_id']}"
-            zh, en = f"{row['name']}已调到{now['role']}。", f"{row['name']} is now {now['role']}."
+            sign_up = form.result
+            back = f"/onsite/{sign_up['shift_id']}/roll#p-{sign_up['_id']}"
+            zh, en = (
+                f"{row['name']}已调到{sign_up['role']}。",
+                f"{row['name']} has been moved to {sign_up['role']}.",
+            )
             return done(back, zh, en)
         activity = activity_shown(
             context.store.activities.require(row["activity_id"]), context.store
         )
-        ahead = [
-            one
-            for one in activity["shifts"]
-            if not one["cancelled"] and one["end"] > context.clock()
+        open_shifts = [
+            candidate
+            for candidate in activity["shifts"]
+            if not candidate["cancelled"] and candidate["end"] > context.clock()
         ]
         return show(
             "activities/move.html",
-            title=t("调岗", "Move"),
+            title=t("调岗", "Move volunteer"),
             status=form.status,
             back=(f"/onsite/{shift_id}/roll", t("点名", "Roll call")),
             shift=shift,
             row=row,
-            shifts=ahead,
+            shifts=open_shifts,
             form=form,
             full=bool(full),
         )
@@ -60,9 +65,9 @@ def pages(context: Context) -> Pages:
 
 
 def _moved(sign_up_id: str, form: Form, full: list[str], context: Context) -> Any:
-    """Her row as it then is; ``full`` notes that there was no free place."""
-    where, _, role = form.value("to").partition(":")
-    fields = {"shift_id": where, "role_id": role, "over_places": form.ticked("over_places")}
+    """Move the sign-up and return it. If the target is full, add its ID to ``full`` and raise."""
+    shift_id, _, role = form.value("to").partition(":")
+    fields = {"shift_id": shift_id, "role_id": role, "over_places": form.ticked("over_places")}
     try:
         return move_sign_up(
             MoveSignUp(sign_up_id, current(), **MoveInput().load(fields)), context=context

@@ -1,4 +1,4 @@
-"""/my/code: a volunteer's own code of today, for the organiser's phone."""
+"""A volunteer's personal QR code for the day, which an organiser scans to check them in."""
 
 from flask import Response
 
@@ -10,20 +10,20 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """It names her and the day; that she is there, the organiser sees."""
+    """Build the pages. The code identifies the volunteer and the day, not their presence."""
     routes = Pages("my_code", __name__, url_prefix="/my/code")
     codes = personal_codes(context.settings)
 
     @routes.get("")
     @allow("volunteer")
     def page() -> Response:
-        """The code, with name and number below it."""
-        her = context.store.people.get(current().volunteer_id)
+        """Show the code with the volunteer's name and number."""
+        volunteer = context.store.people.get(current().volunteer_id)
         return show(
             "activities/my_code.html",
-            title=t("我的码", "My code"),
-            back=("/my/shifts", t("我的班次", "My shifts")),
-            name=her["name"] if her else "",
+            title=t("我的个人码", "My personal code"),
+            back=("/my/shifts", t("我的报名", "My shifts")),
+            name=volunteer["name"] if volunteer else "",
             number=current().number,
             today=context.clock(),
         )
@@ -31,7 +31,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/today.svg")
     @allow("volunteer")
     def picture() -> Response:
-        """The QR picture."""
+        """Serve the QR code as SVG."""
         day = context.today
         return svg(codes.of(current().volunteer_id, day))
 

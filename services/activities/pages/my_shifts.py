@@ -1,4 +1,4 @@
-"""/my/shifts : what I have signed up for, ahead and past; giving a place back."""
+"""Pages on which volunteers view and cancel their own sign-ups."""
 
 from datetime import datetime
 from typing import Any
@@ -21,7 +21,6 @@ _A_PAGE = 20
 
 
 def pages(context: Context) -> Pages:
-    """A volunteer's own sign-ups."""
     routes = Pages("my_shifts", __name__, url_prefix="/my/shifts")
     _list(routes, context)
     _one(routes, context)
@@ -33,19 +32,19 @@ def _list(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def mine() -> Response:
         now, past = context.clock(), bool(request.args.get("past"))
-        asked = {"cursor": request.args["cursor"]} if request.args.get("cursor") else {}
-        args = {**MineArgs().load(asked), "past": past, "limit": _A_PAGE}
-        found = views.mine(args, current().volunteer_id, context=context, now=now)
-        road = "/my/shifts?past=1&" if past else "/my/shifts?"
-        after = found["next_cursor"]
+        query = {"cursor": request.args["cursor"]} if request.args.get("cursor") else {}
+        args = {**MineArgs().load(query), "past": past, "limit": _A_PAGE}
+        page = views.mine(args, current().volunteer_id, context=context, now=now)
+        url_prefix = "/my/shifts?past=1&" if past else "/my/shifts?"
+        cursor = page["next_cursor"]
         return show(
             "activities/my_shifts.html",
-            title=t("我的班次", "My shifts"),
-            items=found["items"],
+            title=t("我的报名", "My shifts"),
+            items=page["items"],
             given=presence.given,
             past=past,
-            next_page=f"{road}cursor={after}" if after else None,
-            first_page=road[:-1] if asked else None,
+            next_page=f"{url_prefix}cursor={cursor}" if cursor else None,
+            first_page=url_prefix[:-1] if query else None,
             state=state,
             check_in_time=check_in_time,
             missing=_missing,
@@ -65,41 +64,41 @@ def _one(routes: Pages, context: Context) -> None:
         form = Form()
         message = Withdraw(sign_up_id, current())
         if form.attempt(lambda: withdraw(message, context=context)):
-            zh = "您已退出，名额已让给下一位。谢谢您及时告知。"
-            en = "You have given your place back; the next in line has it. Thank you for saying so."
+            zh = "已取消报名。谢谢您及时告知。"
+            en = "Your sign-up has been cancelled. Thank you for letting us know."
             return done(f"/my/shifts/{sign_up_id}", zh, en)
         return _shown(sign_up_id, form, context)
 
     @routes.get("/<string:sign_up_id>/withdraw")
     @allow("volunteer")
     def come_back(sign_up_id: str) -> Any:
-        """Where a browser lands that loads the page again."""
+        """Redirect a browser that reloads the form's URL."""
         return redirect(f"/my/shifts/{sign_up_id}", 303)
 
 
 def _shown(sign_up_id: str, form: Form, context: Context) -> Response:
     now = context.clock()
-    found = visiting.my_sign_up(sign_up_id, current().volunteer_id, context=context, now=now)
+    sign_up = visiting.my_sign_up(sign_up_id, current().volunteer_id, context=context, now=now)
     return show(
         "activities/my_shift.html",
-        title=found["activity_title"],
+        title=sign_up["activity_title"],
         status=form.status,
-        back=("/my/shifts", t("我的班次", "My shifts")),
-        mine=found,
-        given=presence.given(found),
+        back=("/my/shifts", t("我的报名", "My shifts")),
+        mine=sign_up,
+        given=presence.given(sign_up),
         ways=WAYS,
-        unmet=[t(*UNMET_WORDS[mark]) for mark in marks_of(found) if mark in UNMET_WORDS],
+        unmet=[t(*UNMET_WORDS[mark]) for mark in marks_of(sign_up) if mark in UNMET_WORDS],
         form=form,
         state=state,
-        at_the_door=check_in_time(found, now),
-        ahead=found["end"] > now,
-        missing=_missing(found, now),
-        missed=missed(found, now),
+        at_the_door=check_in_time(sign_up, now),
+        ahead=sign_up["end"] > now,
+        missing=_missing(sign_up, now),
+        missed=missed(sign_up, now),
     )
 
 
 def _missing(row: Row, now: datetime) -> bool:
-    """Whether she had a place to serve in what is over and no minute of hers stands."""
-    came = bool(row["open"]) or any(not one["void"] for one in row["intervals"])
-    served = gives(row) == SERVICE and row["status"] in ("accepted", "no_show")
-    return served and row["end"] <= now and not came
+    """Return whether an accepted service shift has ended without a valid attendance."""
+    attended = bool(row["open"]) or any(not interval["void"] for interval in row["intervals"])
+    was_expected = gives(row) == SERVICE and row["status"] in ("accepted", "no_show")
+    return was_expected and row["end"] <= now and not attended

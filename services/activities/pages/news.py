@@ -1,4 +1,4 @@
-"""/news: what the office tells everybody, and the pictures of the front page."""
+"""Public news pages, and the route that serves news and home page images."""
 
 from flask import Response, abort
 
@@ -11,26 +11,25 @@ _MOST = 30
 
 
 def pages(context: Context) -> Pages:
-    """Public."""
     routes, store = Pages("news", __name__), context.store
 
     @routes.get("/news")
     @allow("public")
     def latest() -> Response:
-        found = views.news(store=store, now=context.clock(), most=_MOST)
-        return show("activities/news.html", title=t("新闻", "News"), news=found)
+        items = views.news(store=store, now=context.clock(), most=_MOST)
+        return show("activities/news.html", title=t("新闻", "News"), news=items)
 
     @routes.get("/news/<string:news_id>")
     @allow("public")
     def one(news_id: str) -> Response:
-        found = views.one_news(news_id, store=store, now=context.clock())
+        item = views.one_news(news_id, store=store, now=context.clock())
         back = ("/news", t("新闻", "News"))
-        return show("activities/news_one.html", title=found["title"], back=back, one=found)
+        return show("activities/news_one.html", title=item["title"], back=back, one=item)
 
     @routes.get("/news/pictures/<string:picture_id>.jpg")
     @allow("public")
     def picture(picture_id: str) -> Response:
-        """Another picture has another address."""
+        """Serve an image. It can be cached indefinitely, as a replacement gets a new URL."""
         data = store.news.picture(picture_id)
         if data is None:
             abort(404)

@@ -1,4 +1,4 @@
-"""/activities/parts/office: what waits in activities, for the office's start page."""
+"""HTML fragments about activities for the office's to-do, search and organisation pages."""
 
 from typing import Any
 
@@ -19,14 +19,13 @@ _MAX_RUNNING = 3
 
 
 def pages(context: Context) -> Pages:
-    """Numbers within the reader's own subtrees, each with the way to what waits."""
     routes = Pages("office_part", __name__, url_prefix="/activities/parts")
 
     @routes.get("/office")
     @allow("organiser")
     def office() -> Response:
-        found = waiting(current(), store=context.store, now=context.clock())
-        return fragment("activities/parts/office.html", waiting=found)
+        pending = waiting(current(), store=context.store, now=context.clock())
+        return fragment("activities/parts/office.html", waiting=pending)
 
     @routes.get("/on-now")
     @allow("organiser")
@@ -57,14 +56,14 @@ def pages(context: Context) -> Pages:
     @routes.get("/search")
     @allow("organiser")
     def search() -> Response:
-        """Activities by a word, those to come first."""
-        typed, who, now = request.args.get("q", "").strip()[:50], current(), context.clock()
-        found: list[dict[str, Any]] = []
+        """Render the activities that match ``?q=``, upcoming ones first."""
+        query, caller, now = request.args.get("q", "").strip()[:50], current(), context.clock()
+        matches: list[dict[str, Any]] = []
         for status in ("published", "ended", "closed"):
-            args = ActivitiesArgs().load({"q": typed, "status": status}) if typed else None
-            if args and len(found) < _A_FEW:
-                args["limit"] = _A_FEW - len(found)
-                found += views.activities(args, who, store=context.store, now=now)["items"]
-        return fragment("activities/parts/search.html", found=found)
+            args = ActivitiesArgs().load({"q": query, "status": status}) if query else None
+            if args and len(matches) < _A_FEW:
+                args["limit"] = _A_FEW - len(matches)
+                matches += views.activities(args, caller, store=context.store, now=now)["items"]
+        return fragment("activities/parts/search.html", found=matches)
 
     return routes

@@ -1,4 +1,4 @@
-"""/activities/<id> : what it is, its risks and its shifts; signing up for one of them."""
+"""The public activity details page and its sign-up form."""
 
 from datetime import datetime
 from typing import Any
@@ -23,80 +23,82 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """An activity, and the second and third tap."""
     routes = Pages("one_activity", __name__, url_prefix="/activities")
 
-    def shown(activity_id: str, form: Form) -> Response:
-        now, me = context.clock(), current_or_none()
-        found = visiting.visit(activity_id, me, context=context, now=now)
+    def render_page(activity_id: str, form: Form) -> Response:
+        now, caller = context.clock(), current_or_none()
+        activity = visiting.visit(activity_id, caller, context=context, now=now)
         return show(
             "activities/one.html",
-            title=found["title"],
+            title=activity["title"],
             status=form.status,
             back=("/activities", t("全部活动", "All activities")),
-            activity=found,
-            pictured=pictured([found], store=context.store)[0],
-            teams=_team_names(found["team_ids"], context.store),
+            activity=activity,
+            pictured=pictured([activity], store=context.store)[0],
+            teams=_team_names(activity["team_ids"], context.store),
             form=form,
-            runs=me is not None and oversees(me, found),
+            runs=caller is not None and oversees(caller, activity),
             state=state,
             check_in_time=check_in_time,
             now=now,
-            others=_others(found, now, context.store),
-            whole=_whole(found, now),
+            others=_others(activity, now, context.store),
+            whole=_whole(activity, now),
         )
 
     @routes.get("/<string:activity_id>")
     @allow("public")
     def one(activity_id: str) -> Response:
-        return shown(activity_id, Form())
+        return render_page(activity_id, Form())
 
-    _signing_up(routes, shown, context)
+    _signing_up(routes, render_page, context)
     return routes
 
 
 def _whole(activity: Plain, now: datetime) -> dict[str, int]:
-    """For how many lessons the button of a learner's role signs up, by the role's id: the first one
-    for all ahead, 0: it has none. Who is in some of them already signs up for each by itself."""
-    ahead = [one for one in courses.lessons(activity) if one["start"] > now]
-    if any(one["mine"]["status"] in LIVE for one in ahead if one.get("mine")):
+    """Map each learner role's ID to the number of lessons that its button signs up for.
+
+    The first upcoming lesson's button covers them all; later ones get 0 and have no button. Empty
+    if the learner already has some lessons, as they then sign up lesson by lesson.
+    """
+    upcoming = [shift for shift in courses.lessons(activity) if shift["start"] > now]
+    if any(shift["mine"]["status"] in LIVE for shift in upcoming if shift.get("mine")):
         return {}
-    found: dict[str, int] = {}
-    for lesson in ahead:
+    counts: dict[str, int] = {}
+    for lesson in upcoming:
         for role in lesson["roles"]:
-            if giving.gives(role) == giving.TRAINING and role["role_id"] not in found:
+            if giving.gives(role) == giving.TRAINING and role["role_id"] not in counts:
                 others = courses.further(activity, lesson["shift_id"], role, now)
-                found |= {role["role_id"]: 1 + len(others), **{key: 0 for _, key in others}}
-    return found
+                counts |= {role["role_id"]: 1 + len(others), **{key: 0 for _, key in others}}
+    return counts
 
 
 def _others(activity: Plain, now: datetime, store: Store) -> list[Plain]:
-    """The other dates of its series that are ahead."""
+    """Return the other upcoming published activities in the series."""
     weeks = store.series.of(series_of(activity), now)
-    ahead = [one for one in weeks if one["status"] == "published"]
-    return [one for one in ahead if one["_id"] != activity["activity_id"]]
+    upcoming = [week for week in weeks if week["status"] == "published"]
+    return [week for week in upcoming if week["_id"] != activity["activity_id"]]
 
 
-def _signing_up(routes: Pages, shown: Any, context: Context) -> None:
+def _signing_up(routes: Pages, render_page: Any, context: Context) -> None:
     @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
     @allow("volunteer", provisional=True)
     def enter(activity_id: str, shift_id: str) -> Any:
         form = Form()
 
-        def signed_up() -> Any:
+        def submit() -> Any:
             role_id = form.load(SignUpInput())["role_id"]
             message = SignUp(shift_id, current().volunteer_id, role_id)
             return sign_up(message, context=context)
 
-        if not form.attempt(signed_up):
-            return shown(activity_id, form)
-        told = RECEIVED[form.result["status"]]
-        return done(f"/my/shifts/{form.result['_id']}", told.zh, told.en)
+        if not form.attempt(submit):
+            return render_page(activity_id, form)
+        notice = RECEIVED[form.result["status"]]
+        return done(f"/my/shifts/{form.result['_id']}", notice.zh, notice.en)
 
     @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
     @allow("public")
     def come_back(activity_id: str, shift_id: str) -> Any:
-        """Where a browser lands that signed in on the way, or loads the page again."""
+        """Redirect a browser that requests the form's URL after sign-in or a reload."""
         return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
 
 

@@ -1,4 +1,4 @@
-"""/onsite/<shift_id>: how it stands in the square, and the way to screen, roll and kept list."""
+"""A shift's on-site dashboard: live attendance counts and links to the check-in tools."""
 
 from typing import Any
 
@@ -11,13 +11,13 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """Open to all who are signed in: a person in charge needs no role."""
+    """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("onsite", __name__, url_prefix="/onsite")
 
     @routes.get("/<string:shift_id>")
     @allow("volunteer")
     def square(shift_id: str) -> Response:
-        """Who is there, live; and where to go on."""
+        """Show the on-site dashboard."""
         shift = see_shift(shift_id, current(), context=context)
         return show(
             "activities/onsite.html",
@@ -30,7 +30,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:shift_id>/now")
     @allow("volunteer")
     def now(shift_id: str) -> Response:
-        """The counts, for the pages' script."""
+        """Return the attendance counts as JSON, for polling."""
         shift = see_shift(shift_id, current(), context=context)
         return answer({"counts": shift["counts"]})
 
@@ -38,8 +38,9 @@ def pages(context: Context) -> Pages:
 
 
 def state_of(shift: dict[str, Any], now: Any) -> str:
-    """cancelled, early (check-in is not open), open, over (check-in has ended) or closed (check-out
-    too)."""
+    """Return a shift's check-in phase: cancelled, early (not yet open), open, over (check-out only)
+    or closed.
+    """
     if shift["cancelled"] is not None:
         return "cancelled"
     if now < shift["opens_at"]:

@@ -1,4 +1,4 @@
-"""/organise: my activities, and the steps one button takes."""
+"""The organiser's activity lists, and actions to publish, cancel, take over and undo."""
 
 from datetime import datetime
 from typing import Any
@@ -35,7 +35,6 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """The list, and each activity's steps."""
     routes = Pages("organise", __name__, url_prefix="/organise")
     _lists(routes, context)
     _steps(routes, context)
@@ -46,23 +45,23 @@ def pages(context: Context) -> Pages:
 
 
 def _lists(routes: Pages, context: Context) -> None:
-    """Open to a person in charge without a role too, who has something here."""
-    own: ActivitySettings = context.settings
+    """Add the list pages, which a person in charge can open without a role."""
+    settings: ActivitySettings = context.settings
 
     @routes.get("")
     @allow("volunteer")
     def mine() -> Any:
-        me, now = current(), context.clock()
-        all_units, found = _whose(me, request.args.get("all"), now, context)
-        if not me.has("organiser") and not any(found.values()):
+        caller, now = current(), context.clock()
+        all_units, groups = _whose(caller, request.args.get("all"), now, context)
+        if not caller.has("organiser") and not any(groups.values()):
             raise RoleMissing(role="organiser")
         return show(
             "activities/organise/mine.html",
             title=t("活动", "Activities"),
-            found=found,
+            found=groups,
             all_units=all_units,
             now=now,
-            early=own.check_in_opens_minutes,
+            early=settings.check_in_opens_minutes,
         )
 
     @routes.get("/done")
@@ -70,7 +69,7 @@ def _lists(routes: Pages, context: Context) -> None:
     def over() -> Any:
         page, all_units = request.args.get("page", "0"), request.args.get("all") == "1"
         number = int(page) if page.isdecimal() and len(page) < 5 else 0
-        rows, more = views.done(
+        rows, has_more = views.done(
             current(), number, all_units=all_units, store=context.store, now=context.clock()
         )
         return show(
@@ -79,18 +78,23 @@ def _lists(routes: Pages, context: Context) -> None:
             back=("/organise", t("活动", "Activities")),
             rows=rows,
             page=number,
-            more=more,
+            more=has_more,
             all_units=all_units,
         )
 
 
-def _whose(me: Identity, asked: str | None, now: datetime, context: Context) -> tuple[bool, Plain]:
-    """Hers; those of all her units where she asks for them, or has none of her own."""
-    for all_units in (asked == "1", True):
-        found = views.my_activities(me, all_units=all_units, context=context, now=now)
-        if any(found.values()) or asked is not None or not me.has("organiser"):
+def _whose(
+    caller: Identity, all_param: str | None, now: datetime, context: Context
+) -> tuple[bool, Plain]:
+    """Return whether the list covers all the caller's organisations, and its activities.
+
+    Defaults to the caller's own activities, falling back to all if an organiser has none.
+    """
+    for all_units in (all_param == "1", True):
+        groups = views.my_activities(caller, all_units=all_units, context=context, now=now)
+        if any(groups.values()) or all_param is not None or not caller.has("organiser"):
             break
-    return all_units, found
+    return all_units, groups
 
 
 def _steps(routes: Pages, context: Context) -> None:
@@ -100,24 +104,24 @@ def _steps(routes: Pages, context: Context) -> None:
         form, message = Form(), PublishActivity(activity_id, current())
         if not form.attempt(lambda: publish_activity(message, context=context)):
             return applicants.shown(activity_id, form, context)
-        where = f"/organise/{activity_id}"
-        return done(where, "已发布，可以报名了。", "Published: people can sign up now.")
+        url = f"/organise/{activity_id}"
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
 
     @routes.post("/<string:activity_id>/cancel")
     @allow("organiser")
     def cancel(activity_id: str) -> Any:
         form = Form()
 
-        def cancelled() -> Any:
+        def submit() -> Any:
             message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
             return cancel_activity(message, context=context)
 
-        if not form.attempt(cancelled):
+        if not form.attempt(submit):
             return applicants.shown(activity_id, form, context)
         return done(
             f"/organise/{activity_id}",
             "活动已取消，报名者会收到通知。",
-            "The activity is cancelled; everybody signed up is told.",
+            "Activity cancelled. Everyone who signed up will be notified.",
         )
 
 
@@ -125,14 +129,14 @@ def _taking_over(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/take-over")
     @allow("organiser")
     def take_over(activity_id: str) -> Any:
-        form, me = Form(), current()
-        seen = run_by(activity_id, me, store=context.store)["revision"]
-        fields = {"person_in_charge_id": me.volunteer_id}
-        message = ChangeActivity(activity_id, seen, fields, me)
+        form, caller = Form(), current()
+        revision = run_by(activity_id, caller, store=context.store)["revision"]
+        fields = {"person_in_charge_id": caller.volunteer_id}
+        message = ChangeActivity(activity_id, revision, fields, caller)
         if not form.attempt(lambda: change_activity(message, context=context)):
             return applicants.shown(activity_id, form, context)
-        where = f"/organise/{activity_id}"
-        return done(where, "现在由您负责。", "You are in charge of it now.")
+        url = f"/organise/{activity_id}"
+        return done(url, "现在由您负责。", "You are now the person in charge.")
 
 
 def _taking_back(routes: Pages, context: Context) -> None:
@@ -144,8 +148,8 @@ def _taking_back(routes: Pages, context: Context) -> None:
             return applicants.shown(activity_id, form, context)
         return done(
             f"/organise/{activity_id}",
-            "已撤回，报名者的名额恢复原样，并会收到通知。",
-            "Taken back: everybody has again what she had, and is told.",
+            "已撤销，报名已恢复，报名者会收到通知。",
+            "Change undone. Sign-ups will be restored and volunteers notified.",
         )
 
 
@@ -159,14 +163,14 @@ def _one_shift(routes: Pages, context: Context) -> None:
         if activity is None:
             raise NoSuchShift()
 
-        def cancelled() -> Any:
+        def submit() -> Any:
             message = CancelShift(shift_id, form.load(Reason())["reason"], current())
             return cancel_shift(message, context=context)
 
-        if not form.attempt(cancelled):
+        if not form.attempt(submit):
             return applicants.shown(activity["_id"], form, context)
         return done(
             f"/organise/{activity['_id']}",
             "场次已取消，报名者会收到通知。",
-            "The shift is cancelled; everybody signed up for it is told.",
+            "Shift cancelled. Everyone who signed up will be notified.",
         )

@@ -1,4 +1,4 @@
-"""Paper: the sheet to sign, typing it back in, and the poster with the way to share."""
+"""Pages to print a sign-in sheet, enter the completed sheet and download an activity's poster."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -31,16 +31,16 @@ Plain = dict[str, Any]
 
 class NotATime(Invalid):
     zh = "时间无效，请按 09:05 的格式填写。"
-    en = "This is no time. Write it as 09:05."
+    en = "Enter a time in the format 09:05."
 
 
 class NobodyTicked(Invalid):
-    zh = "请先勾选签了到的人。"
-    en = "Tick those who signed."
+    zh = "请先勾选已签到的人员。"
+    en = "Select the people who signed the sheet."
 
 
 def pages(context: Context) -> Pages:
-    """Open to a person in charge without a role too; the poster to everybody."""
+    """Build the pages. The poster is public; a person in charge needs no role for the sheet."""
     routes = Pages("papers_pages", __name__)
     _printing(routes, context)
     _typing(routes, context)
@@ -48,11 +48,11 @@ def pages(context: Context) -> Pages:
     @routes.get("/activities/<string:activity_id>/poster.pdf")
     @allow("public")
     def poster(activity_id: str) -> Response:
-        """A page for the notice board, with the QR code of the public page."""
-        found = views.activity(activity_id, current_or_none(), store=context.store)
+        """Serve a PDF poster with a QR code for the activity's public page."""
+        activity = views.activity(activity_id, current_or_none(), store=context.store)
         url = f"{context.url}/activities/{activity_id}"
-        file = poster_pdf(found, url, language(), now=context.clock(), context=context)
-        return pdf(file, f"海报-{found['title']}", "poster")
+        file = poster_pdf(activity, url, language(), now=context.clock(), context=context)
+        return pdf(file, f"海报-{activity['title']}", "poster")
 
     return routes
 
@@ -61,16 +61,20 @@ def _printing(routes: Pages, context: Context) -> None:
     @routes.get("/onsite/<string:shift_id>/sheet.pdf")
     @allow("volunteer")
     def sheet(shift_id: str) -> Response:
-        found = print_sheet(shift_id, current(), context=context)
-        return pdf(sheet_pdf(found, language(), context.zone), f"签到表-{found['title']}", "sheet")
+        sheet_data = print_sheet(shift_id, current(), context=context)
+        return pdf(
+            sheet_pdf(sheet_data, language(), context.zone),
+            f"签到表-{sheet_data['title']}",
+            "sheet",
+        )
 
     @routes.get("/onsite/<string:shift_id>/sheet")
     @allow("volunteer")
     def view(shift_id: str) -> Response:
-        """The same to be printed by the browser."""
+        """Show the sign-in sheet as a printable web page."""
         return show(
             "activities/print_sheet.html",
-            title=t("签到表", "Attendance sheet"),
+            title=t("签到表", "Sign-in sheet"),
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             sheet=print_sheet(shift_id, current(), context=context),
             blank=range(BLANK_LINES),
@@ -83,7 +87,7 @@ def _typing(routes: Pages, context: Context) -> None:
     @routes.route("/onsite/<string:shift_id>/paper", methods=["GET", "POST"])
     @allow("volunteer")
     def paper(shift_id: str) -> Response:
-        """The list as it was printed: tick who signed; times only where they differ."""
+        """Enter a completed sheet: who signed, and any times that differ from the defaults."""
         form, pasted, is_preview = Form(), PeopleList(), False
         overseen(shift_id, current(), store)
 
@@ -96,16 +100,16 @@ def _typing(routes: Pages, context: Context) -> None:
                 raise NobodyTicked(field="signed")
             return type_sheet(TypeSheet(shift_id, lines, current(), is_preview), context=context)
 
-        good = form.sent and form.attempt(submit)
+        succeeded = form.sent and form.attempt(submit)
         entries: list[Entered] = form.result or []
         ticked = form.list("signed")
         # A refused first submission returns to the text area, to be previewed next time.
-        people = pasted.people if good or "more" not in request.form else []
+        people = pasted.people if succeeded or "more" not in request.form else []
         rows = build_rows(people, entries[len(ticked) :], context)
         sheet = print_sheet(shift_id, current(), context=context, printed=False)
         return show(
             "activities/paper.html",
-            title=t("录入纸质签到表", "Type the sheet back in"),
+            title=t("录入纸质签到表", "Enter sign-in sheet"),
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             sheet=sheet,
@@ -120,27 +124,29 @@ def _typing(routes: Pages, context: Context) -> None:
             open_rows=[row for row in rows if is_preview or not row.is_accepted],
             ignored=pasted.ignored,
             is_preview=is_preview,
-            good=good and not is_preview,
+            good=succeeded and not is_preview,
             most=MOST_ROWS,
         )
 
 
 def _shift(shift_id: str, store: Store) -> Plain:
     activity = store.activities.of_shift(shift_id) or {"shifts": []}
-    found = [one for one in activity["shifts"] if one["shift_id"] == shift_id]
-    return found[0] if found else {"start": None}
+    matches = [shift for shift in activity["shifts"] if shift["shift_id"] == shift_id]
+    return matches[0] if matches else {"start": None}
 
 
 def _signed(form: Form, people: list[Person], start: datetime, zone: ZoneInfo) -> list[Signed]:
     """Read the ticked lines, then those written below the list. Raises NotATime."""
-    usual = {name: form.value(f"usual.{name}") for name in ("in", "out")}
+    defaults = {name: form.value(f"usual.{name}") for name in ("in", "out")}
 
     def times(key: str) -> Plain:
-        came, left = (form.value(f"{way}.{key}") or usual[way] for way in ("in", "out"))
-        came_at = _at(came, start, zone, f"in.{key}")
+        check_in, check_out = (
+            form.value(f"{direction}.{key}") or defaults[direction] for direction in ("in", "out")
+        )
+        came_at = _at(check_in, start, zone, f"in.{key}")
         if came_at is None:
             raise NotATime(field=f"in.{key}")
-        return {"came_at": came_at, "left_at": _at(left, came_at, zone, f"out.{key}")}
+        return {"came_at": came_at, "left_at": _at(check_out, came_at, zone, f"out.{key}")}
 
     role_id = form.value("role_id") or None
     return [
@@ -153,16 +159,18 @@ def _signed(form: Form, people: list[Person], start: datetime, zone: ZoneInfo) -
 
 
 def _at(text: str, after: datetime, zone: ZoneInfo, field: str) -> datetime | None:
-    """A time of the clock on the wall, nearest to ``after``: a shift may last over midnight."""
-    plain = text.strip().replace("：", ":").replace(".", ":")
-    if not plain:
+    """Parse a time of day as the instant nearest to ``after``, since shifts can span midnight."""
+    normalised = text.strip().replace("：", ":").replace(".", ":")
+    if not normalised:
         return None
-    if len(plain.partition(":")[2]) != 2:  # 9.5 may mean 09:05, 09:30 or 09:50
+    if len(normalised.partition(":")[2]) != 2:  # 9.5 may mean 09:05, 09:30 or 09:50
         raise NotATime(field=field)
     try:
-        clock = datetime.strptime(plain, "%H:%M").time()  # noqa: DTZ007 (a time has no zone)
+        clock = datetime.strptime(normalised, "%H:%M").time()  # noqa: DTZ007 (a time has no zone)
     except ValueError:
         raise NotATime(field=field) from None
-    near = datetime.combine(after.astimezone(zone).date(), clock, zone)
-    days = (timedelta(days=one) for one in (-1, 0, 1))
-    return min((near + one for one in days), key=lambda one: abs(one - after))
+    same_day = datetime.combine(after.astimezone(zone).date(), clock, zone)
+    days = (timedelta(days=offset) for offset in (-1, 0, 1))
+    return min(
+        (same_day + candidate for candidate in days), key=lambda candidate: abs(candidate - after)
+    )

@@ -1,4 +1,4 @@
-"""Read and preview a pasted list of people, for "Enter people" and the paper sheet."""
+"""Read and preview a pasted list of people, for "Add people" and the sign-in sheet."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -120,9 +120,9 @@ def _describe_details(details: PersonDetails) -> list[str]:
 
 
 def _describe_person(person: Document, details: PersonDetails | None, context: Context) -> str:
-    unit = context.store.copies.organisation(person["organisation_id"]) or {}
+    organisation = context.store.copies.organisation(person["organisation_id"]) or {}
     phone = phone_as_shown(person["phone"], whole=False)
-    parts = [person["name"], unit.get("name"), phone, person["number"]]
+    parts = [person["name"], organisation.get("name"), phone, person["number"]]
     if details and (names := differences(details, person, context.today)):
         labels = [str(_LABELS[name]) for name in names]
         parts.append(t(f"{'、'.join(labels)}不一致", f"different {', '.join(labels)}"))

@@ -1,4 +1,4 @@
-"""/activities/parts/people/<id> : a volunteer's sign-ups and attendances, for her coordinator."""
+"""The fragment that shows coordinators a volunteer's sign-ups and attendance."""
 
 from flask import Response
 
@@ -13,23 +13,25 @@ from shared.web import allow, current
 
 
 def _earned(person: Document) -> list[Document]:
-    """What courses gave her."""
-    return [one for one in valid_passes(person) if one["qualification"]]
+    """Return the volunteer's valid course passes that grant a qualification."""
+    return [course_pass for course_pass in valid_passes(person) if course_pass["qualification"]]
 
 
 def pages(store: Store) -> Pages:
-    """A piece of the page on which the volunteers service shows her whole record."""
+    """Build the fragment, which the volunteers service embeds in the profile page."""
     routes = Pages("person_part", __name__, url_prefix="/activities/parts")
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")
     def person(volunteer_id: str) -> Response:
-        found = store.people.get(volunteer_id)
-        if found is None or not current().reaches("coordinator", found["organisation_path"]):
-            raise OutOfScope()  # a piece then is empty
+        volunteer = store.people.get(volunteer_id)
+        if volunteer is None or not current().reaches(
+            "coordinator", volunteer["organisation_path"]
+        ):
+            raise OutOfScope()  # renders as an empty fragment
         rows = presence.of_person(volunteer_id, store=store)
         return fragment(
-            "activities/parts/person.html", rows=rows, state=state, earned=_earned(found)
+            "activities/parts/person.html", rows=rows, state=state, earned=_earned(volunteer)
         )
 
     return routes

@@ -1,4 +1,4 @@
-"""What an activity came to, as its organiser types it: 120人, 宣传册 1,000份, 52.75万元."""
+"""The form for an activity's results, which accepts input such as 120人, 1,000份 or 52.75万元."""
 
 from decimal import Decimal
 from typing import Any
@@ -11,24 +11,26 @@ from shared.pages import Both, Form
 from shared.web.schemas import Input, Text
 
 Plain = dict[str, Any]
-_COUNT = Both("请填写整数，例如 800。", "Give a whole number, as 800.")
-_MONEY = Both("请填写金额，最多两位小数，例如 500 或 500.50。", "Give an amount, as 500 or 500.50.")
+_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")
+_MONEY = Both(
+    "请填写金额，最多两位小数，例如 500 或 500.50。", "Enter an amount, like 500 or 500.50."
+)
 _QUANTITY = Both("请填写数量；没有发放请填 0。", "Enter the quantity, or 0 if none was handed out.")
-_NAME = Both("请写明发放了什么。", "Say what was handed out.")
+_NAME = Both("请填写物品名称。", "Enter the name of the item.")
 
 
 class Amount(fields.Field[int]):
-    """``parts``: how many of what is kept make one of what is typed: 100 分 are 1 元."""
+    """A number with an optional unit, stored multiplied by ``scale`` (100 for yuan to fen)."""
 
-    def __init__(self, parts: int, words: Both, unit: str = COUNT) -> None:
+    def __init__(self, scale: int, error: Both, unit: str = COUNT) -> None:
         super().__init__(load_default=0)
-        self._parts, self._words, self._unit = parts, words, unit
+        self._scale, self._error, self._unit = scale, error, unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
         number = number_in(str(value), self._unit)
-        if number is None or number * self._parts % 1:
-            raise ValidationError(str(self._words))
-        return int(number * self._parts)
+        if number is None or number * self._scale % 1:
+            raise ValidationError(str(self._error))
+        return int(number * self._scale)
 
 
 class _Row(Input):
@@ -48,19 +50,19 @@ def typed(form: Form) -> Plain:
     """Return {guests, goods, fen}, without goods whose quantity is 0. Raises ValidationError."""
     loaded = form.load(ResultsForm())
     goods: dict[str, int] = {}
-    for at, row in enumerate(loaded["goods"]):
+    for index, row in enumerate(loaded["goods"]):
         if row["number"] and not row["name"]:
-            raise ValidationError({f"goods.{at}.name": [str(_NAME)]})
-        if row["name"] and not form.value(f"goods.{at}.number").strip():
-            raise ValidationError({f"goods.{at}.number": [str(_QUANTITY)]})
+            raise ValidationError({f"goods.{index}.name": [str(_NAME)]})
+        if row["name"] and not form.value(f"goods.{index}.number").strip():
+            raise ValidationError({f"goods.{index}.number": [str(_QUANTITY)]})
         if row["number"]:
             goods[row["name"]] = goods.get(row["name"], 0) + row["number"]
-    found: Plain = ResultsInput().load({**loaded, "goods": goods})
-    return found
+    results: Plain = ResultsInput().load({**loaded, "goods": goods})
+    return results
 
 
 def as_typed(results: Plain) -> Plain:
-    """What the form shows first of results, with an empty row for more goods."""
+    """Convert stored results to form values, with an empty row for another item."""
     rows = [{"name": name, "number": number} for name, number in results["goods"].items()]
     fen = Decimal(results["fen"]) / 100
     return {

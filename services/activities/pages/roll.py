@@ -1,4 +1,4 @@
-"""/onsite/<shift_id>/roll: the list with big buttons; each person is a form of her own."""
+"""The roll call page, on which an organiser checks volunteers in and out."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -35,13 +35,13 @@ class UndoInput(Input):
 
 
 def pages(context: Context) -> Pages:
-    """With a script a tap changes one line; without, the page comes back at that line."""
+    """Build the pages. With JavaScript a tap updates one row; without it, the page reloads."""
     routes = Pages("roll", __name__, url_prefix="/onsite")
 
     @routes.get("/<string:shift_id>/roll")
     @allow("volunteer")
     def roll(shift_id: str) -> Response:
-        """The list; with ``part`` its lines alone, for the script."""
+        """Show the roll call, or only its rows if ``?part`` is given."""
         if "part" in request.args:
             return fragment("activities/roll_lines.html", **_lines(shift_id, context))
         return _page(shift_id, Form(), context)
@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:shift_id>/roll")
     @allow("volunteer")
     def call(shift_id: str) -> Response:
-        """One person in or out."""
+        """Check one volunteer in or out."""
         form = Form()
 
         def act() -> Outcome:
@@ -63,42 +63,42 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:shift_id>/roll/undo")
     @allow("volunteer")
     def undo(shift_id: str) -> Response:
-        """The last tap on one person."""
+        """Undo a volunteer's last check-in or check-out."""
         form = Form()
-        good = form.attempt(
+        succeeded = form.attempt(
             lambda: undo_call(UndoCall(by=current(), **form.load(UndoInput())), context=context)
         )
-        return _answered(shift_id, form, good, "已撤销。", "Taken back.", context)
+        return _answered(shift_id, form, succeeded, "已撤销。", "Undone.", context)
 
     return routes
 
 
 def must(outcome: Outcome) -> Outcome:
-    """Raises the refusal of one who was called."""
+    """Return the outcome, or raise its error."""
     if outcome.refusal:
         raise outcome.refusal
     return outcome
 
 
 def _answered(
-    shift_id: str, form: Form, good: bool, zh: str, en: str, context: Context
+    shift_id: str, form: Form, succeeded: bool, zh: str, en: str, context: Context
 ) -> Response:
-    """Back to the list at her line; for the script the line alone, with what was wrong."""
-    her = request.form.get("sign_up_id", "")
+    """Respond with the volunteer's row for a script request, or otherwise with the whole list."""
+    sign_up_id = request.form.get("sign_up_id", "")
     if "X-Part" in request.headers:
-        lines = _lines(shift_id, context, one=her)
+        lines = _lines(shift_id, context, sign_up_id)
         response = fragment("activities/roll_lines.html", form=form, **lines)
         response.status_code = form.status
         return response
-    if good:
-        return done(f"/onsite/{shift_id}/roll{_kept()}#p-{her}", zh, en)
+    if succeeded:
+        return done(f"/onsite/{shift_id}/roll{_kept()}#p-{sign_up_id}", zh, en)
     return _page(shift_id, form, context)
 
 
 def _kept() -> str:
-    """The search one comes back to."""
-    asked = {name: request.values.get(name, "") for name in ("q", "show")}
-    query = urlencode({name: text for name, text in asked.items() if text})
+    """Return the query string that preserves the current search and filter."""
+    params = {name: request.values.get(name, "") for name in ("q", "show")}
+    query = urlencode({name: text for name, text in params.items() if text})
     return f"?{query}" if query else ""
 
 
@@ -116,21 +116,21 @@ def _page(shift_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _lines(shift_id: str, context: Context, one: str = "") -> Plain:
-    """{people, next, q, show}: those searched for, or the ``one`` with this sign-up."""
-    asked = request.values.get("q", "").strip()[:40]
-    which = request.values.get("show", "all")
-    which = which if which in _FILTERS else "all"
-    store, clock, own = context.store, context.clock, context.settings
-    found: Plain = {"items": [], "next_cursor": None}
-    if one:
+def _lines(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
+    """Return template values for the matching rows, or for a single sign-up."""
+    query = request.values.get("q", "").strip()[:40]
+    filter_name = request.values.get("show", "all")
+    filter_name = filter_name if filter_name in _FILTERS else "all"
+    store, clock, settings = context.store, context.clock, context.settings
+    page: Plain = {"items": [], "next_cursor": None}
+    if sign_up_id:
         see_shift(shift_id, current(), context=context)
-        rows = store.attendance.of_shift(shift_id, [one]).values()
-        found["items"] = [line(row, whole_phone=True) for row in rows]
+        rows = store.attendance.of_shift(shift_id, [sign_up_id]).values()
+        page["items"] = [line(row, whole_phone=True) for row in rows]
     else:
-        criteria = Criteria(shift_id=shift_id, **_FILTERS[which], **_wanted(asked))
+        criteria = Criteria(shift_id=shift_id, **_FILTERS[filter_name], **_wanted(query))
         cursor = request.args.get("cursor")
-        found = look_at_roster(
+        page = look_at_roster(
             criteria,
             "name",
             cursor,
@@ -140,31 +140,36 @@ def _lines(shift_id: str, context: Context, one: str = "") -> Plain:
             context=context,
         )
     now = clock()
-    people = [item | {"undo": _undo(item, now, own)} for item in found["items"]]
+    people = [item | {"undo": _undo(item, now, settings)} for item in page["items"]]
     return {
         "unmet_words": UNMET_WORDS,
         "people": people,
-        "next": found["next_cursor"],
-        "q": asked,
-        "which": which,
+        "next": page["next_cursor"],
+        "q": query,
+        "which": filter_name,
         "shift_id": shift_id,
     }
 
 
-def _wanted(asked: str) -> Plain:
-    """The end of a phone number, or part of a name or of a volunteer number."""
-    if asked.isascii() and asked.isdigit() and 2 <= len(asked) <= 11:
-        return {"phone_tail": asked}
-    return {"text": asked} if asked else {}
+def _wanted(query: str) -> Plain:
+    """Interpret a search as the end of a phone number, or part of a name or volunteer number."""
+    if query.isascii() and query.isdigit() and 2 <= len(query) <= 11:
+        return {"phone_tail": query}
+    return {"text": query} if query else {}
 
 
-def _undo(item: Plain, now: Any, own: ActivitySettings) -> str | None:
-    """As in domain/undoing.py, of a roster's line."""
-    held = item["attendances"]
-    opened = next((one for one in held if one["check_out_at"] is None), None)
+def _undo(item: Plain, now: Any, settings: ActivitySettings) -> str | None:
+    """Return the action that can still be undone on a roster row, if any."""
+    attendances = item["attendances"]
+    open_attendance = next(
+        (attendance for attendance in attendances if attendance["check_out_at"] is None), None
+    )
     row = {
-        "open": opened and {"by": opened["checked_in_by"], "at": opened["check_in_at"]},
-        "intervals": [one for one in held if one["check_out_at"] is not None],
-        "closes_at": own.window_of(item)[1],
+        "open": open_attendance
+        and {"by": open_attendance["checked_in_by"], "at": open_attendance["check_in_at"]},
+        "intervals": [
+            attendance for attendance in attendances if attendance["check_out_at"] is not None
+        ],
+        "closes_at": settings.window_of(item)[1],
     }
-    return undoable(row, now, own.undo_minutes)
+    return undoable(row, now, settings.undo_minutes)

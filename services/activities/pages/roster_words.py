@@ -1,4 +1,4 @@
-"""What the choices on the roster's page are called."""
+"""Filter options and shortcuts for the roster page."""
 
 from datetime import date, timedelta
 
@@ -9,49 +9,50 @@ from shared.pages.words import day, when
 
 Options = list[tuple[str, str]]
 PRESENCES = {
-    "in": Both("正在现场", "There now"),
-    "came": Both("来过", "Was there"),
-    "absent": Both("没有签到", "Has not checked in"),
+    "in": Both("正在现场", "On site now"),
+    "came": Both("已到场", "Attended"),
+    "absent": Both("未签到", "Not checked in"),
 }
 SORTS = {
     "name": Both("按姓名", "By name"),
-    "start": Both("按场次时间，先早后晚", "By shift, the earliest first"),
-    "-start": Both("按场次时间，先晚后早", "By shift, the latest first"),
+    "start": Both("按场次时间，先早后晚", "By shift, earliest first"),
+    "-start": Both("按场次时间，先晚后早", "By shift, latest first"),
     "status": Both("按状态", "By status"),
-    "check_in": Both("按签到时间，先早后晚", "By check-in, the earliest first"),
-    "-check_in": Both("按签到时间，先晚后早", "By check-in, the latest first"),
+    "check_in": Both("按签到时间，先早后晚", "By check-in, earliest first"),
+    "-check_in": Both("按签到时间，先晚后早", "By check-in, latest first"),
 }
 
 
 def options(choices: Choices) -> dict[str, Options]:
-    """(value, label) for each choice; a unit below another stands further in."""
-    deepest = min((unit["path"].count("/") for unit in choices.organisations), default=0)
+    """Return (value, label) options for each filter, indenting organisations by depth."""
+    min_depth = min((unit["path"].count("/") for unit in choices.organisations), default=0)
     return {
         "organisations": [
-            (unit["_id"], "　" * (unit["path"].count("/") - deepest) + unit["name"])
+            (unit["_id"], "　" * (unit["path"].count("/") - min_depth) + unit["name"])
             for unit in choices.organisations
         ],
         "teams": [(team["_id"], team["name"]) for team in choices.teams],
         "activities": [
-            (one["_id"], f"{one['title']} · {day(one['starts_at'])}") for one in choices.activities
+            (activity["_id"], f"{activity['title']} · {day(activity['starts_at'])}")
+            for activity in choices.activities
         ],
-        "shifts": [(one["shift_id"], when(one["start"])) for one in choices.shifts],
-        "presences": [(word, str(text)) for word, text in PRESENCES.items()],
-        "statuses": [(word, t(*texts)) for word, texts in STATUS_WORDS.items()],
-        "sorts": [(word, str(text)) for word, text in SORTS.items()],
+        "shifts": [(shift["shift_id"], when(shift["start"])) for shift in choices.shifts],
+        "presences": [(value, str(text)) for value, text in PRESENCES.items()],
+        "statuses": [(value, t(*texts)) for value, texts in STATUS_WORDS.items()],
+        "sorts": [(value, str(text)) for value, text in SORTS.items()],
     }
 
 
 def quick(today: date) -> list[tuple[str, str]]:
-    """Questions that are asked most, each a click."""
-    first = today.replace(day=1)
-    before = first - timedelta(days=1)
+    """Return (label, query string) shortcuts for common searches."""
+    month_start = today.replace(day=1)
+    last_month_end = month_start - timedelta(days=1)
     return [
         (t("今天的名单", "Today"), f"from={today}&to={today}"),
-        (t("本月来过的", "Who came this month"), f"from={first}&to={today}&presence=came"),
+        (t("本月到场", "Attended this month"), f"from={month_start}&to={today}&presence=came"),
         (
-            t("上个月来过的", "Who came last month"),
-            f"from={before.replace(day=1)}&to={before}&presence=came",
+            t("上月到场", "Attended last month"),
+            f"from={last_month_end.replace(day=1)}&to={last_month_end}&presence=came",
         ),
-        (t("等待录取的", "Waiting for an answer"), "status=applied"),
+        (t("待审核", "Pending applications"), "status=applied"),
     ]

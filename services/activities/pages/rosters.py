@@ -1,4 +1,4 @@
-"""/office/rosters: who is on which roster, found by every filter of the API; saved sets of them."""
+"""Office pages to search and export rosters, save views and read the access log."""
 
 from datetime import date, datetime, time, timedelta
 from typing import Any
@@ -36,12 +36,13 @@ WORDS = (
 
 class NotADay(Invalid):
     zh = "日期无效，请按 2026-05-04 的格式填写。"
-    en = "This is no day. Write it as 2026-05-04."
+    en = "Enter a date in the format 2026-05-04."
 
 
 def pages(context: Context) -> Pages:
-    """Open to all who are signed in, as the API: team leaders and persons in charge need no role;
-    what a person may see the operations decide."""
+    """Build the pages. Team leaders and people in charge need no role; the operations restrict what
+    each caller sees.
+    """
     routes = Pages("rosters", __name__, url_prefix=HERE)
     _looking(routes, context)
     _exporting(routes, context)
@@ -50,67 +51,67 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def asked_for(typed: "MultiDict[str, str]") -> dict[str, Any]:
-    """The filters in an address that are filled in; ``status`` is a list."""
-    found: dict[str, Any] = {
-        word: typed[word].strip() for word in WORDS if typed.get(word, "").strip()
+def asked_for(params: "MultiDict[str, str]") -> dict[str, Any]:
+    """Return the non-empty filters, with ``status`` as a list."""
+    filters: dict[str, Any] = {
+        name: params[name].strip() for name in WORDS if params.get(name, "").strip()
     }
-    if "status" in found:
-        several = [one for text in typed.getlist("status") for one in text.split(",")]
-        found["status"] = [one.strip() for one in several if one.strip()]
-    return found
+    if "status" in filters:
+        statuses = [status for text in params.getlist("status") for status in text.split(",")]
+        filters["status"] = [status.strip() for status in statuses if status.strip()]
+    return filters
 
 
-def as_sent(asked: dict[str, Any], own: ActivitySettings) -> dict[str, str]:
-    """The same as the API takes them: days become instants, ``to`` with the whole of that day.
+def as_sent(filters: dict[str, Any], settings: ActivitySettings) -> dict[str, str]:
+    """Convert page filters to API parameters. Dates become instants; ``to`` is inclusive.
 
     Raises NotADay.
     """
-    sent = {word: ",".join(v) if isinstance(v, list) else v for word, v in asked.items()}
-    for word, more in (("from", 0), ("to", 1)):
-        if word in sent:
-            sent[word] = _midnight(sent[word], more, own, word)
-    return sent
+    params = {name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()}
+    for name, offset in (("from", 0), ("to", 1)):
+        if name in params:
+            params[name] = _midnight(params[name], offset, settings, name)
+    return params
 
 
-def _midnight(text: str, days: int, own: ActivitySettings, word: str) -> str:
+def _midnight(text: str, days: int, settings: ActivitySettings, name: str) -> str:
     try:
         day = date.fromisoformat(text) + timedelta(days=days)
     except (ValueError, OverflowError):
-        raise NotADay(field=word) from None
-    return datetime.combine(day, time(), own.zone).isoformat()
+        raise NotADay(field=name) from None
+    return datetime.combine(day, time(), settings.zone).isoformat()
 
 
 def _looking(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def rosters() -> Response:
-        asked, who = asked_for(request.args), current()
-        form = Form(asked)
+        filters, caller = asked_for(request.args), current()
+        form = Form(filters)
 
-        def look() -> dict[str, Any]:
+        def search() -> dict[str, Any]:
             cursor = request.args.get("cursor")
-            sent = as_sent(asked, context.settings) | ({"cursor": cursor} if cursor else {})
-            args = RosterArgs().load(sent | {"limit": str(_A_PAGE)})
+            params = as_sent(filters, context.settings) | ({"cursor": cursor} if cursor else {})
+            args = RosterArgs().load(params | {"limit": str(_A_PAGE)})
             sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
-            return look_at_roster(Criteria(**args), sort, cursor, limit, who, context=context)
+            return look_at_roster(Criteria(**args), sort, cursor, limit, caller, context=context)
 
-        # Without a question nothing is looked at: each look is noted.
-        looked = bool(asked or "show" in request.args) and form.attempt(look)
-        found = form.result if looked else None
+        # Every read goes into the access log, so load nothing until the user searches.
+        searched = bool(filters or "show" in request.args) and form.attempt(search)
+        page = form.result if searched else None
         choices = roster_choices(
-            who,
-            asked.get("organisation_id"),
-            asked.get("activity_id"),
+            caller,
+            filters.get("organisation_id"),
+            filters.get("activity_id"),
             store=context.store,
             now=context.clock(),
         )
         return show(
             "activities/rosters.html", title=t("花名册", "Rosters"), status=form.status, form=form,
-            found=found, choices=options(choices), asked=asked, views=_views(context.store),
-            teams=team_names(found["items"], store=context.store) if found else {},
+            found=page, choices=options(choices), asked=filters, views=_views(context.store),
+            teams=team_names(page["items"], store=context.store) if page else {},
             quick=quick(context.today),
-            query=urlencode(asked, doseq=True), first=not request.args.get("cursor"),
+            query=urlencode(filters, doseq=True), first=not request.args.get("cursor"),
             statuses=STATUS_WORDS, marks=MARK_WORDS, said=SAID,
         )  # fmt: skip
 
@@ -127,11 +128,12 @@ def _exporting(routes: Pages, context: Context) -> None:
         form = Form()
 
         def work() -> bytes:
-            sent = as_sent(asked_for(request.args), context.settings)
-            args = ExportArgs().load(sent | {"format": kind})
-            sort, form_ = args.pop("sort"), args.pop("format")
+            params = as_sent(asked_for(request.args), context.settings)
+            args = ExportArgs().load(params | {"format": kind})
+            sort, file_format = args.pop("sort"), args.pop("format")
             return export_roster(
-                Criteria(**args), sort, form_, current(), language(), context=context)  # fmt: skip
+                Criteria(**args), sort, file_format, current(), language(), context=context
+            )
 
         if form.attempt(work):
             return download(
@@ -140,7 +142,7 @@ def _exporting(routes: Pages, context: Context) -> None:
                 f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}",
             )
         return show(
-            "activities/roster_not_exported.html", title=t("没有导出", "Not exported"),
+            "activities/roster_not_exported.html", title=t("导出失败", "Export failed"),
             status=form.status, form=form,
             back=(f"{HERE}?{request.query_string.decode()}", t("返回花名册", "Back to the roster")),
         )  # fmt: skip
@@ -150,19 +152,21 @@ def _saving(routes: Pages, store: Store) -> None:
     @routes.post("/views")
     @allow("volunteer")
     def save() -> Response:
-        asked, form = asked_for(request.form), Form()
-        words = {word: ",".join(v) if isinstance(v, list) else v for word, v in asked.items()}
+        filters, form = asked_for(request.form), Form()
+        saved_filters = {
+            name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()
+        }
 
         def work() -> None:
-            given = ViewInput().load({"name": request.form.get("name", ""), "words": words})
-            save_roster_view(given["name"], given["words"], current().volunteer_id, store=store)
+            view = ViewInput().load({"name": request.form.get("name", ""), "words": saved_filters})
+            save_roster_view(view["name"], view["words"], current().volunteer_id, store=store)
 
-        back = f"{HERE}?{urlencode(words) or 'show=1'}"
+        back = f"{HERE}?{urlencode(saved_filters) or 'show=1'}"
         if form.attempt(work):
-            return done(back, "查询已保存。", "The view is saved.")
+            return done(back, "查询已保存。", "View saved.")
         return show(
             "activities/roster_view.html", title=t("保存查询", "Save this view"),
-            status=form.status, form=form, words=words,
+            status=form.status, form=form, words=saved_filters,
             back=(back, t("返回花名册", "Back to the roster")),
         )  # fmt: skip
 
@@ -170,7 +174,7 @@ def _saving(routes: Pages, store: Store) -> None:
     @allow("volunteer")
     def delete(view_id: str) -> Response:
         delete_roster_view(view_id, current().volunteer_id, store=store)
-        return done(HERE, "查询已删除。", "The view is deleted.")
+        return done(HERE, "查询已删除。", "View deleted.")
 
 
 def _overseeing(routes: Pages, store: Store) -> None:
@@ -180,7 +184,7 @@ def _overseeing(routes: Pages, store: Store) -> None:
         cursor = request.args.get("cursor")
         args = LooksArgs().load({"cursor": cursor} if cursor else {})
         return show(
-            "activities/roster_looks.html", title=t("谁看过花名册", "Who looked at rosters"),
+            "activities/roster_looks.html", title=t("花名册访问记录", "Roster access log"),
             found=accesses(current(), store=store, **args), statuses=STATUS_WORDS,
             back=(HERE, t("花名册", "Rosters")),
         )  # fmt: skip

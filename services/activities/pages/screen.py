@@ -1,7 +1,6 @@
-"""/onsite/<shift_id>/screen: the QR that changes by itself, the six digits, and how many are there.
+"""The check-in screen: a rotating QR code, its six-digit code and attendance counts.
 
-Server time only: the page asks again when the server said the next code comes, and without a
-script it loads itself anew then.
+The server decides when the next code is due. The page then polls, or reloads without JavaScript.
 """
 
 from datetime import datetime
@@ -23,7 +22,7 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """Whoever opens the screen cannot use its code herself (see show_code)."""
+    """Build the pages. The person displaying a code cannot check in with it."""
     routes = Pages("screen", __name__, url_prefix="/onsite")
 
     def code_of(shift_id: str) -> Plain:
@@ -32,7 +31,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:shift_id>/screen")
     @allow("volunteer")
     def screen(shift_id: str) -> Response:
-        """The full screen."""
+        """Show the check-in screen."""
         shift = see_shift(shift_id, current(), context=context)
         code = code_of(shift_id)
         return show(
@@ -47,33 +46,33 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:shift_id>/screen/now")
     @allow("volunteer")
     def now(shift_id: str) -> Response:
-        """The code of this moment and the counts, for the screen's script."""
+        """Return the current code and attendance counts as JSON."""
         shift = see_shift(shift_id, current(), context=context)
         return answer(_told(code_of(shift_id), shift, context.settings))
 
     @routes.get("/<string:shift_id>/screen/code.svg")
     @allow("volunteer")
     def picture(shift_id: str) -> Response:
-        """The QR picture of this moment."""
+        """Serve the current QR code as SVG."""
         return svg(code_of(shift_id)["url"])
 
     return routes
 
 
 def svg(text: str) -> Response:
-    """A QR picture: large modules and high contrast, for old phones and projectors."""
-    drawn = BytesIO()
+    """Serve a QR code with large modules and high contrast, for old phones and projectors."""
+    buffer = BytesIO()
     segno.make(text, error="m", micro=False).save(
-        drawn, kind="svg", scale=8, border=4, light="white", omitsize=True
+        buffer, kind="svg", scale=8, border=4, light="white", omitsize=True
     )
-    response = Response(drawn.getvalue(), mimetype="image/svg+xml")
+    response = Response(buffer.getvalue(), mimetype="image/svg+xml")
     response.headers["Cache-Control"] = "no-store"
     return response
 
 
-def _told(code: Plain, shift: Plain, own: ActivitySettings) -> Plain:
-    """{digits, picture, left, counts}; ``left``: milliseconds until the next code."""
-    step = int(code["next_at"].timestamp()) // own.code_seconds
+def _told(code: Plain, shift: Plain, settings: ActivitySettings) -> Plain:
+    """Serialise the screen's state. ``left`` is the milliseconds until the next code."""
+    step = int(code["next_at"].timestamp()) // settings.code_seconds
     return {
         "digits": f"{code['digits'][:3]} {code['digits'][3:]}",
         "picture": f"/onsite/{shift['shift_id']}/screen/code.svg?step={step}",

@@ -1,4 +1,4 @@
-"""/organise/<id>/repeat: the dates first, then the weeks; and cancelling all that follow."""
+"""Pages to repeat an activity weekly and to cancel the rest of a series."""
 
 from typing import Any
 
@@ -29,7 +29,6 @@ _USUAL = 4
 
 
 def pages(context: Context) -> Pages:
-    """A series of weeks."""
     routes = Pages("series_pages", __name__, url_prefix="/organise")
     _weeks(routes, context)
     _cancelling(routes, context)
@@ -41,37 +40,37 @@ def _weeks(routes: Pages, context: Context) -> None:
     @allow("organiser")
     def repeat(activity_id: str) -> Response:
         activity = run_by(activity_id, current(), store=context.store)
-        asked = request.values.get("times", str(_USUAL))
-        form = Form({"times": asked, "publish": request.args.get("publish") == "1"})
+        times_input = request.values.get("times", str(_USUAL))
+        form = Form({"times": times_input, "publish": request.args.get("publish") == "1"})
         lessons = request.form.get("as") == "lessons"
 
-        def repeated() -> Any:
+        def submit() -> Any:
             fields = form.load(RepeatInput())
             message = RepeatWeekly(
                 activity_id, fields["times"], fields["publish"], current(), fields["weeks"]
             )
             return (add_lessons if lessons else repeat_weekly)(message, context=context)
 
-        if form.sent and form.attempt(repeated) and lessons:
-            where = f"/organise/{activity_id}"
-            return done(where, "已加上这些课时。", "The course has these lessons too.")
-        seen = Form()
-        times = int(asked) if asked.isdecimal() and 0 < len(asked) < 3 else _USUAL
+        if form.sent and form.attempt(submit) and lessons:
+            url = f"/organise/{activity_id}"
+            return done(url, "课次已添加。", "Lessons added to the course.")
+        preview = Form()
+        times = int(times_input) if times_input.isdecimal() and 0 < len(times_input) < 3 else _USUAL
         times = min(max(times, 1), MOST_WEEKS)
-        seen.attempt(lambda: weeks_ahead(activity, times, context=context))
+        preview.attempt(lambda: weeks_ahead(activity, times, context=context))
         return show(
             "activities/organise/repeat.html",
             title=t("每周重复", "Repeat weekly"),
             status=form.status,
             back=(f"/organise/{activity_id}", activity["title"]),
-            form=form if form.sent else seen,
+            form=form if form.sent else preview,
             times=times,
             most=MOST_WEEKS,
             publish=form.ticked("publish"),
-            weeks=seen.result or [],
+            weeks=preview.result or [],
             activity=activity,
             course=terms_of(activity),
-            outcomes=[outcome(one) for one in form.result or []],
+            outcomes=[outcome(week) for week in form.result or []],
             made=told(form.result or []),
         )
 
@@ -82,24 +81,27 @@ def _cancelling(routes: Pages, context: Context) -> None:
     def cancel(activity_id: str) -> Any:
         form = Form()
 
-        def cancelled() -> Any:
+        def submit() -> Any:
             message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
             return cancel_series(message, context=context)
 
-        if not form.attempt(cancelled):
+        if not form.attempt(submit):
             return applicants.shown(activity_id, form, context)
         zh, en = told(form.result)
         return done(
             f"/organise/{activity_id}",
             f"已取消{zh}，报名者会收到通知。",
-            f"Cancelled: {en}; everybody signed up is told.",
+            f"Cancelled: {en}. Everyone who signed up will be notified.",
         )
 
 
 def told(weeks: list[Repeated]) -> tuple[str, str]:
-    """How many weeks it was, and how many not."""
-    good = sum(one.status == "done" for one in weeks)
-    zh, en = f"{good}次", f"{good} date{'' if good == 1 else 's'}"
-    if bad := len(weeks) - good:
-        zh, en = f"{zh}（另有{bad}次未完成，请逐个查看）", f"{en} ({bad} could not be; see each)"
+    """Describe in Chinese and English how many weeks succeeded and failed."""
+    succeeded = sum(week.status == "done" for week in weeks)
+    zh, en = f"{succeeded}次", f"{succeeded} date{'' if succeeded == 1 else 's'}"
+    if failed := len(weeks) - succeeded:
+        zh, en = (
+            f"{zh}（另有{failed}次未完成，请逐个查看）",
+            f"{en} ({failed} failed; check each date)",
+        )
     return zh, en

@@ -1,7 +1,7 @@
-"""The sheet an activity is written on: rows of shifts and roles that come and go without a script.
+"""The activity form, whose shift and role rows can be added and removed without JavaScript.
 
-Its form is flat: shifts.0.start, shifts.0.roles.1.name. Rows are numbered without gaps before they
-are read, so that what is wrong stands beside the right one.
+Field names are flat: shifts.0.start, shifts.0.roles.1.name. Rows are renumbered without gaps before
+validation, so that each error appears beside the right row.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -16,14 +16,14 @@ from services.activities.operations.publishing.foresee_change import Effects
 from shared.pages import EditForm, Form, now, t, zone
 from shared.refusal import Refusal
 
-Values = dict[str, Any]  # texts; of what is ticked among several a list of them
+Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields
 Rows = list[dict[str, Any]]
 _LOCAL = "%Y-%m-%dT%H:%M"
 MOST_SHIFTS, MOST_ROLES = 40, 12
 
 
 class Sheet(Form):
-    """A form that shows ``values`` even when something was sent: the rows may be others now."""
+    """The activity form. It displays its own values, as rows can change after submission."""
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
@@ -34,48 +34,48 @@ class Sheet(Form):
             self._show_submitted()
 
     def _show_submitted(self) -> None:
-        plain = {key: value for key, value in self.submitted.items() if key not in _KERNEL}
-        several = {key: self.submitted.getlist(key) for key in _SEVERAL if key in plain}
-        self.first = numbered(plain | several)
+        values = {key: value for key, value in self.submitted.items() if key not in _KERNEL}
+        lists = {key: self.submitted.getlist(key) for key in _SEVERAL if key in values}
+        self.first = numbered(values | lists)
 
     @property
     def rows(self) -> Rows:
-        """[{at, roles: [at]}], numbers of the rows to show."""
+        """Return the row indexes to display, as [{at: shift index, roles: [role index]}]."""
         return rows_of(self.first)
 
     @property
     def more_wrong(self) -> bool:
-        """Whether something is wrong among what is folded away."""
+        """Return whether the collapsed section contains an error."""
         return any(name.partition(".")[0] in _FOLDED for name in self.errors)
 
     def value(self, name: str) -> str:
         return str(self.first.get(name, ""))
 
     def list(self, name: str) -> list[str]:
-        return [str(one) for one in self.first.get(name, ())]
+        return [str(value) for value in self.first.get(name, ())]
 
     def ticked(self, name: str) -> bool:
         return bool(self.first.get(name))
 
     def typed(self) -> MultiDict[str, str]:
-        """What a schema is filled from."""
-        found: MultiDict[str, str] = MultiDict(self.first)
+        """Return the form data to load into a schema."""
+        form_data: MultiDict[str, str] = MultiDict(self.first)
         for box in self.boxes:
-            found.add("boxes", box)
-        return found
+            form_data.add("boxes", box)
+        return form_data
 
     def turn(self) -> bool:
-        """Add or remove the row the button names; False: it was another button."""
-        word, _, where = self.step.partition(":")
-        change = _TURNS.get(word)
+        """Add or remove a row as the pressed button requests. Return False for other buttons."""
+        action, _, position = self.step.partition(":")
+        change = _TURNS.get(action)
         if change is None:
             return False
-        self.first = numbered(change(self.first, where))
+        self.first = numbered(change(self.first, position))
         return True
 
 
 class EditSheet(EditForm, Sheet):
-    """The sheet of a stored activity."""
+    """The form for editing a stored activity."""
 
     def attempt(self, action: Callable[[], Any]) -> bool:
         succeeded = super().attempt(action)
@@ -93,71 +93,82 @@ _SEVERAL = ("team_ids", "belongs_to")
 _KERNEL = ("csrf", "command", "form", "do", "boxes", "revision")
 
 
-def numbered(typed: Mapping[str, Any]) -> Values:
-    """The same with shifts, and the roles of each, counted from 0 without gaps."""
-    kept = {key: value for key, value in typed.items() if not key.startswith("shifts.")}
-    for new, old in enumerate(_numbers(typed, "shifts.")):
-        own = f"shifts.{old}."
-        for key, value in typed.items():
-            if key.startswith(own) and not key.startswith(f"{own}roles."):
-                kept[f"shifts.{new}.{key[len(own) :]}"] = value
-        for role, was in enumerate(_numbers(typed, f"{own}roles.")):
-            prefix = f"{own}roles.{was}."
-            for key, value in typed.items():
+def numbered(form_data: Mapping[str, Any]) -> Values:
+    """Renumber shifts and their roles from 0, without gaps."""
+    renumbered = {key: value for key, value in form_data.items() if not key.startswith("shifts.")}
+    for new, old in enumerate(_numbers(form_data, "shifts.")):
+        shift_prefix = f"shifts.{old}."
+        for key, value in form_data.items():
+            if key.startswith(shift_prefix) and not key.startswith(f"{shift_prefix}roles."):
+                renumbered[f"shifts.{new}.{key[len(shift_prefix) :]}"] = value
+        for role, old_role in enumerate(_numbers(form_data, f"{shift_prefix}roles.")):
+            prefix = f"{shift_prefix}roles.{old_role}."
+            for key, value in form_data.items():
                 if key.startswith(prefix):
-                    kept[f"shifts.{new}.roles.{role}.{key[len(prefix) :]}"] = value
-    return kept
+                    renumbered[f"shifts.{new}.roles.{role}.{key[len(prefix) :]}"] = value
+    return renumbered
 
 
-def rows_of(typed: Mapping[str, Any]) -> Rows:
+def rows_of(form_data: Mapping[str, Any]) -> Rows:
     return [
-        {"at": int(shift), "roles": [int(r) for r in _numbers(typed, f"shifts.{shift}.roles.")]}
-        for shift in _numbers(typed, "shifts.")
+        {"at": int(shift), "roles": [int(r) for r in _numbers(form_data, f"shifts.{shift}.roles.")]}
+        for shift in _numbers(form_data, "shifts.")
     ]
 
 
 @contextmanager
 def beside(
-    typed: Sequence[Mapping[str, Any]], stored: Sequence[Mapping[str, Any]]
+    submitted: Sequence[Mapping[str, Any]], stored: Sequence[Mapping[str, Any]]
 ) -> Iterator[None]:
-    """Refusals of a shift name the row of the sheet: a record has its shifts by their start, and
-    among them those ``stored`` that are cancelled, which the sheet does not show."""
+    """Make errors about a stored shift point to its row in the form.
+
+    Stored shifts are sorted by start and include cancelled ones, which the form omits.
+    """
     rows: list[tuple[datetime, str, int]] = [
-        (shift["start"], str(shift.get("shift_id") or "~"), at) for at, shift in enumerate(typed)
+        (shift["start"], str(shift.get("shift_id") or "~"), index)
+        for index, shift in enumerate(submitted)
     ]
-    rows += [(s["start"], s["shift_id"], -1) for s in stored if s["cancelled"] is not None]
-    order = [at for _, _, at in sorted(rows)]
+    rows += [
+        (shift["start"], shift["shift_id"], -1)
+        for shift in stored
+        if shift["cancelled"] is not None
+    ]
+    order = [index for _, _, index in sorted(rows)]
     try:
         yield
-    except Refusal as no:
-        word, _, rest = (no.field or "").partition(".")
+    except Refusal as error:
+        root, _, rest = (error.field or "").partition(".")
         number, _, rest = rest.partition(".")
-        if word == "shifts" and number.isdigit() and int(number) < len(order):
-            no.field = f"shifts.{order[int(number)]}.{rest}"
+        if root == "shifts" and number.isdigit() and int(number) < len(order):
+            error.field = f"shifts.{order[int(number)]}.{rest}"
         raise
 
 
-def _numbers(typed: Mapping[str, Any], prefix: str) -> list[str]:
-    """One more than a sheet may have at most: each row looks through all that was sent."""
-    found = {key[len(prefix) :].partition(".")[0] for key in typed if key.startswith(prefix)}
-    plain = (one for one in found if one.isascii() and one.isdigit() and len(one) < 6)
-    return sorted(plain, key=int)[: MOST_SHIFTS + 1]
+def _numbers(form_data: Mapping[str, Any], prefix: str) -> list[str]:
+    """Return the row indexes under a prefix, capped because each row scans the whole form."""
+    segments = {key[len(prefix) :].partition(".")[0] for key in form_data if key.startswith(prefix)}
+    indexes = (
+        segment
+        for segment in segments
+        if segment.isascii() and segment.isdigit() and len(segment) < 6
+    )
+    return sorted(indexes, key=int)[: MOST_SHIFTS + 1]
 
 
-def _add_shift(typed: Mapping[str, Any], _: str) -> Values:
-    """Like the last one, a day later."""
-    rows, values = rows_of(typed), dict(typed)
+def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
+    """Append a copy of the last shift, one day later."""
+    rows, values = rows_of(form_data), dict(form_data)
     if len(rows) >= MOST_SHIFTS:
         return values
     new, last = len(rows), len(rows) - 1
     if not rows:
         return values | first_shift()
     for name in ("start", "end"):
-        values[f"shifts.{new}.{name}"] = _day_later(str(typed.get(f"shifts.{last}.{name}", "")))
+        values[f"shifts.{new}.{name}"] = _day_later(str(form_data.get(f"shifts.{last}.{name}", "")))
     for role in rows[last]["roles"]:
         for name in ("name", "places", "gives"):
             old = f"shifts.{last}.roles.{role}.{name}"
-            values[f"shifts.{new}.roles.{role}.{name}"] = str(typed.get(old, ""))
+            values[f"shifts.{new}.roles.{role}.{name}"] = str(form_data.get(old, ""))
     return values
 
 
@@ -169,7 +180,7 @@ def _day_later(text: str) -> str:
 
 
 def first_shift() -> Values:
-    """Next Saturday morning, one role: what most activities are near to."""
+    """Return the default shift: next Saturday morning, with one role."""
     today = now().astimezone(zone())
     ahead = (5 - today.weekday()) % 7 or 7
     start = (today + timedelta(days=ahead)).replace(hour=9, minute=0)
@@ -181,22 +192,22 @@ def first_shift() -> Values:
     }
 
 
-def _add_role(typed: Mapping[str, Any], where: str) -> Values:
-    count = len(_numbers(typed, f"shifts.{where}.roles."))
-    if not where.isdigit() or count >= MOST_ROLES:
-        return dict(typed)
-    role = f"shifts.{where}.roles.{count}"
-    return {**typed, f"{role}.name": "", f"{role}.places": ""}
+def _add_role(form_data: Mapping[str, Any], position: str) -> Values:
+    count = len(_numbers(form_data, f"shifts.{position}.roles."))
+    if not position.isdigit() or count >= MOST_ROLES:
+        return dict(form_data)
+    role = f"shifts.{position}.roles.{count}"
+    return {**form_data, f"{role}.name": "", f"{role}.places": ""}
 
 
-def _remove_shift(typed: Mapping[str, Any], where: str) -> Values:
-    return {k: v for k, v in typed.items() if not k.startswith(f"shifts.{where}.")}
+def _remove_shift(form_data: Mapping[str, Any], position: str) -> Values:
+    return {k: v for k, v in form_data.items() if not k.startswith(f"shifts.{position}.")}
 
 
-def _remove_role(typed: Mapping[str, Any], where: str) -> Values:
-    shift, _, role = where.partition(".")
-    gone = f"shifts.{shift}.roles.{role}."
-    return {k: v for k, v in typed.items() if not k.startswith(gone)}
+def _remove_role(form_data: Mapping[str, Any], position: str) -> Values:
+    shift, _, role = position.partition(".")
+    prefix = f"shifts.{shift}.roles.{role}."
+    return {k: v for k, v in form_data.items() if not k.startswith(prefix)}
 
 
 _TURNS = {

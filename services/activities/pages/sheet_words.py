@@ -28,78 +28,80 @@ _EDITED |= {"point", "check_in", "course", "shifts"}
 
 
 def units(identity: Identity, store: Store) -> list[tuple[str, str]]:
-    """(id, name) of the organisations she may publish for."""
-    found = store.copies.organisations_within(identity.paths("organiser"), _MOST)
-    return [(row["_id"], row["name"]) for row in found]
+    """Return (id, name) of the organisations the caller can publish for."""
+    organisations = store.copies.organisations_within(identity.paths("organiser"), _MOST)
+    return [(row["_id"], row["name"]) for row in organisations]
 
 
 def teams(identity: Identity, chosen: Sequence[str], store: Store) -> list[tuple[str, str]]:
-    """(id, name) of the teams she may ask for, and of those ``chosen`` that are another's."""
-    found = store.copies.teams_within(identity.paths("organiser"), identity.volunteer_id, _MOST)
-    known = {row["_id"]: row["name"] for row in found}
-    others = store.copies.teams([one for one in chosen if one not in known])
-    return [*known.items(), *((key, row["name"]) for key, row in others.items())]
+    """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
+    available = store.copies.teams_within(identity.paths("organiser"), identity.volunteer_id, _MOST)
+    names = {row["_id"]: row["name"] for row in available}
+    others = store.copies.teams([team_id for team_id in chosen if team_id not in names])
+    return [*names.items(), *((key, row["name"]) for key, row in others.items())]
 
 
 def cases(identity: Identity, chosen: Sequence[str], store: Store) -> dict[str, list[Option]]:
-    """{task, project}: what she may let it belong to, and what is ``chosen``; none where her office
-    has none."""
-    paths, known = identity.paths("organiser"), store.copies.cases(chosen)
-    found = {}
+    """Return the open or already ``chosen`` plan items and projects, as options by kind."""
+    paths, selected = identity.paths("organiser"), store.copies.cases(chosen)
+    options = {}
     for kind in (TASK, PROJECT):
         rows = store.copies.open_cases(kind, paths, _MOST)
-        rows += [one for one in known.values() if one["kind"] == kind and one not in rows]
-        found[kind] = titled(rows, store)
-    return found
+        rows += [case for case in selected.values() if case["kind"] == kind and case not in rows]
+        options[kind] = titled(rows, store)
+    return options
 
 
 def titled(rows: Sequence[Document], store: Store) -> list[Option]:
-    """Id and title. What was handed down has the same title at each level: then its unit stands
-    there too, the nearest one first."""
-    often = Counter(map(called, rows))
+    """Return (id, title) options. Plan items assigned down share a title, so duplicates include the
+    organisation's name, lowest level first.
+    """
+    title_counts = Counter(map(called, rows))
     units = store.copies.organisations({row["organisation_id"] for row in rows})
-    found = []
+    options = []
     for row in sorted(rows, key=lambda row: (called(row), -len(row["organisation_path"]))):
         title = called(row)
-        unit = units.get(row["organisation_id"], {}).get("name", "") if often[title] > 1 else ""
-        found.append((row["_id"], f"{title}（{unit}）" if unit else title))
-    return found
+        unit = (
+            units.get(row["organisation_id"], {}).get("name", "") if title_counts[title] > 1 else ""
+        )
+        options.append((row["_id"], f"{title}（{unit}）" if unit else title))
+    return options
 
 
 def places(identity: Identity, chosen: str, store: Store) -> list[Document]:
-    """The places of her organisations and those above, and the one that is ``chosen``."""
+    """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
     rows = store.copies.open_cases(PLACE, identity.paths("organiser"), _MOST, below=True)
-    return rows + [one for one in store.copies.cases([chosen]).values() if one not in rows]
+    return rows + [venue for venue in store.copies.cases([chosen]).values() if venue not in rows]
 
 
 def last_chosen(identity: Identity, year: int, store: Store) -> list[str]:
-    """What her last activity belongs to, as far as that is open, in the plan of this year."""
+    """Return the plan items and projects of the caller's last activity still open in ``year``."""
     last = next(iter(latest(identity, store=store)), {})
     return store.copies.open_in(year, last.get("belongs_to", ()))
 
 
 def deadlines(chosen: str) -> list[tuple[str, str]]:
-    """The usual ones, and the one that is set where it is another."""
-    usual = [(str(minutes), str(words)) for minutes, words in _DEADLINES.items()]
+    """Return the standard cancellation deadlines, plus the ``chosen`` one if it is custom."""
+    options = [(str(minutes), str(label)) for minutes, label in _DEADLINES.items()]
     if chosen.isdecimal() and int(chosen) not in _DEADLINES:
-        usual.append((chosen, str(Both(f"开始前{chosen}分钟", f"{chosen} minutes before"))))
-    return usual
+        options.append((chosen, str(Both(f"开始前{chosen}分钟", f"{chosen} minutes before"))))
+    return options
 
 
 def as_typed(activity: Mapping[str, Any], store: Store) -> dict[str, Any]:
-    """The record's fields as the sheet's, nested."""
-    shown = {name: value for name, value in activity.items() if name in _EDITED}
-    if point := shown.pop("point", None):
+    """Convert an activity to nested form values."""
+    values = {name: value for name, value in activity.items() if name in _EDITED}
+    if point := values.pop("point", None):
         longitude, latitude = point["coordinates"]
-        shown["point"] = {"latitude": latitude, "longitude": longitude}
-    shown["team_ids"] = list(activity["team_ids"])
-    shown["belongs_to"] = list(activity.get("belongs_to", ()))
-    shown["qualifications"] = ", ".join(activity["qualifications"])
+        values["point"] = {"latitude": latitude, "longitude": longitude}
+    values["team_ids"] = list(activity["team_ids"])
+    values["belongs_to"] = list(activity.get("belongs_to", ()))
+    values["qualifications"] = ", ".join(activity["qualifications"])
     person = store.people.get(activity["person_in_charge_id"])
-    shown["in_charge"] = person["number"] if person else ""
-    shown["shifts"] = [
+    values["in_charge"] = person["number"] if person else ""
+    values["shifts"] = [
         {name: value for name, value in shift.items() if name != "cancelled"}
         | {"roles": [{**role, "gives": gives(role)} for role in shift["roles"]]}
         for shift in activity["shifts"]
     ]
-    return shown
+    return values

@@ -1,4 +1,4 @@
-"""What came of a tap, in a sentence for the organiser who made it."""
+"""Messages that tell an organiser the result of syncing an offline check-in or check-out."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -11,22 +11,24 @@ from shared.web.problems import language
 
 
 def told(outcome: Outcome) -> str:
-    """One sentence: what stands there now, or why not."""
+    """Describe the recorded attendance, or why it was rejected."""
     if outcome.refusal:
         return outcome.refusal.text(language())
-    found: Mapping[str, Any] = outcome.attendance
+    attendance: Mapping[str, Any] = outcome.attendance
     if outcome.word == "done":
-        return _times(found)
-    how = WAYS[found.get("checked_out_by") or found["checked_in_by"]]
+        return _times(attendance)
+    method = WAYS[attendance.get("checked_out_by") or attendance["checked_in_by"]]
     return t(
-        f"系统中已有记录：{_times(found)}（{how}），未作改动。",
-        f"It stands here already: {_times(found)} ({how}). Nothing was changed.",
+        f"系统中已有记录：{_times(attendance)}（{method}），未作改动。",
+        f"Already recorded: {_times(attendance)} ({method}). Nothing was changed.",
     )
 
 
-def _times(found: Mapping[str, Any]) -> str:
-    came = clock(found["check_in_at"])
-    if "check_out_at" not in found:
-        return t(f"签到 {came}", f"in {came}")
-    left = clock(found["check_out_at"])
-    return t(f"签到 {came}，签退 {left}", f"in {came}, out {left}")
+def _times(attendance: Mapping[str, Any]) -> str:
+    check_in = clock(attendance["check_in_at"])
+    if "check_out_at" not in attendance:
+        return t(f"签到 {check_in}", f"checked in {check_in}")
+    check_out = clock(attendance["check_out_at"])
+    return t(
+        f"签到 {check_in}，签退 {check_out}", f"checked in {check_in}, checked out {check_out}"
+    )

@@ -1,4 +1,4 @@
-"""/activities/parts/teams/<id>: what a team has ahead and had lately, and what its members lack."""
+"""The fragment that shows a team's upcoming and recent activities and missing qualifications."""
 
 from flask import Response
 
@@ -10,16 +10,16 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    """A piece of the page on which the volunteers service shows the team's members."""
+    """Build the fragment, which the volunteers service embeds in the team page."""
     routes = Pages("team_part", __name__, url_prefix="/activities/parts")
 
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
     def team(team_id: str) -> Response:
-        found = context.store.copies.teams([team_id]).get(team_id)
-        if found is None or not current().reaches("coordinator", found["organisation_path"]):
-            raise OutOfScope()  # a piece then is empty
-        life = team_life(team_id, context=context, now=context.clock())
-        return fragment("activities/parts/team.html", life=life)
+        record = context.store.copies.teams([team_id]).get(team_id)
+        if record is None or not current().reaches("coordinator", record["organisation_path"]):
+            raise OutOfScope()  # renders as an empty fragment
+        overview = team_life(team_id, context=context, now=context.clock())
+        return fragment("activities/parts/team.html", life=overview)
 
     return routes

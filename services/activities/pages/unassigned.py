@@ -1,4 +1,4 @@
-"""/organise/unassigned: activities that count for no item of the plan yet, put right by one tap."""
+"""The page for linking activities to the work plan when they have no plan item yet."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ class YearArgs(Input):
 
 
 def pages(context: Context) -> Pages:
-    """The list, and how long it is for the pages of plan and report."""
+    """Build the list, and a fragment with its count for the plan and report pages."""
     routes = Pages("unassigned", __name__)
 
     @routes.get(_HERE)
@@ -45,42 +45,44 @@ def pages(context: Context) -> Pages:
         return done(
             f"{_HERE}?year={_year(context)}",
             f"“{title}”已归入计划。",
-            f"“{title}” counts for the plan now.",
+            f"“{title}” has been added to the work plan.",
         )
 
     @routes.get("/activities/parts/unassigned")
     @allow("organiser")
     def number() -> Response:
         year = _year(context)
-        found, _ = unassigned(year, current(), context=context)
+        activities, _ = unassigned(year, current(), context=context)
         return fragment(
-            "activities/parts/unassigned.html", number=len(found), most=MOST, year=year,
+            "activities/parts/unassigned.html", number=len(activities), most=MOST, year=year,
             this_year=year == context.today.year,
-        )  # fmt: skip
+        )
 
     return routes
 
 
 def _year(context: Context) -> int:
-    """The one asked for, or this one: in January last year's report is written."""
+    """Return the requested year, defaulting to the current one."""
     return asked(YearArgs())["year"] or context.today.year
 
 
 def _assign(activity_id: str, form: Form, context: Context) -> Any:
-    """Its projects stay."""
+    """Link the activity to the selected plan items, keeping its projects."""
     by, chosen = current(), form.load(BelongsTo())["belongs_to"]
     activity = run_by(activity_id, by, store=context.store)
-    known = context.store.copies.cases(activity.get("belongs_to", ()))
-    others = [key for key, one in known.items() if one["kind"] != TASK]
-    return assign_activity(AssignActivity(activity_id, [*chosen, *others], by), context=context)
+    linked = context.store.copies.cases(activity.get("belongs_to", ()))
+    project_ids = [key for key, case in linked.items() if case["kind"] != TASK]
+    return assign_activity(
+        AssignActivity(activity_id, [*chosen, *project_ids], by), context=context
+    )
 
 
 def _shown(form: Form, context: Context) -> Response:
     year = _year(context)
-    found, items = unassigned(year, current(), context=context)
+    activities, items = unassigned(year, current(), context=context)
     return show(
-        "activities/organise/unassigned.html", title=t("未归类的活动", "Not yet in the plan"),
-        back=(f"/desk/plan/{year}", t("工作计划", "Plan of the year")), form=form,
-        status=form.status, activities=found[:MOST], more=len(found) > MOST,
+        "activities/organise/unassigned.html", title=t("未归类的活动", "Activities not in the plan"),
+        back=(f"/desk/plan/{year}", t("工作计划", "Work plan")), form=form,
+        status=form.status, activities=activities[:MOST], more=len(activities) > MOST,
         items=titled(items, context.store), year=year,
-    )  # fmt: skip
+    )

@@ -27,8 +27,14 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             if undo:
-                return done(back, "活动已恢复，重新计入统计。", "Restored: it counts again.")
-            return done(back, "活动已作废，不再计入统计。", "Voided: it no longer counts.")
+                return done(
+                    back,
+                    "活动已恢复，重新计入统计。",
+                    "Activity restored and included in statistics.",
+                )
+            return done(
+                back, "活动已作废，不再计入统计。", "Activity voided and excluded from statistics."
+            )
         activity = in_scope(activity_id, caller, store)
         attendees = store.voiding.attendees(activity_id)
         is_allowed = not attendees or caller.reaches("coordinator", activity["organisation_path"])

@@ -1,4 +1,4 @@
-"""/onsite/<shift_id>/walk-in: somebody came who has not signed up: in with her, in one go."""
+"""The walk-in page: sign up and check in a volunteer in one step."""
 
 from typing import Any
 
@@ -19,19 +19,19 @@ Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
-    """Search, choose, done. Where every place is taken, the page asks once whether to go over."""
+    """Build the pages. If the shift is full, they ask whether to exceed its capacity."""
     routes = Pages("walk_in", __name__, url_prefix="/onsite")
 
     @routes.get("/<string:shift_id>/walk-in")
     @allow("volunteer")
     def find(shift_id: str) -> Response:
-        """Whom one may enter."""
+        """Search for volunteers to add."""
         return _shown(shift_id, Form(), context)
 
     @routes.post("/<string:shift_id>/walk-in")
     @allow("volunteer")
     def enter(shift_id: str) -> Response:
-        """Sign her up and check her in."""
+        """Sign up the volunteer and check them in."""
         form, full = Form(), []
 
         def act() -> Any:
@@ -43,29 +43,29 @@ def pages(context: Context) -> Pages:
         if form.attempt(act):
             name = request.form.get("name", "")[:40]
             back = f"/onsite/{shift_id}/walk-in"
-            return done(back, f"{name}已登记并签到。", f"{name} is entered and checked in.")
+            return done(back, f"{name}已报名并签到。", f"{name} has been signed up and checked in.")
         return _shown(shift_id, form, context, full[0] if full else None)
 
     return routes
 
 
 def _shown(shift_id: str, form: Form, context: Context, full: str | None = None) -> Response:
-    """The shift, the search and whom it found; ``full``: whom there was no place for."""
+    """Render the search and its results. ``full`` is the volunteer refused for lack of places."""
     shift = see_shift(shift_id, current(), context=context)
-    asked, search = request.values.get("q", "").strip()[:40], Form()
+    query, search = request.values.get("q", "").strip()[:40], Form()
     people: list[Plain] = []
-    if asked:
-        search.attempt(lambda: find_walk_in(asked, shift_id, current(), context=context))
+    if query:
+        search.attempt(lambda: find_walk_in(query, shift_id, current(), context=context))
         people = search.result or []
     return show(
         "activities/walk_in.html",
-        title=t("现场登记", "Walk-ins"),
+        title=t("现场报名", "Walk-ins"),
         status=form.status if form.sent else search.status,
         back=(f"/onsite/{shift_id}/roll", t("点名", "Roll call")),
         shift=shift,
         form=form,
         search=search,
-        q=asked,
+        q=query,
         people=people,
         full=full,
     )
