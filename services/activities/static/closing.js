@@ -1,5 +1,4 @@
-/* A summary that was typed and not saved goes along with the numbers, and with closing: afterwards it
-   could not be written any more. */
+/* Submit an unsaved summary with the results form, since it cannot be edited after closing. */
 (function () {
   "use strict";
   var text = document.getElementById("f-summary");

@@ -1,8 +1,8 @@
-/* A random mark of this phone goes along with a check-in, so that many people on one phone are
-   seen. It names nobody. Without it, or without storage, everything works the same. */
+/* Send a random, anonymous device ID with each check-in, to detect many people using one phone.
+   Check-in also works without it. */
 (function () {
   "use strict";
-  function made() {
+  function generateId() {
     var text = "", i, numbers;
     if (window.crypto && window.crypto.getRandomValues && window.Uint8Array) {
       numbers = window.crypto.getRandomValues(new Uint8Array(16));
@@ -12,13 +12,13 @@
     while (text.length < 32) { text += Math.random().toString(36).slice(2); }
     return text.slice(0, 32);
   }
-  var mark = "", fields = document.querySelectorAll("input[name=device]"), i;
+  var deviceId = "", fields = document.querySelectorAll("input[name=device]"), i;
   try {
-    mark = window.localStorage.getItem("device") || "";
-    if (mark.length < 8 || mark.length > 64) {
-      mark = made();
-      window.localStorage.setItem("device", mark);
+    deviceId = window.localStorage.getItem("device") || "";
+    if (deviceId.length < 8 || deviceId.length > 64) {
+      deviceId = generateId();
+      window.localStorage.setItem("device", deviceId);
     }
-  } catch (nothing) { return; }
-  for (i = 0; i < fields.length; i += 1) { fields[i].value = mark; }
+  } catch (error) { return; }
+  for (i = 0; i < fields.length; i += 1) { fields[i].value = deviceId; }
 }());

@@ -1,47 +1,47 @@
-/* The roll without network: what is tapped or scanned is kept on this phone and sent later. */
+/* The offline roll call page: check-ins and check-outs (taps) are queued locally and synced later. */
 (function () {
   "use strict";
-  var room = document.getElementById("kept");
-  if (!room || !window.Kept || !window.fetch || !window.Promise) { return; }
-  var kept = window.Kept;
-  var shift = room.getAttribute("data-shift");
-  var MOST = 60;
+  var container = document.getElementById("kept");
+  if (!container || !window.Kept || !window.fetch || !window.Promise) { return; }
+  var store = window.Kept;
+  var shift = container.getAttribute("data-shift");
+  var MAX_ROWS = 60;
   var CODE = /^KH1-[A-Za-z0-9_-]{36}$/;
   var field = document.getElementById("kept-q");
-  var people = room.querySelector("[data-people]");
+  var people = container.querySelector("[data-people]");
   var busy = false;
-  var anew = false;
-  var soon = null;
-  room.hidden = false;
+  var resend = false;
+  var syncTimer = null;
+  container.hidden = false;
 
-  function at(mark) { return room.querySelector("[data-" + mark + "]"); }
-  function say(word, facts) {
-    var text = room.getAttribute("data-" + word);
-    Object.keys(facts || {}).forEach(function (name) { text = text.replace("{" + name + "}", facts[name]); });
+  function byData(mark) { return container.querySelector("[data-" + mark + "]"); }
+  function message(key, params) {
+    var text = container.getAttribute("data-" + key);
+    Object.keys(params || {}).forEach(function (name) { text = text.replace("{" + name + "}", params[name]); });
     return text;
   }
-  function two(number) { return ("0" + number).slice(-2); }
-  function clock(iso) { var moment = new Date(iso); return two(moment.getHours()) + ":" + two(moment.getMinutes()); }
-  function make(kind, shape, text) {
-    var made = document.createElement(kind);
-    if (shape) { made.className = shape; }
-    if (text) { made.textContent = text; }
-    return made;
+  function pad(number) { return ("0" + number).slice(-2); }
+  function clock(iso) { var moment = new Date(iso); return pad(moment.getHours()) + ":" + pad(moment.getMinutes()); }
+  function createElement(kind, className, text) {
+    var element = document.createElement(kind);
+    if (className) { element.className = className; }
+    if (text) { element.textContent = text; }
+    return element;
   }
-  function button(label, shape, name, act) {
-    var made = make("button", "btn " + shape, label);
-    made.type = "button";
-    made.setAttribute("aria-label", label + ": " + name);
-    made.addEventListener("click", act);
-    return made;
+  function button(label, className, name, act) {
+    var element = createElement("button", "btn " + className, label);
+    element.type = "button";
+    element.setAttribute("aria-label", label + ": " + name);
+    element.addEventListener("click", act);
+    return element;
   }
-  function trouble(text) {
-    at("trouble").textContent = text || "";
-    at("trouble").hidden = !text;
+  function showError(text) {
+    byData("trouble").textContent = text || "";
+    byData("trouble").hidden = !text;
   }
 
-  /* Where a person stands: what the roster said, then what was tapped since. */
-  function standing(person, taps) {
+  /* Return a person's attendance: the downloaded state with later taps applied. */
+  function attendanceOf(person, taps) {
     var now = { there: person.in, left: person.out, queued: null };
     taps.forEach(function (tap) {
       if (tap.sign_up_id !== person.id) { return; }
@@ -53,55 +53,55 @@
     });
     return now;
   }
-  /* What counts of a name, as in shared/storage/names.py; the expression is one that old phones know. */
-  function plain(text) {
+  /* Normalise a name as shared/storage/names.py does, with a pattern that old browsers support. */
+  function normaliseName(text) {
     var bare = text.normalize ? text.normalize("NFKD") : text;
     return bare.toLowerCase().replace(/[\s\u0300-\u036f\u00b7\u2022\u2027\u30fb\u2219\u22c5.'`\u2018\u2019\u02bc\u2010-\u2015-]+/g, "");
   }
-  function matches(person, words) {
-    if (!words) { return true; }
-    var letters = plain(words) || words;
-    var spelt = (person.pinyin || []).some(function (one) { return one.toLowerCase().indexOf(letters) >= 0; });
-    return spelt || plain(person.name).indexOf(letters) >= 0 ||
+  function matches(person, query) {
+    if (!query) { return true; }
+    var letters = normaliseName(query) || query;
+    var spelt = (person.pinyin || []).some(function (spelling) { return spelling.toLowerCase().indexOf(letters) >= 0; });
+    return spelt || normaliseName(person.name).indexOf(letters) >= 0 ||
       person.number.toLowerCase().indexOf(letters) >= 0 ||
       (/^\d{2,}$/.test(letters) && person.tail.slice(-letters.length) === letters);
   }
   function act(what) {
     try {
-      kept.tap(shift, what);
-      trouble("");
-      window.clearTimeout(soon);
-      soon = window.setTimeout(function () { if (navigator.onLine) { send(); } }, 4000);
-    } catch (full) { trouble(say("full")); }
+      store.tap(shift, what);
+      showError("");
+      window.clearTimeout(syncTimer);
+      syncTimer = window.setTimeout(function () { if (navigator.onLine) { send(); } }, 4000);
+    } catch (full) { showError(message("full")); }
     draw();
   }
-  function line(person, taps) {
-    var now = standing(person, taps);
-    var row = make("li", now.queued ? "person kept" : "person");
+  function renderPerson(person, taps) {
+    var now = attendanceOf(person, taps);
+    var row = createElement("li", now.queued ? "person kept" : "person");
     row.id = "k-" + person.id;
-    var who = make("div", "who");
-    who.appendChild(make("strong", "", person.name));
+    var who = createElement("div", "who");
+    who.appendChild(createElement("strong", "", person.name));
     if (now.there || now.left) {
       who.appendChild(document.createTextNode(" "));
-      who.appendChild(make("span", "badge badge-" + (now.there ? "success" : "secondary"), say(now.there ? "there" : "left")));
+      who.appendChild(createElement("span", "badge badge-" + (now.there ? "success" : "secondary"), message(now.there ? "there" : "left")));
     }
     if (now.queued) {
       who.appendChild(document.createTextNode(" "));
-      who.appendChild(make("span", "badge badge-warning", say("queued") + " " + clock(now.queued.at)));
+      who.appendChild(createElement("span", "badge badge-warning", message("queued") + " " + clock(now.queued.at)));
     }
-    who.appendChild(make("br"));
-    who.appendChild(make("span", "text-muted", [person.role, person.number, person.tail && "…" + person.tail].filter(Boolean).join(" · ")));
-    (person.unmet || []).forEach(function (text) { who.appendChild(make("span", "badge badge-danger", text)); });
+    who.appendChild(createElement("br"));
+    who.appendChild(createElement("span", "text-muted", [person.role, person.number, person.tail && "…" + person.tail].filter(Boolean).join(" · ")));
+    (person.unmet || []).forEach(function (text) { who.appendChild(createElement("span", "badge badge-danger", text)); });
     row.appendChild(who);
-    var side = make("div", "taps");
+    var side = createElement("div", "taps");
     if (now.queued) {
-      side.appendChild(button(say("undo"), "btn-outline-secondary", person.name, function () {
-        if (!busy) { kept.remove(shift, now.queued.id); draw(); }
+      side.appendChild(button(message("undo"), "btn-outline-secondary", person.name, function () {
+        if (!busy) { store.remove(shift, now.queued.id); draw(); }
       }));
     }
     var stranger = person.status === "waitlisted" || person.status === "applied";
     var action = now.there ? "out" : "in";
-    var label = stranger && !now.there ? say("walk-in") : say(action);
+    var label = stranger && !now.there ? message("walk-in") : message(action);
     side.appendChild(button(label, "btn-lg " + (action === "in" && !now.left ? "btn-primary" : "btn-outline-primary"), person.name, function () {
       act({ action: action, sign_up_id: person.id, walk_in: stranger && action === "in" });
     }));
@@ -109,29 +109,29 @@
     return row;
   }
   function drawPeople(roster, taps) {
-    var words = field.value.trim();
-    var found = roster.people.filter(function (person) { return matches(person, words); });
-    var there = roster.people.filter(function (person) { return standing(person, taps).there; }).length;
-    room.querySelector(".counts").textContent = say("there") + " " + there + " / " + roster.people.length;
+    var query = field.value.trim();
+    var matching = roster.people.filter(function (person) { return matches(person, query); });
+    var there = roster.people.filter(function (person) { return attendanceOf(person, taps).there; }).length;
+    container.querySelector(".counts").textContent = message("there") + " " + there + " / " + roster.people.length;
     people.textContent = "";
-    found.slice(0, MOST).forEach(function (person) { people.appendChild(line(person, taps)); });
+    matching.slice(0, MAX_ROWS).forEach(function (person) { people.appendChild(renderPerson(person, taps)); });
     taps.forEach(function (tap) {
       if (tap.sign_up_id || tap.state !== "waiting") { return; }
-      var row = make("li", "person kept");
+      var row = createElement("li", "person kept");
       var name = nameOf(tap, roster);
-      row.appendChild(make("div", "who", name + " · " + say("walk-in") + " · " + say("queued") + " " + clock(tap.at)));
-      row.appendChild(button(say("undo"), "btn-outline-secondary", name, function () {
-        if (!busy) { kept.remove(shift, tap.id); draw(); }
+      row.appendChild(createElement("div", "who", name + " · " + message("walk-in") + " · " + message("queued") + " " + clock(tap.at)));
+      row.appendChild(button(message("undo"), "btn-outline-secondary", name, function () {
+        if (!busy) { store.remove(shift, tap.id); draw(); }
       }));
       people.insertBefore(row, people.firstChild);
     });
-    if (found.length > MOST) { people.appendChild(make("li", "text-muted", say("more", { count: found.length - MOST }))); }
-    if (!found.length) {
-      var row = make("li", "person");
-      row.appendChild(make("div", "who", say("nobody")));
-      if (/^[A-Za-z0-9-]{4,40}$/.test(words) && words.indexOf("KH1-") !== 0) {
-        row.appendChild(button(say("enter", { text: words }), "btn-outline-primary", words, function () {
-          act({ action: "in", number: words.toUpperCase(), walk_in: true });
+    if (matching.length > MAX_ROWS) { people.appendChild(createElement("li", "text-muted", message("more", { count: matching.length - MAX_ROWS }))); }
+    if (!matching.length) {
+      var row = createElement("li", "person");
+      row.appendChild(createElement("div", "who", message("nobody")));
+      if (/^[A-Za-z0-9-]{4,40}$/.test(query) && query.indexOf("KH1-") !== 0) {
+        row.appendChild(button(message("enter", { text: query }), "btn-outline-primary", query, function () {
+          act({ action: "in", number: query.toUpperCase(), walk_in: true });
           field.value = "";
           draw();
         }));
@@ -141,43 +141,43 @@
   }
 
   function nameOf(tap, roster) {
-    var found = roster ? roster.people.filter(function (person) { return person.id === tap.sign_up_id; })[0] : null;
-    return found ? found.name : tap.number || say("stranger");
+    var match = roster ? roster.people.filter(function (person) { return person.id === tap.sign_up_id; })[0] : null;
+    return match ? match.name : tap.number || message("stranger");
   }
-  function again(tap, more) {
+  function retry(tap, more) {
     Object.keys(more).forEach(function (name) { tap[name] = more[name]; });
     tap.state = "waiting";
-    kept.put(shift, tap);
+    store.put(shift, tap);
     draw();
     send();
   }
   function drawConflicts(roster, taps) {
-    var box = at("conflicts");
+    var box = byData("conflicts");
     var list = box.querySelector("ul");
-    var found = taps.filter(function (tap) { return tap.state === "conflict"; });
-    box.hidden = !found.length;
+    var conflicts = taps.filter(function (tap) { return tap.state === "conflict"; });
+    box.hidden = !conflicts.length;
     list.textContent = "";
-    found.forEach(function (tap) {
-      var row = make("li", "person");
-      var who = make("div", "who");
+    conflicts.forEach(function (tap) {
+      var row = createElement("li", "person");
+      var who = createElement("div", "who");
       var name = nameOf(tap, roster);
-      who.appendChild(make("strong", "", name));
-      who.appendChild(document.createTextNode(" " + say(tap.action) + " " + clock(tap.at)));
-      who.appendChild(make("p", tap.outcome === "refused" ? "wrong" : "", tap.told));
+      who.appendChild(createElement("strong", "", name));
+      who.appendChild(document.createTextNode(" " + message(tap.action) + " " + clock(tap.at)));
+      who.appendChild(createElement("p", tap.outcome === "refused" ? "wrong" : "", tap.told));
       row.appendChild(who);
-      var side = make("div", "taps");
+      var side = createElement("div", "taps");
       if (tap.outcome === "refused") {
-        side.appendChild(button(say("again"), "btn-outline-secondary", name, function () { again(tap, {}); }));
+        side.appendChild(button(message("again"), "btn-outline-secondary", name, function () { retry(tap, {}); }));
         if (tap.action === "in" && (tap.problem === "not-signed-up" || tap.problem === "not-accepted")) {
-          side.appendChild(button(say("walk-in"), "btn-outline-primary", name, function () { again(tap, { walk_in: true }); }));
+          side.appendChild(button(message("walk-in"), "btn-outline-primary", name, function () { retry(tap, { walk_in: true }); }));
         }
         if (tap.problem === "shift-full") {
-          side.appendChild(button(say("over"), "btn-outline-danger", name, function () { again(tap, { over_places: true }); }));
+          side.appendChild(button(message("over"), "btn-outline-danger", name, function () { retry(tap, { over_places: true }); }));
         }
       }
-      side.appendChild(button(say("seen"), "btn-outline-secondary", name, function () {
+      side.appendChild(button(message("seen"), "btn-outline-secondary", name, function () {
         tap.state = "seen";
-        kept.put(shift, tap);
+        store.put(shift, tap);
         draw();
       }));
       row.appendChild(side);
@@ -185,122 +185,122 @@
     });
   }
   function paint() {
-    var roster = kept.roster(shift);
-    var taps = kept.taps(shift);
-    var waiting = kept.waiting(shift).length;
-    at("state").textContent = roster ? say("ready", { at: clock(roster.phone_prepared_at), people: roster.people.length }) : say("none");
-    at("count").textContent = waiting ? say("waiting", { count: waiting }) : taps.length ? say("sent") : "";
-    room.querySelector("[data-do=send]").hidden = !waiting;
-    at("list").hidden = !roster;
+    var roster = store.roster(shift);
+    var taps = store.taps(shift);
+    var waiting = store.waiting(shift).length;
+    byData("state").textContent = roster ? message("ready", { at: clock(roster.phone_prepared_at), people: roster.people.length }) : message("none");
+    byData("count").textContent = waiting ? message("waiting", { count: waiting }) : taps.length ? message("sent") : "";
+    container.querySelector("[data-do=send]").hidden = !waiting;
+    byData("list").hidden = !roster;
     if (roster) { drawPeople(roster, taps); }
     drawConflicts(roster, taps);
   }
-  /* Everything is drawn anew: who has no mouse stays at the person she was at, or at the next. */
+  /* Render the page, keeping keyboard focus on the same person or the next control. */
   function draw() {
-    var had = document.activeElement, row = had;
-    while (row && row !== room && row.tagName !== "LI") { row = row.parentNode; }
+    var focused = document.activeElement, row = focused;
+    while (row && row !== container && row.tagName !== "LI") { row = row.parentNode; }
     paint();
-    if (!row || (room.contains(had) && had.getClientRects().length)) { return; }
+    if (!row || (container.contains(focused) && focused.getClientRects().length)) { return; }
     var fresh = row.id && document.getElementById(row.id);
-    var next = [fresh, at("conflicts"), people, room].map(function (place) {
+    var next = [fresh, byData("conflicts"), people, container].map(function (place) {
       return place && !place.hidden && (place.querySelector(".btn-lg") || place.querySelector(".btn"));
-    }).filter(function (one) { return one && one.getClientRects().length; })[0];
+    }).filter(function (node) { return node && node.getClientRects().length; })[0];
     if (next) { next.focus({ preventScroll: true }); }
   }
 
-  function told(no) {
-    if (no.message === "sign-in") { at("login").hidden = false; return say("sign-in"); }
-    if (no.message === "refused") { return no.detail || say("server"); }
-    return say(no.message === "server" ? "server" : "offline");
+  function errorMessage(error) {
+    if (error.message === "sign-in") { byData("login").hidden = false; return message("sign-in"); }
+    if (error.message === "refused") { return error.detail || message("server"); }
+    return message(error.message === "server" ? "server" : "offline");
   }
   function send() {
-    if (!kept.waiting(shift).length) { return; }
-    if (busy) { anew = true; return; }  /* the one under way may fail */
+    if (!store.waiting(shift).length) { return; }
+    if (busy) { resend = true; return; }  /* the request in flight may fail */
     busy = true;
-    window.clearTimeout(soon);
-    kept.send(shift, null).then(function (clockTold) {
-      trouble("");
-      at("login").hidden = true;
-      at("clock").hidden = !clockTold;
-      at("clock").textContent = clockTold || "";
-    }, function (no) {
-      trouble(told(no));
-      if (no.message !== "sign-in" && no.message !== "refused") {
-        soon = window.setTimeout(function () { if (navigator.onLine) { send(); } }, 20000);
+    window.clearTimeout(syncTimer);
+    store.send(shift, null).then(function (clockWarning) {
+      showError("");
+      byData("login").hidden = true;
+      byData("clock").hidden = !clockWarning;
+      byData("clock").textContent = clockWarning || "";
+    }, function (error) {
+      showError(errorMessage(error));
+      if (error.message !== "sign-in" && error.message !== "refused") {
+        syncTimer = window.setTimeout(function () { if (navigator.onLine) { send(); } }, 20000);
       }
     }).then(function () {
       busy = false;
       draw();
-      if (anew) { anew = false; send(); }
+      if (resend) { resend = false; send(); }
     });
   }
   function prepare() {
-    kept.prepare(shift).then(function () { trouble(""); keepPage(); }, function (no) {
-      trouble(no.name === "QuotaExceededError" ? say("full") : told(no));
+    store.prepare(shift).then(function () { showError(""); cachePage(); }, function (error) {
+      showError(error.name === "QuotaExceededError" ? message("full") : errorMessage(error));
     }).then(draw);
   }
-  /* The page itself and its files, by the service worker. */
-  function keepPage() {
-    if (!navigator.serviceWorker) { at("page").textContent = say("open"); return; }
+  /* Ask the service worker to cache this page and its assets. */
+  function cachePage() {
+    if (!navigator.serviceWorker) { byData("page").textContent = message("open"); return; }
     var files = [window.location.pathname];
-    Array.prototype.forEach.call(document.querySelectorAll("link[href], script[src], img[src]"), function (one) {
-      files.push(one.getAttribute("href") || one.getAttribute("src"));
+    Array.prototype.forEach.call(document.querySelectorAll("link[href], script[src], img[src]"), function (node) {
+      files.push(node.getAttribute("href") || node.getAttribute("src"));
     });
     navigator.serviceWorker.register("/onsite/worker.js", { scope: "/onsite/" }).then(function () {
       return navigator.serviceWorker.ready;
-    }).then(function (found) {
-      var road = new MessageChannel();
-      road.port1.onmessage = function (event) { at("page").textContent = say(event.data ? "saved" : "open"); };
-      found.active.postMessage({ keep: files }, [road.port2]);
-    }, function () { at("page").textContent = say("open"); });
+    }).then(function (registration) {
+      var channel = new MessageChannel();
+      channel.port1.onmessage = function (event) { byData("page").textContent = message(event.data ? "saved" : "open"); };
+      registration.active.postMessage({ keep: files }, [channel.port2]);
+    }, function () { byData("page").textContent = message("open"); });
   }
-  /* What is typed next takes the place of what stands there. */
-  function show(words) {
-    field.value = words;
+  /* Set the search text and select it, so that the next input replaces it. */
+  function setSearch(query) {
+    field.value = query;
     if (document.activeElement === field) { field.select(); }
     draw();
   }
-  function scanned(text) {
-    var roster = kept.roster(shift);
-    if (!CODE.test(text)) { at("scanned").textContent = say("foreign"); return; }
-    kept.hash(text).then(null, function () { return ""; }).then(function (mark) {  /* the server knows it */
-      var person = roster.people.filter(function (one) { return one.marks.indexOf(mark) >= 0; })[0];
+  function handleScan(text) {
+    var roster = store.roster(shift);
+    if (!CODE.test(text)) { byData("scanned").textContent = message("foreign"); return; }
+    store.hash(text).then(null, function () { return ""; }).then(function (mark) {  /* without a hash, the server identifies the code */
+      var person = roster.people.filter(function (candidate) { return candidate.marks.indexOf(mark) >= 0; })[0];
       if (!person) {
-        show("");
-        at("scanned").textContent = say("unknown");
-        at("scanned").appendChild(button(say("walk-in"), "btn-outline-primary", say("stranger"), function () {
+        setSearch("");
+        byData("scanned").textContent = message("unknown");
+        byData("scanned").appendChild(button(message("walk-in"), "btn-outline-primary", message("stranger"), function () {
           act({ action: "in", code: text, walk_in: true });
-          at("scanned").textContent = "";
+          byData("scanned").textContent = "";
         }));
         return;
       }
-      var now = standing(person, kept.taps(shift));
-      at("scanned").textContent = say("scan", { name: person.name });
+      var now = attendanceOf(person, store.taps(shift));
+      byData("scanned").textContent = message("scan", { name: person.name });
       if (!now.there) { act({ action: "in", sign_up_id: person.id, code: text, walk_in: person.status !== "accepted" && person.status !== "no_show" }); }
-      show(person.number);
+      setSearch(person.number);
     });
   }
-  if (window.KeptScan) { window.KeptScan.found = scanned; }
-  room.addEventListener("click", function (event) {
+  if (window.KeptScan) { window.KeptScan.found = handleScan; }
+  container.addEventListener("click", function (event) {
     var what = event.target.getAttribute("data-do");
     if (what === "prepare") { prepare(); }
     if (what === "send") { send(); }
     if (what === "forget") {
-      kept.forget(shift);
+      store.forget(shift);
       if (navigator.serviceWorker && navigator.serviceWorker.controller) {
         navigator.serviceWorker.controller.postMessage({ drop: window.location.pathname });
       }
       draw();
     }
   });
-  /* A hand scanner types the code it reads, and what another camera has read is pasted. */
+  /* Codes also arrive in the search field, from a handheld scanner or by pasting. */
   field.addEventListener("input", function () {
-    var typed = field.value.trim();
-    if (CODE.test(typed)) { scanned(typed); } else { draw(); }
+    var input = field.value.trim();
+    if (CODE.test(input)) { handleScan(input); } else { draw(); }
   });
   window.addEventListener("online", send);
   window.addEventListener("storage", draw);
   draw();
-  if (kept.roster(shift) && navigator.onLine) { keepPage(); }
+  if (store.roster(shift) && navigator.onLine) { cachePage(); }
   send();
 })();

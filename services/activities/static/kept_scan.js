@@ -1,26 +1,26 @@
-/* Personal codes by the camera, frame by frame; where a page gets no camera (old WebViews, a refusal)
-   by a photo. Either is read on the phone itself (qr_sight.js). */
+/* Scan volunteers' QR codes with the camera, or from a photo if it is unavailable (old WebViews,
+   permission denied). Decoding happens on the device (qr_sight.js). */
 (function () {
   "use strict";
   var box = document.querySelector("[data-scan-box]");
   if (!box || !window.QrSight) { return; }
-  var MOST = 800;  /* pixels: more is no clearer, and slow on an old phone */
+  var MAX_SIZE = 800;  /* pixels: larger images are no clearer and are slow on old phones */
   var button = box.querySelector("button");
   var video = box.querySelector("video");
   var photo = box.querySelector("[data-photo]");
-  var told = document.querySelector("[data-scanned]");
+  var statusLine = document.querySelector("[data-scanned]");
   var canvas = document.createElement("canvas");
   var stream = null;
   var last = "";
-  window.KeptScan = { found: function () { /* kept.js says what to do */ } };
+  window.KeptScan = { found: function () { /* replaced by kept.js */ } };
 
-  function read(source, wide, high, most) {
-    var scale = Math.min(1, most / Math.max(wide, high));
-    canvas.width = Math.round(wide * scale);
-    canvas.height = Math.round(high * scale);
-    var paper = canvas.getContext("2d");
-    paper.drawImage(source, 0, 0, canvas.width, canvas.height);
-    return window.QrSight(paper.getImageData(0, 0, canvas.width, canvas.height));
+  function read(source, width, height, maxSize) {
+    var scale = Math.min(1, maxSize / Math.max(width, height));
+    canvas.width = Math.round(width * scale);
+    canvas.height = Math.round(height * scale);
+    var context = canvas.getContext("2d");
+    context.drawImage(source, 0, 0, canvas.width, canvas.height);
+    return window.QrSight(context.getImageData(0, 0, canvas.width, canvas.height));
   }
   function stop() {
     if (stream) { stream.getTracks().forEach(function (track) { track.stop(); }); }
@@ -28,48 +28,48 @@
     video.hidden = true;
     button.setAttribute("aria-pressed", "false");
   }
-  function look() {
+  function scanFrame() {
     if (!stream) { return; }
-    var text = video.videoWidth ? read(video, video.videoWidth, video.videoHeight, MOST) : null;
+    var text = video.videoWidth ? read(video, video.videoWidth, video.videoHeight, MAX_SIZE) : null;
     if (text && text !== last) {
       last = text;
       window.KeptScan.found(text);
     }
-    window.setTimeout(look, 200);
+    window.setTimeout(scanFrame, 200);
   }
   function withoutCamera() {
     stop();
     photo.hidden = false;
-    told.textContent = box.getAttribute("data-no-camera");
+    statusLine.textContent = box.getAttribute("data-no-camera");
   }
   function start() {
-    var wanted = { facingMode: "environment", width: { ideal: 1280 } };
-    navigator.mediaDevices.getUserMedia({ video: wanted }).then(function (found) {
-      stream = found;
+    var constraints = { facingMode: "environment", width: { ideal: 1280 } };
+    navigator.mediaDevices.getUserMedia({ video: constraints }).then(function (cameraStream) {
+      stream = cameraStream;
       last = "";
-      video.srcObject = found;
+      video.srcObject = cameraStream;
       video.hidden = false;
       button.setAttribute("aria-pressed", "true");
       return video.play();
-    }).then(look).catch(withoutCamera);
+    }).then(scanFrame).catch(withoutCamera);
   }
   button.addEventListener("click", function () { if (stream) { stop(); } else { start(); } });
   photo.querySelector("input").addEventListener("change", function (event) {
     var field = event.target;
     if (!field.files.length) { return; }
     var picture = new Image();
-    var address = URL.createObjectURL(field.files[0]);
+    var url = URL.createObjectURL(field.files[0]);
     function done(text) {
-      URL.revokeObjectURL(address);
+      URL.revokeObjectURL(url);
       field.value = "";
-      if (text) { window.KeptScan.found(text); } else { told.textContent = box.getAttribute("data-no-code"); }
+      if (text) { window.KeptScan.found(text); } else { statusLine.textContent = box.getAttribute("data-no-code"); }
     }
     picture.onload = function () {
-      var wide = picture.naturalWidth, high = picture.naturalHeight;
-      done(read(picture, wide, high, MOST) || read(picture, wide, high, 2 * MOST));
+      var width = picture.naturalWidth, height = picture.naturalHeight;
+      done(read(picture, width, height, MAX_SIZE) || read(picture, width, height, 2 * MAX_SIZE));
     };
     picture.onerror = function () { done(null); };
-    picture.src = address;
+    picture.src = url;
   });
   box.hidden = false;
   button.hidden = !(navigator.mediaDevices && navigator.mediaDevices.getUserMedia);

@@ -1,5 +1,5 @@
-/* What the phone keeps of a shift: the roster it took along, and each tap under a key of its own,
-   written before anything says that it is. Nothing goes from here but by the organiser's wish. */
+/* Local storage and sync for offline roll call. Each check-in or check-out (tap) is stored under
+   its own key before the page confirms it. Only the organiser can discard unsynced taps. */
 (function () {
   "use strict";
   var store = window.localStorage;
@@ -10,20 +10,20 @@
   function id() {
     var raw = new Uint8Array(12);
     window.crypto.getRandomValues(raw);
-    return Array.prototype.map.call(raw, function (one) { return ("0" + one.toString(16)).slice(-2); }).join("");
+    return Array.prototype.map.call(raw, function (byte) { return ("0" + byte.toString(16)).slice(-2); }).join("");
   }
-  function names(shift) {
-    var found = [];
+  function tapKeys(shift) {
+    var keys = [];
     var start = key(shift, "tap:");
     for (var i = 0; i < store.length; i += 1) {
       var name = store.key(i);
-      if (name.indexOf(start) === 0) { found.push(name); }
+      if (name.indexOf(start) === 0) { keys.push(name); }
     }
-    return found;
+    return keys;
   }
   function taps(shift) {
-    return names(shift).map(read).filter(Boolean).sort(function (one, other) {
-      return one.at < other.at ? -1 : one.at > other.at ? 1 : one.turn - other.turn;
+    return tapKeys(shift).map(read).filter(Boolean).sort(function (entry, other) {
+      return entry.at < other.at ? -1 : entry.at > other.at ? 1 : entry.turn - other.turn;
     });
   }
   function put(shift, tap) { store.setItem(key(shift, "tap:" + tap.id), JSON.stringify(tap)); }
@@ -31,35 +31,35 @@
     more.Accept = "application/json";
     return more;
   }
-  function told(found) {
-    if (found.redirected && String(found.url).indexOf("/sign-in") >= 0) { throw new Error("sign-in"); }
-    if (found.status === 401) { throw new Error("sign-in"); }
-    return found.json().then(function (body) {
-      if (!found.ok) { var no = new Error("refused"); no.detail = body.detail; throw no; }
+  function parseResponse(response) {
+    if (response.redirected && String(response.url).indexOf("/sign-in") >= 0) { throw new Error("sign-in"); }
+    if (response.status === 401) { throw new Error("sign-in"); }
+    return response.json().then(function (body) {
+      if (!response.ok) { var error = new Error("refused"); error.detail = body.detail; throw error; }
       return body;
-    }, function () { throw new Error(found.ok ? "sign-in" : "server"); });
+    }, function () { throw new Error(response.ok ? "sign-in" : "server"); });
   }
-  /* The kept page is old: who asks, and the mark that forms bear, are asked for anew. */
-  function post(shift, road, body) {
+  /* Fetch a new CSRF token before posting, as the cached page's token may be stale. */
+  function post(shift, path, body) {
     var base = "/onsite/" + shift + "/";
     return fetch(base + "fresh", { credentials: "same-origin", cache: "no-store", headers: headers({}) })
-      .then(told)
+      .then(parseResponse)
       .then(function (fresh) {
-        return fetch(base + road, {
+        return fetch(base + path, {
           method: "POST",
           credentials: "same-origin",
           headers: headers({ "Content-Type": "application/json", "X-CSRF": fresh.csrf }),
           body: JSON.stringify(typeof body === "function" ? body() : body || {})
         });
       })
-      .then(told);
+      .then(parseResponse);
   }
   function prepare(shift) {
     return post(shift, "prepare").then(function (roster) {
       roster.phone_prepared_at = new Date().toISOString();
       store.setItem(key(shift, "roster"), JSON.stringify(roster));
-      taps(shift).forEach(function (one) {  /* the new roster knows of these */
-        if (one.state === "done" || one.state === "seen") { store.removeItem(key(shift, "tap:" + one.id)); }
+      taps(shift).forEach(function (entry) {  /* the new roster includes these */
+        if (entry.state === "done" || entry.state === "seen") { store.removeItem(key(shift, "tap:" + entry.id)); }
       });
       if (navigator.storage && navigator.storage.persist) { navigator.storage.persist(); }
       return roster;
@@ -68,91 +68,92 @@
   function waiting(shift) {
     return taps(shift).filter(function (tap) { return tap.state === "waiting"; });
   }
-  /* A roster taken along anew has a new note: what waits keeps the note it was tapped under. */
-  function tap(shift, what) {
+  /* Queue a tap with the token of the current roster download; a later download has a new one. */
+  function tap(shift, newTap) {
     var roster = read(key(shift, "roster"));
     var all = taps(shift);
-    what.id = id();
-    what.at = new Date().toISOString();
-    what.turn = all.length ? all[all.length - 1].turn + 1 : 1;
-    what.state = "waiting";
-    what.prepared = roster.prepared;
-    what.phone_prepared_at = roster.phone_prepared_at;
-    put(shift, what);
-    return what;
+    newTap.id = id();
+    newTap.at = new Date().toISOString();
+    newTap.turn = all.length ? all[all.length - 1].turn + 1 : 1;
+    newTap.state = "waiting";
+    newTap.prepared = roster.prepared;
+    newTap.phone_prepared_at = roster.phone_prepared_at;
+    put(shift, newTap);
+    return newTap;
   }
-  function plain(one) {
-    var sent = { id: one.id, action: one.action, at: one.at };
+  function serialiseTap(entry) {
+    var sent = { id: entry.id, action: entry.action, at: entry.at };
     ["sign_up_id", "number", "code", "walk_in", "over_places"].forEach(function (name) {
-      if (one[name]) { sent[name] = one[name]; }
+      if (entry[name]) { sent[name] = entry[name]; }
     });
     return sent;
   }
-  /* A person's taps stay together, those of one note too. ``skipped``: notes that were refused. */
+  /* Build a batch for one roster token, keeping each person's taps together. ``skipped``: rejected
+     tokens. */
   function nextBatch(shift, skipped) {
-    var all = waiting(shift).filter(function (one) { return skipped.indexOf(one.prepared) < 0; });
+    var all = waiting(shift).filter(function (entry) { return skipped.indexOf(entry.prepared) < 0; });
     if (!all.length) { return null; }
-    var same = all.filter(function (one) { return one.prepared === all[0].prepared; });
+    var same = all.filter(function (entry) { return entry.prepared === all[0].prepared; });
     var batch = [];
-    same.forEach(function (one) {
-      if (batch.indexOf(one) >= 0 || batch.length >= 80) { return; }
+    same.forEach(function (entry) {
+      if (batch.indexOf(entry) >= 0 || batch.length >= 80) { return; }
       same.forEach(function (other) {
-        var who = one.sign_up_id || one.number || one.code;
+        var who = entry.sign_up_id || entry.number || entry.code;
         if ((other.sign_up_id || other.number || other.code) === who) { batch.push(other); }
       });
     });
     return batch.slice(0, 200);
   }
-  /* Told what is wrong with the phone's clock, if something is. A roster somebody else took along
-     is refused whole; what was tapped on another one goes all the same. */
-  function send(shift, clock, skipped, no) {
+  /* Sync all pending taps and resolve with any clock warning. Taps on a roster downloaded by
+     someone else are rejected as a whole; other batches are still sent. */
+  function send(shift, clock, skipped, error) {
     skipped = skipped || [];
     var batch = nextBatch(shift, skipped);
-    if (!batch) { return no ? Promise.reject(no) : Promise.resolve(clock || null); }
+    if (!batch) { return error ? Promise.reject(error) : Promise.resolve(clock || null); }
     return post(shift, "sync", function () {
       return {
         prepared: batch[0].prepared,
         phone_prepared_at: batch[0].phone_prepared_at,
         phone_sent_at: new Date().toISOString(),
-        taps: batch.map(plain)
+        taps: batch.map(serialiseTap)
       };
-    }).then(function (answer) {
-      answer.taps.forEach(function (one) {
-        var mine = read(key(shift, "tap:" + one.id));
-        if (!mine) { return; }
-        mine.state = one.outcome === "done" ? "done" : "conflict";
-        mine.outcome = one.outcome;
-        mine.problem = one.problem;
-        mine.told = one.told;
-        put(shift, mine);
+    }).then(function (result) {
+      result.taps.forEach(function (entry) {
+        var stored = read(key(shift, "tap:" + entry.id));
+        if (!stored) { return; }
+        stored.state = entry.outcome === "done" ? "done" : "conflict";
+        stored.outcome = entry.outcome;
+        stored.problem = entry.problem;
+        stored.told = entry.told;
+        put(shift, stored);
       });
-      return answer.clock;
-    }).then(function (told) { return send(shift, told || clock, skipped, no); }, function (why) {
-      if (why.message !== "refused") { throw why; }
-      return send(shift, clock, skipped.concat(batch[0].prepared), why);
+      return result.clock;
+    }).then(function (warning) { return send(shift, warning || clock, skipped, error); }, function (failure) {
+      if (failure.message !== "refused") { throw failure; }
+      return send(shift, clock, skipped.concat(batch[0].prepared), failure);
     });
   }
-  /* What is over and sent is nobody's to keep. */
-  function sweep() {
+  /* Delete expired rosters that have no pending taps or conflicts. */
+  function deleteExpired() {
     for (var i = store.length - 1; i >= 0; i -= 1) {
-      var found = /^onsite:([0-9a-f]{24}):roster$/.exec(store.key(i) || "");
-      var roster = found && read(found[0]);
-      var open = roster && taps(found[1]).some(function (one) {
-        return one.state === "waiting" || one.state === "conflict";
+      var match = /^onsite:([0-9a-f]{24}):roster$/.exec(store.key(i) || "");
+      var roster = match && read(match[0]);
+      var open = roster && taps(match[1]).some(function (entry) {
+        return entry.state === "waiting" || entry.state === "conflict";
       });
-      if (roster && !open && new Date(roster.until) < new Date()) { forget(found[1]); }
+      if (roster && !open && new Date(roster.until) < new Date()) { forget(match[1]); }
     }
   }
   function forget(shift) {
-    names(shift).concat(key(shift, "roster")).forEach(function (name) { store.removeItem(name); });
+    tapKeys(shift).concat(key(shift, "roster")).forEach(function (name) { store.removeItem(name); });
   }
   function hash(text) {
     if (!window.crypto || !window.crypto.subtle || !window.TextEncoder) {
       return Promise.reject(new Error("no hash"));
     }
     return window.crypto.subtle.digest("SHA-256", new TextEncoder().encode(text)).then(function (raw) {
-      return Array.prototype.map.call(new Uint8Array(raw), function (one) {
-        return ("0" + one.toString(16)).slice(-2);
+      return Array.prototype.map.call(new Uint8Array(raw), function (byte) {
+        return ("0" + byte.toString(16)).slice(-2);
       }).join("").slice(0, 24);
     });
   }
@@ -165,8 +166,8 @@
     put: put,
     send: send,
     hash: hash,
-    remove: function (shift, one) { store.removeItem(key(shift, "tap:" + one)); },
+    remove: function (shift, entry) { store.removeItem(key(shift, "tap:" + entry)); },
     forget: forget
   };
-  sweep();
+  deleteExpired();
 })();

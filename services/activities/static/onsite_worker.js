@@ -1,8 +1,8 @@
-/* Looks after /onsite/ where there is no network: the kept list opens, and its files with it.
-   It keeps pages without names only; the names are in the phone's own store (kept_store.js). */
+/* Service worker for /onsite/: serves the offline roll call page and its assets without a network.
+   Cached pages contain no names; those are in local storage (kept_store.js). */
 "use strict";
 var CACHE = "onsite-1";
-var PATIENCE = 4000;
+var TIMEOUT_MS = 4000;
 
 self.addEventListener("install", function () { self.skipWaiting(); });
 self.addEventListener("activate", function (event) {
@@ -13,39 +13,39 @@ self.addEventListener("activate", function (event) {
   }).then(function () { return self.clients.claim(); }));
 });
 
-/* {keep: [addresses]}: fetch them now, and answer whether all are here. {drop: address} */
+/* {keep: [URLs]} caches the URLs; {drop: URL} removes one. Replies with whether it succeeded. */
 self.addEventListener("message", function (event) {
-  var told = event.data || {};
+  var message = event.data || {};
   var work = caches.open(CACHE).then(function (cache) {
-    if (told.drop) { return cache.delete(told.drop); }
-    return Promise.all((told.keep || []).map(function (address) {
-      return fetch(new Request(address, { credentials: "same-origin" })).then(function (found) {
-        if (!found.ok || found.redirected) { throw new Error(address); }
-        return cache.put(address, found);
+    if (message.drop) { return cache.delete(message.drop); }
+    return Promise.all((message.keep || []).map(function (url) {
+      return fetch(new Request(url, { credentials: "same-origin" })).then(function (response) {
+        if (!response.ok || response.redirected) { throw new Error(url); }
+        return cache.put(url, response);
       });
     }));
   }).then(function () { return true; }, function () { return false; });
-  event.waitUntil(work.then(function (good) {
-    if (event.ports && event.ports[0]) { event.ports[0].postMessage(good); }
+  event.waitUntil(work.then(function (succeeded) {
+    if (event.ports && event.ports[0]) { event.ports[0].postMessage(succeeded); }
   }));
 });
 
-function keptPage(address) {
-  var shift = /^\/onsite\/([0-9a-f]{24})(\/|$)/.exec(address.pathname);
+function cachedPage(url) {
+  var shift = /^\/onsite\/([0-9a-f]{24})(\/|$)/.exec(url.pathname);
   return shift ? caches.match("/onsite/" + shift[1] + "/kept") : Promise.resolve(undefined);
 }
 
-function page(request, address) {
-  return keptPage(address).then(function (kept) {
-    if (!kept) { return fetch(request); }
+function fetchPage(request, url) {
+  return cachedPage(url).then(function (cached) {
+    if (!cached) { return fetch(request); }
     return new Promise(function (resolve) {
-      var timer = setTimeout(function () { resolve(kept.clone()); }, PATIENCE);
-      fetch(request).then(function (found) {
+      var timer = setTimeout(function () { resolve(cached.clone()); }, TIMEOUT_MS);
+      fetch(request).then(function (response) {
         clearTimeout(timer);
-        resolve(found.status >= 502 && found.status <= 504 ? kept : found);
+        resolve(response.status >= 502 && response.status <= 504 ? cached : response);
       }, function () {
         clearTimeout(timer);
-        resolve(kept);
+        resolve(cached);
       });
     });
   });
@@ -53,11 +53,11 @@ function page(request, address) {
 
 self.addEventListener("fetch", function (event) {
   var request = event.request;
-  var address = new URL(request.url);
-  if (request.method !== "GET" || address.origin !== self.location.origin) { return; }
+  var url = new URL(request.url);
+  if (request.method !== "GET" || url.origin !== self.location.origin) { return; }
   if (request.mode === "navigate") {
-    event.respondWith(page(request, address));
-  } else if (address.pathname.indexOf("/assets/") >= 0) {
-    event.respondWith(caches.match(request).then(function (kept) { return kept || fetch(request); }));
+    event.respondWith(fetchPage(request, url));
+  } else if (url.pathname.indexOf("/assets/") >= 0) {
+    event.respondWith(caches.match(request).then(function (cached) { return cached || fetch(request); }));
   }
 });

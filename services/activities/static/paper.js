@@ -1,4 +1,4 @@
-/* The sheet: printing it, and ticking everybody at once. Both can be done without. */
+/* Optional "Print" and "Select all" buttons for the sign-in sheet pages. */
 (function () {
   "use strict";
   var print = document.getElementById("print"), all = document.getElementById("all");

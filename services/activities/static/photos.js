@@ -1,63 +1,63 @@
-/* Several photos go one after the other, with progress; without this the form sends them together. */
+/* Upload photos one at a time with a progress bar. Without JavaScript they are sent together. */
 (function () {
   "use strict";
   var form = document.getElementById("photo-form");
   var field = document.getElementById("f-photo");
-  var room = document.getElementById("photo-progress");
-  if (!form || !field || !room || !window.FormData || !window.DOMParser) { return; }
-  var text = room.querySelector("p");
-  var bar = room.querySelector("progress");
-  function say(word, facts) {
-    var told = room.getAttribute("data-" + word);
-    Object.keys(facts || {}).forEach(function (name) { told = told.replace("{" + name + "}", facts[name]); });
-    return told;
+  var progress = document.getElementById("photo-progress");
+  if (!form || !field || !progress || !window.FormData || !window.DOMParser) { return; }
+  var text = progress.querySelector("p");
+  var bar = progress.querySelector("progress");
+  function message(key, params) {
+    var template = progress.getAttribute("data-" + key);
+    Object.keys(params || {}).forEach(function (name) { template = template.replace("{" + name + "}", params[name]); });
+    return template;
   }
-  /* Why the server refused it, as its page says beside the field. */
-  function reason(ask) {
-    var page = new DOMParser().parseFromString(ask.responseText || "", "text/html");
-    var found = page.getElementById("e-photo") || page.getElementById("trouble") || (ask.status === 413 && page.querySelector("h1"));
-    return found ? found.textContent.trim() : say("lost");
+  /* Extract the error message from the server's HTML response. */
+  function reason(request) {
+    var page = new DOMParser().parseFromString(request.responseText || "", "text/html");
+    var errorNode = page.getElementById("e-photo") || page.getElementById("trouble") || (request.status === 413 && page.querySelector("h1"));
+    return errorNode ? errorNode.textContent.trim() : message("lost");
   }
-  function send(file, then) {
+  function send(file, callback) {
     var body = new FormData();
-    var ask = new XMLHttpRequest();
+    var request = new XMLHttpRequest();
     body.append("csrf", form.elements.csrf.value);
     body.append("about", form.elements.about.value);
     body.append("photo", file, file.name);
-    ask.open("POST", form.getAttribute("action"));
-    ask.setRequestHeader("Accept", "text/html");
-    ask.onload = function () {
-      var away = String(ask.responseURL || "").indexOf("/sign-in") >= 0;
-      then(ask.status === 200 && !away ? "" : reason(ask));
+    request.open("POST", form.getAttribute("action"));
+    request.setRequestHeader("Accept", "text/html");
+    request.onload = function () {
+      var signedOut = String(request.responseURL || "").indexOf("/sign-in") >= 0;
+      callback(request.status === 200 && !signedOut ? "" : reason(request));
     };
-    ask.onerror = function () { then(say("lost")); };
-    ask.send(body);
+    request.onerror = function () { callback(message("lost")); };
+    request.send(body);
   }
-  function finish(refused, all) {
-    if (!refused.length) { window.location.reload(); return; }
-    if (refused.length < all) { refused.push(say("others", { all: all - refused.length })); }
-    text.textContent = refused.join(" ");
+  function finish(errors, all) {
+    if (!errors.length) { window.location.reload(); return; }
+    if (errors.length < all) { errors.push(message("others", { all: all - errors.length })); }
+    text.textContent = errors.join(" ");
     text.className = "wrong";
     bar.hidden = true;
     form.querySelector("button").disabled = false;
-    form.querySelector("button").focus();  /* a button that is off lets go of it */
+    form.querySelector("button").focus();  /* disabling the button removed its focus */
   }
   form.addEventListener("submit", function (event) {
     var files = Array.prototype.slice.call(field.files || []);
-    var refused = [];
+    var errors = [];
     if (files.length < 2) { return; }
     event.preventDefault();
     form.querySelector("button").disabled = true;
-    room.hidden = bar.hidden = false;
+    progress.hidden = bar.hidden = false;
     text.className = "mb-0";
     bar.max = files.length;
-    (function next(at) {
-      if (at === files.length) { finish(refused, files.length); return; }
-      text.textContent = say("sending", { at: at + 1, all: files.length });
-      bar.value = at;
-      send(files[at], function (why) {
-        if (why) { refused.push(files[at].name + ": " + why); }
-        next(at + 1);
+    (function next(index) {
+      if (index === files.length) { finish(errors, files.length); return; }
+      text.textContent = message("sending", { at: index + 1, all: files.length });
+      bar.value = index;
+      send(files[index], function (error) {
+        if (error) { errors.push(files[index].name + ": " + error); }
+        next(index + 1);
       });
     })(0);
   });

@@ -1,9 +1,10 @@
-/* From a picture to the text of the QR code in it. The phone reads by itself: a browser's own reader
-   is missing on most phones here, and where there is no network nobody else can be asked. */
+/* Locate and read a QR code in an image. This runs on the device because most target phones have no
+   built-in barcode API and it must work offline. */
 (function () {
   "use strict";
-  /* 1 where a pixel is darker than what surrounds it: light falls on a screen from one side. */
-  function darkness(picture) {
+  /* Apply an adaptive threshold, for uneven lighting: 1 where a pixel is darker than its
+     neighbours. */
+  function binarise(picture) {
     var wide = picture.width, high = picture.height, raw = picture.data;
     var sums = new Uint32Array((wide + 1) * (high + 1));
     var light = new Uint8Array(wide * high);
@@ -32,16 +33,16 @@
     } };
   }
 
-  /* Runs of 1:1:3:1:1, dark first, are what marks three corners of each code. */
-  function isMark(runs) {
+  /* Finder patterns have run lengths of 1:1:3:1:1, starting with dark. */
+  function isFinderPattern(runs) {
     var unit = (runs[0] + runs[1] + runs[2] + runs[3] + runs[4]) / 7;
     return unit >= 1 && runs.every(function (run, i) {
-      var wanted = i === 2 ? 3 * unit : unit;
-      return Math.abs(run - wanted) <= (i === 2 ? 1.5 : .75) * unit;
+      var expected = i === 2 ? 3 * unit : unit;
+      return Math.abs(run - expected) <= (i === 2 ? 1.5 : .75) * unit;
     });
   }
-  /* The runs through a point in one direction: {middle, unit} along it, or null. */
-  function through(map, x, y, dx, dy) {
+  /* Measure a finder pattern through a point in one direction. Return {middle, unit} or null. */
+  function crossCheck(map, x, y, dx, dy) {
     var runs = [0, 0, 0, 0, 0];
     function walk(sign, first, last) {
       var far = sign > 0 ? 1 : 0;
@@ -52,23 +53,23 @@
     }
     var back = walk(-1, 2, 0);
     walk(1, 2, 4);
-    if (!isMark(runs)) { return null; }
+    if (!isFinderPattern(runs)) { return null; }
     var start = 1 - back + runs[0] + runs[1];
     return { middle: start + (runs[2] - 1) / 2, unit: (runs[0] + runs[1] + runs[2] + runs[3] + runs[4]) / 7 };
   }
-  function marks(map) {
-    var found = [];
-    function seen(x, y) {
-      var down = through(map, x, y, 0, 1);
-      var across = down && through(map, x, Math.round(y + down.middle), 1, 0);
+  function findPatterns(map) {
+    var patterns = [];
+    function addCandidate(x, y) {
+      var down = crossCheck(map, x, y, 0, 1);
+      var across = down && crossCheck(map, x, Math.round(y + down.middle), 1, 0);
       if (!across) { return; }
-      var one = { x: x + across.middle + .5, y: y + down.middle + .5, unit: (down.unit + across.unit) / 2, hits: 1 };
-      var known = found.filter(function (old) {
-        return Math.abs(old.x - one.x) < 3 * old.unit && Math.abs(old.y - one.y) < 3 * old.unit;
+      var pattern = { x: x + across.middle + .5, y: y + down.middle + .5, unit: (down.unit + across.unit) / 2, hits: 1 };
+      var known = patterns.filter(function (old) {
+        return Math.abs(old.x - pattern.x) < 3 * old.unit && Math.abs(old.y - pattern.y) < 3 * old.unit;
       })[0];
-      if (!known) { found.push(one); return; }
+      if (!known) { patterns.push(pattern); return; }
       ["x", "y", "unit"].forEach(function (name) {
-        known[name] = (known[name] * known.hits + one[name]) / (known.hits + 1);
+        known[name] = (known[name] * known.hits + pattern[name]) / (known.hits + 1);
       });
       known.hits += 1;
     }
@@ -77,20 +78,20 @@
       for (var x = 0; x <= map.wide; x += 1) {
         var now = x < map.wide ? map.at(x, y) : 1 - colour;
         if (now === colour) { runs[4] += 1; continue; }
-        if (colour && isMark(runs)) { seen(Math.floor(x - runs[4] - runs[3] - runs[2] / 2), y); }
+        if (colour && isFinderPattern(runs)) { addCandidate(Math.floor(x - runs[4] - runs[3] - runs[2] / 2), y); }
         runs = runs.slice(1).concat(1);
         colour = now;
       }
     }
-    return found.sort(function (one, other) { return other.hits - one.hits; }).slice(0, 7);
+    return patterns.sort(function (pattern, other) { return other.hits - pattern.hits; }).slice(0, 7);
   }
-  function distance(one, other) { return Math.sqrt(Math.pow(one.x - other.x, 2) + Math.pow(one.y - other.y, 2)); }
-  /* Three marks as corner, right and below, those first that look most like a code. */
-  function corners(found) {
-    var threes = [];
-    found.forEach(function (a, i) {
-      found.slice(i + 1).forEach(function (b, j) {
-        found.slice(i + j + 2).forEach(function (c) {
+  function distance(point, other) { return Math.sqrt(Math.pow(point.x - other.x, 2) + Math.pow(point.y - other.y, 2)); }
+  /* Group finder patterns into {corner, right, below} triples, most plausible first. */
+  function corners(patterns) {
+    var triples = [];
+    patterns.forEach(function (a, i) {
+      patterns.slice(i + 1).forEach(function (b, j) {
+        patterns.slice(i + j + 2).forEach(function (c) {
           var by = [[a, b, c], [b, a, c], [c, a, b]].sort(function (p, q) {
             return distance(q[1], q[2]) - distance(p[1], p[2]);
           })[0];
@@ -100,15 +101,15 @@
             Math.abs(across / Math.sqrt(right * right + below * below) - 1);
           if (off > 1.5) { return; }
           var turn = (by[1].x - by[0].x) * (by[2].y - by[0].y) - (by[1].y - by[0].y) * (by[2].x - by[0].x);
-          threes.push({ off: off, corner: by[0], right: turn > 0 ? by[1] : by[2], below: turn > 0 ? by[2] : by[1] });
+          triples.push({ off: off, corner: by[0], right: turn > 0 ? by[1] : by[2], below: turn > 0 ? by[2] : by[1] });
         });
       });
     });
-    return threes.sort(function (p, q) { return p.off - q.off; }).slice(0, 4);
+    return triples.sort(function (p, q) { return p.off - q.off; }).slice(0, 4);
   }
 
-  /* Where a module lies, from four of them whose places are known: [module x, y, picture x, y]. */
-  function plane(known) {
+  /* Build a perspective transform from four points, each [module x, y, image x, y]. */
+  function perspectiveTransform(known) {
     var rows = [];
     known.forEach(function (k) {
       rows.push([k[0], k[1], 1, 0, 0, 0, -k[0] * k[2], -k[1] * k[2], k[2]]);
@@ -119,21 +120,21 @@
       for (var j = i; j < 8; j += 1) { if (Math.abs(rows[j][i]) > Math.abs(rows[best][i])) { best = j; } }
       var row = rows[best];
       rows[best] = rows[i];
-      rows[i] = row.map(function (one) { return one / row[i]; });
+      rows[i] = row.map(function (value) { return value / row[i]; });
       for (j = 0; j < 8; j += 1) {
         var factor = rows[j][i];
-        if (j !== i) { rows[j] = rows[j].map(function (one, k) { return one - factor * rows[i][k]; }); }
+        if (j !== i) { rows[j] = rows[j].map(function (value, k) { return value - factor * rows[i][k]; }); }
       }
     }
-    var h = rows.map(function (one) { return one[8]; });
+    var h = rows.map(function (value) { return value[8]; });
     return function (x, y) {
       var depth = h[6] * x + h[7] * y + 1;
       return { x: (h[0] * x + h[1] * y + h[2]) / depth, y: (h[3] * x + h[4] * y + h[5]) / depth };
     };
   }
-  /* The small mark near the fourth corner; it says how the code is tilted. Null: not seen. */
-  function fourth(map, flat, size) {
-    var best = 21, x = 0, y = 0, many = 0;
+  /* Find the alignment pattern near the fourth corner, which gives the tilt. Return null if absent. */
+  function findAlignment(map, flat, size) {
+    var best = 21, x = 0, y = 0, count = 0;
     for (var up = -5; up <= 5; up += .25) {
       for (var side = -5; side <= 5; side += .25) {
         var score = 0;
@@ -143,11 +144,11 @@
           var ring = Math.max(Math.abs(dx), Math.abs(dy));
           if (map.at(spot.x, spot.y) === (ring === 1 ? 0 : 1)) { score += 1; }
         }
-        if (score > best) { best = score; x = y = many = 0; }
-        if (score === best && (!many || Math.abs(x / many - side) + Math.abs(y / many - up) < 2)) { x += side; y += up; many += 1; }
+        if (score > best) { best = score; x = y = count = 0; }
+        if (score === best && (!count || Math.abs(x / count - side) + Math.abs(y / count - up) < 2)) { x += side; y += up; count += 1; }
       }
     }
-    return many ? flat(size - 6.5 + x / many, size - 6.5 + y / many) : null;
+    return count ? flat(size - 6.5 + x / count, size - 6.5 + y / count) : null;
   }
   function sample(map, place, size) {
     var off = 0;
@@ -160,28 +161,28 @@
     for (i = 8; i < size - 8; i += 1) { off += (dark(i, 6) === i % 2) + (dark(6, i) === i % 2); }
     return off > (size - 16) / 2 ? null : window.QrText(dark, size);
   }
-  function readOne(map, three) {
-    var a = three.corner, b = three.right, c = three.below;
-    /* A run that crosses a turned module is longer than its side. */
+  function decodeCandidate(map, triple) {
+    var a = triple.corner, b = triple.right, c = triple.below;
+    /* A run across a rotated module is longer than the module's side. */
     var slant = Math.max(Math.abs(b.x - a.x), Math.abs(b.y - a.y)) / distance(a, b);
     var guess = (distance(a, b) + distance(a, c)) / (a.unit + (b.unit + c.unit) / 2) / slant + 7;
     var sizes = [21, 25, 29, 33, 37, 41, 45, 49, 53, 57].sort(function (p, q) { return Math.abs(p - guess) - Math.abs(q - guess); });
     for (var i = 0; i < 4; i += 1) {
       var size = sizes[i], end = size - 3.5;
       var known = [[3.5, 3.5, a.x, a.y], [end, 3.5, b.x, b.y], [3.5, end, c.x, c.y]];
-      var flat = plane(known.concat([[end, end, b.x + c.x - a.x, b.y + c.y - a.y]]));
-      var mark = size > 21 ? fourth(map, flat, size) : null;
-      var tilted = mark && plane(known.concat([[size - 6.5, size - 6.5, mark.x, mark.y]]));
+      var flat = perspectiveTransform(known.concat([[end, end, b.x + c.x - a.x, b.y + c.y - a.y]]));
+      var mark = size > 21 ? findAlignment(map, flat, size) : null;
+      var tilted = mark && perspectiveTransform(known.concat([[size - 6.5, size - 6.5, mark.x, mark.y]]));
       var text = tilted && sample(map, tilted, size) || sample(map, flat, size);
       if (text) { return text; }
     }
     return null;
   }
-  /* ``picture``: ImageData. The text of one code in it, or null. */
+  /* Return the text of a QR code in an ImageData, or null. */
   window.QrSight = function (picture) {
-    var map = darkness(picture);
+    var map = binarise(picture);
     var text = null;
-    corners(marks(map)).some(function (three) { text = readOne(map, three); return text; });
+    corners(findPatterns(map)).some(function (triple) { text = decodeCandidate(map, triple); return text; });
     return text;
   };
 })();

@@ -1,13 +1,13 @@
-/* From the modules of a QR code to its text (ISO/IEC 18004), versions 1 to 10: ours have 3 to 6. */
+/* Decode a QR code's module grid to text (ISO/IEC 18004). Supports versions 1 to 10; we use 3 to 6. */
 (function () {
   "use strict";
-  /* By level (L M Q H) and version: correction codewords of a block, and how many blocks. */
+  /* Error correction codewords per block, and block counts, by level (L M Q H) and version. */
   var CHECKS = [[7, 10, 15, 20, 26, 18, 20, 24, 30, 18], [10, 16, 26, 18, 24, 16, 18, 22, 22, 26],
     [13, 22, 18, 26, 18, 24, 18, 22, 20, 24], [17, 28, 22, 16, 22, 28, 26, 26, 24, 28]];
   var BLOCKS = [[1, 1, 1, 1, 1, 2, 2, 2, 2, 4], [1, 1, 1, 2, 2, 4, 4, 4, 5, 5],
     [1, 1, 2, 2, 4, 4, 6, 6, 8, 8], [1, 1, 2, 4, 4, 4, 5, 6, 8, 8]];
-  var LEVELS = [1, 0, 3, 2];  /* as the format information numbers M L H Q */
-  var MIDDLES = [[], [], [6, 18], [6, 22], [6, 26], [6, 30], [6, 34], [6, 22, 38], [6, 24, 42], [6, 26, 46], [6, 28, 50]];
+  var LEVELS = [1, 0, 3, 2];  /* the format information orders the levels M L H Q */
+  var ALIGNMENT_CENTRES = [[], [], [6, 18], [6, 22], [6, 26], [6, 30], [6, 34], [6, 22, 38], [6, 24, 42], [6, 26, 46], [6, 28, 50]];
   var LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
   var MASKS = [
     function (x, y) { return (x + y) % 2; }, function (x, y) { return y % 2; },
@@ -24,60 +24,60 @@
     LOG[value] = power;
     value = value << 1 ^ (value > 127 ? 285 : 0);
   }
-  function times(one, other) { return one && other ? EXP[LOG[one] + LOG[other]] : 0; }
-  function over(one, other) { return one ? EXP[LOG[one] + 255 - LOG[other]] : 0; }
-  /* ``poly``: the lowest power first. */
-  function at(poly, x) {
+  function multiply(operand, other) { return operand && other ? EXP[LOG[operand] + LOG[other]] : 0; }
+  function divide(operand, other) { return operand ? EXP[LOG[operand] + 255 - LOG[other]] : 0; }
+  /* Evaluate a polynomial whose coefficients start with the lowest power. */
+  function evaluate(poly, x) {
     var sum = 0;
-    for (var i = poly.length - 1; i >= 0; i -= 1) { sum = times(sum, x) ^ poly[i]; }
+    for (var i = poly.length - 1; i >= 0; i -= 1) { sum = multiply(sum, x) ^ poly[i]; }
     return sum;
   }
 
-  /* Reed-Solomon: Berlekamp and Massey, then Chien and Forney. False: too much is wrong. */
-  function mend(block, checks) {
-    var turned = block.slice().reverse();
-    var odd = [];
-    for (var i = 0; i < checks; i += 1) { odd.push(at(turned, EXP[i])); }
-    if (!odd.some(Boolean)) { return true; }
-    var found = [1], before = [1], wrong = 0, gap = 1, last = 1;
+  /* Correct Reed-Solomon errors in place (Berlekamp-Massey, Chien, Forney). False if uncorrectable. */
+  function correctErrors(block, checks) {
+    var reversed = block.slice().reverse();
+    var syndromes = [];
+    for (var i = 0; i < checks; i += 1) { syndromes.push(evaluate(reversed, EXP[i])); }
+    if (!syndromes.some(Boolean)) { return true; }
+    var locator = [1], before = [1], errorCount = 0, gap = 1, last = 1;
     for (i = 0; i < checks; i += 1) {
-      var off = 0;
-      for (var j = 0; j <= wrong; j += 1) { off ^= times(found[j] || 0, odd[i - j]); }
-      if (!off) { gap += 1; continue; }
-      var kept = found.slice();
-      var scale = over(off, last);
-      before.forEach(function (part, k) { found[k + gap] = (found[k + gap] || 0) ^ times(scale, part); });
-      for (j = 0; j < found.length; j += 1) { found[j] = found[j] || 0; }
-      if (2 * wrong > i) { gap += 1; continue; }
-      wrong = i + 1 - wrong;
-      before = kept;
-      last = off;
+      var discrepancy = 0;
+      for (var j = 0; j <= errorCount; j += 1) { discrepancy ^= multiply(locator[j] || 0, syndromes[i - j]); }
+      if (!discrepancy) { gap += 1; continue; }
+      var savedLocator = locator.slice();
+      var scale = divide(discrepancy, last);
+      before.forEach(function (part, k) { locator[k + gap] = (locator[k + gap] || 0) ^ multiply(scale, part); });
+      for (j = 0; j < locator.length; j += 1) { locator[j] = locator[j] || 0; }
+      if (2 * errorCount > i) { gap += 1; continue; }
+      errorCount = i + 1 - errorCount;
+      before = savedLocator;
+      last = discrepancy;
       gap = 1;
     }
-    if (2 * wrong > checks) { return false; }
+    if (2 * errorCount > checks) { return false; }
     var values = [];
     for (i = 0; i < checks; i += 1) {
       values[i] = 0;
-      for (j = 0; j <= i; j += 1) { values[i] ^= times(found[j] || 0, odd[i - j]); }
+      for (j = 0; j <= i; j += 1) { values[i] ^= multiply(locator[j] || 0, syndromes[i - j]); }
     }
-    var slope = found.map(function (part, k) { return k % 2 ? part : 0; });
-    var mended = 0;
+    var slope = locator.map(function (part, k) { return k % 2 ? part : 0; });
+    var corrected = 0;
     for (i = 0; i < block.length; i += 1) {
       var inverse = EXP[(255 - i) % 255];
-      if (at(found, inverse)) { continue; }
+      if (evaluate(locator, inverse)) { continue; }
       /* x·Λ'(x) of the odd terms; the first root of the code's generator is 1. */
-      turned[i] ^= over(times(EXP[i], at(values.slice(0, wrong), inverse)), over(at(slope, inverse), inverse));
-      mended += 1;
+      reversed[i] ^= divide(multiply(EXP[i], evaluate(values.slice(0, errorCount), inverse)), divide(evaluate(slope, inverse), inverse));
+      corrected += 1;
     }
-    if (mended !== wrong) { return false; }
-    turned.reverse().forEach(function (one, k) { block[k] = one; });
+    if (corrected !== errorCount) { return false; }
+    reversed.reverse().forEach(function (codeword, k) { block[k] = codeword; });
     return true;
   }
 
-  /* {level, mask}, the nearest of the 32 that exist; null: none is near. */
+  /* Return {level, mask} for the nearest of the 32 valid formats, or null if none is close. */
   function format(dark, size) {
     var best = null;
-    var least = 4;
+    var minDistance = 4;
     var copies = [0, 0];
     for (var i = 0; i < 15; i += 1) {
       var near = i < 6 ? [8, i] : i < 8 ? [8, i + 1] : i === 8 ? [7, 8] : [14 - i, 8];
@@ -92,7 +92,7 @@
       for (var copy = 0; copy < 2; copy += 1) {
         var differ = 0;
         for (var bits = whole ^ copies[copy]; bits; bits &= bits - 1) { differ += 1; }
-        if (differ < least) { least = differ; best = { level: LEVELS[data >> 3], mask: data & 7 }; }
+        if (differ < minDistance) { minDistance = differ; best = { level: LEVELS[data >> 3], mask: data & 7 }; }
       }
     }
     return best;
@@ -102,8 +102,8 @@
     if (x === 6 || y === 6) { return true; }
     if (x < 9 && y < 9 || x >= size - 8 && y < 9 || x < 9 && y >= size - 8) { return true; }
     if (version > 6 && (x >= size - 11 && y < 6 || y >= size - 11 && x < 6)) { return true; }
-    return MIDDLES[version].some(function (across) {
-      return MIDDLES[version].some(function (down) {
+    return ALIGNMENT_CENTRES[version].some(function (across) {
+      return ALIGNMENT_CENTRES[version].some(function (down) {
         var corner = across === 6 && down === size - 7 || across === size - 7 && down === 6;
         return !corner && Math.abs(x - across) < 3 && Math.abs(y - down) < 3;
       });
@@ -129,24 +129,24 @@
     for (var i = from; i < from + length; i += 1) { sum = sum * 2 + (bits[i] || 0); }
     return sum;
   }
-  /* The blocks' words lie between each other, the longer blocks last. Null: past mending. */
+  /* De-interleave the blocks (longer ones last) and correct errors. Return null if uncorrectable. */
   function data(words, version, level) {
-    var many = BLOCKS[level][version - 1];
+    var blockCount = BLOCKS[level][version - 1];
     var checks = CHECKS[level][version - 1];
-    var short = Math.floor(words.length / many);
+    var short = Math.floor(words.length / blockCount);
     var blocks = [];
-    for (var b = 0; b < many; b += 1) { blocks.push([]); }
+    for (var b = 0; b < blockCount; b += 1) { blocks.push([]); }
     words.forEach(function (word, i) {
-      var turn = Math.floor(i / many);
-      var brief = many - words.length % many;
-      if (turn < short - checks) { blocks[i % many].push(word); return; }
-      var late = i - (short - checks) * many;
-      if (late < many - brief) { blocks[brief + late].push(word); return; }
-      blocks[(late - (many - brief)) % many].push(word);
+      var turn = Math.floor(i / blockCount);
+      var brief = blockCount - words.length % blockCount;
+      if (turn < short - checks) { blocks[i % blockCount].push(word); return; }
+      var late = i - (short - checks) * blockCount;
+      if (late < blockCount - brief) { blocks[brief + late].push(word); return; }
+      blocks[(late - (blockCount - brief)) % blockCount].push(word);
     });
     var all = [];
     var good = blocks.every(function (block) {
-      if (!mend(block, checks)) { return false; }
+      if (!correctErrors(block, checks)) { return false; }
       all = all.concat(block.slice(0, block.length - checks));
       return true;
     });
@@ -157,7 +157,7 @@
     var bits = [];
     words.forEach(function (word) { for (var i = 7; i >= 0; i -= 1) { bits.push(word >> i & 1); } });
     var place = 0;
-    var said = "";
+    var decoded = "";
     function take(length) { place += length; return number(bits, place - length, length); }
     while (place + 4 <= bits.length) {
       var mode = take(4);
@@ -167,28 +167,28 @@
       if (mode === 4) {
         var bytes = "";
         for (; left > 0; left -= 1) { bytes += "%" + ("0" + take(8).toString(16)).slice(-2); }
-        said += decodeURIComponent(bytes);
+        decoded += decodeURIComponent(bytes);
       } else if (mode === 2) {
         for (; left > 1; left -= 2) {
           var pair = take(11);
-          said += LETTERS.charAt(Math.floor(pair / 45)) + LETTERS.charAt(pair % 45);
+          decoded += LETTERS.charAt(Math.floor(pair / 45)) + LETTERS.charAt(pair % 45);
         }
-        if (left) { said += LETTERS.charAt(take(6)); }
+        if (left) { decoded += LETTERS.charAt(take(6)); }
       } else if (mode === 1) {
         for (; left > 0; left -= 3) {
           var digits = Math.min(left, 3);
-          said += ("00" + take(digits * 3 + 1)).slice(-digits);
+          decoded += ("00" + take(digits * 3 + 1)).slice(-digits);
         }
       } else { return null; }
     }
-    return said;
+    return decoded;
   }
 
-  /* ``dark(x, y)`` is 1 or 0. Null: this is no code, or not to be read. */
+  /* Return the decoded text, or null if unreadable. ``dark(x, y)`` returns 1 or 0. */
   window.QrText = function (dark, size) {
     var version = (size - 17) / 4;
-    var told = format(dark, size);
-    var words = told && data(codewords(dark, size, version, told.mask), version, told.level);
+    var formatInfo = format(dark, size);
+    var words = formatInfo && data(codewords(dark, size, version, formatInfo.mask), version, formatInfo.level);
     try { return words && text(words, version); } catch (notText) { return null; }
   };
 })();

@@ -1,57 +1,57 @@
-/* The code changes when the server says so; the phone's own clock is never asked. */
+/* Refresh the check-in screen's code and counts on the server's schedule, not the device's clock. */
 (function () {
   "use strict";
   var screen = document.getElementById("screen");
   if (!screen || !window.fetch) { return; }
   var picture = screen.querySelector("[data-picture]");
   var digits = screen.querySelector("[data-digits]");
-  var lost = screen.querySelector("[data-lost]");
+  var offlineNotice = screen.querySelector("[data-lost]");
   var full = screen.querySelector("[data-full]");
-  var EVERY = 5000;
+  var POLL_MS = 5000;
   var timer = null;
-  var good = Date.now();
-  function put(told) {
-    if (picture.getAttribute("src") !== told.picture) {
-      /* The new picture is there before the old one goes. */
+  var lastSuccess = Date.now();
+  function render(state) {
+    if (picture.getAttribute("src") !== state.picture) {
+      /* Preload the new image before replacing the old one. */
       var next = new Image();
-      next.onload = function () { picture.src = told.picture; digits.textContent = told.digits; };
-      next.src = told.picture;
+      next.onload = function () { picture.src = state.picture; digits.textContent = state.digits; };
+      next.src = state.picture;
     }
-    Object.keys(told.counts).forEach(function (name) {
-      var place = screen.querySelector('[data-count="' + name + '"]');
-      if (place) { place.textContent = told.counts[name]; }
+    Object.keys(state.counts).forEach(function (name) {
+      var counter = screen.querySelector('[data-count="' + name + '"]');
+      if (counter) { counter.textContent = state.counts[name]; }
     });
-    good = Date.now();
-    lost.hidden = true;
-    again(Math.min(EVERY, told.left + 150));
+    lastSuccess = Date.now();
+    offlineNotice.hidden = true;
+    schedulePoll(Math.min(POLL_MS, state.left + 150));
   }
   function fail() {
-    lost.hidden = Date.now() - good < 25000;
-    again(3000);
+    offlineNotice.hidden = Date.now() - lastSuccess < 25000;
+    schedulePoll(3000);
   }
-  function again(wait) {
+  function schedulePoll(wait) {
     window.clearTimeout(timer);
-    timer = window.setTimeout(ask, Math.max(500, wait));
+    timer = window.setTimeout(poll, Math.max(500, wait));
   }
-  function ask() {
+  function poll() {
     fetch(screen.getAttribute("data-now"), { credentials: "same-origin", headers: { Accept: "application/json" } })
-      .then(function (found) {
-        if (found.status === 401) { window.location.reload(); }
-        if (!found.ok) { throw new Error("not now"); }
-        return found.json();
+      .then(function (response) {
+        if (response.status === 401) { window.location.reload(); }
+        if (!response.ok) { throw new Error("not now"); }
+        return response.json();
       })
-      .then(put)
+      .then(render)
       .catch(fail);
   }
-  again(Math.min(EVERY, Number(screen.getAttribute("data-left")) + 150));
-  document.addEventListener("visibilitychange", function () { if (!document.hidden) { ask(); awake(); } });
-  /* The screen stays on where the browser can keep it on. */
-  function awake() {
+  schedulePoll(Math.min(POLL_MS, Number(screen.getAttribute("data-left")) + 150));
+  document.addEventListener("visibilitychange", function () { if (!document.hidden) { poll(); keepAwake(); } });
+  /* Keep the screen awake if the browser supports it. */
+  function keepAwake() {
     if (navigator.wakeLock && navigator.wakeLock.request) {
-      navigator.wakeLock.request("screen").catch(function () { /* then it dims */ });
+      navigator.wakeLock.request("screen").catch(function () { /* the screen may dim */ });
     }
   }
-  awake();
+  keepAwake();
   if (screen.requestFullscreen) {
     full.hidden = false;
     full.addEventListener("click", function () {

@@ -1,20 +1,20 @@
-/* The counts, live. Without it the page shows those of when it was opened. */
+/* Poll the attendance counts on the on-site dashboard. */
 (function () {
   "use strict";
-  var square = document.querySelector("[data-now]");
-  if (!square || !window.fetch) { return; }
-  function put(counts) {
+  var dashboard = document.querySelector("[data-now]");
+  if (!dashboard || !window.fetch) { return; }
+  function render(counts) {
     Object.keys(counts).forEach(function (name) {
-      var place = square.querySelector('[data-count="' + name + '"]');
-      if (place && place.textContent !== String(counts[name])) { place.textContent = counts[name]; }
+      var counter = dashboard.querySelector('[data-count="' + name + '"]');
+      if (counter && counter.textContent !== String(counts[name])) { counter.textContent = counts[name]; }
     });
   }
-  function ask() {
+  function poll() {
     if (document.hidden) { return; }
-    fetch(square.getAttribute("data-now"), { credentials: "same-origin", headers: { Accept: "application/json" } })
-      .then(function (found) { return found.ok ? found.json() : null; })
-      .then(function (told) { if (told && told.counts) { put(told.counts); } })
-      .catch(function () { /* no network: the old numbers stay */ });
+    fetch(dashboard.getAttribute("data-now"), { credentials: "same-origin", headers: { Accept: "application/json" } })
+      .then(function (response) { return response.ok ? response.json() : null; })
+      .then(function (body) { if (body && body.counts) { render(body.counts); } })
+      .catch(function () { /* offline: keep the previous counts */ });
   }
-  window.setInterval(ask, 5000);
+  window.setInterval(poll, 5000);
 })();
