@@ -54,7 +54,10 @@ def pages(context: Context) -> Pages:
         year = _year(context)
         activities, _ = unassigned(year, current(), context=context)
         return fragment(
-            "activities/parts/unassigned.html", number=len(activities), most=MOST, year=year,
+            "activities/parts/unassigned.html",
+            number=len(activities),
+            most=MOST,
+            year=year,
             this_year=year == context.today.year,
         )
 
@@ -81,8 +84,13 @@ def _shown(form: Form, context: Context) -> Response:
     year = _year(context)
     activities, items = unassigned(year, current(), context=context)
     return show(
-        "activities/organise/unassigned.html", title=t("未归类的活动", "Activities not in the plan"),
-        back=(f"/desk/plan/{year}", t("工作计划", "Work plan")), form=form,
-        status=form.status, activities=activities[:MOST], more=len(activities) > MOST,
-        items=titled(items, context.store), year=year,
+        "activities/organise/unassigned.html",
+        title=t("未归类的活动", "Activities not in the plan"),
+        back=(f"/desk/plan/{year}", t("工作计划", "Work plan")),
+        form=form,
+        status=form.status,
+        activities=activities[:MOST],
+        more=len(activities) > MOST,
+        items=titled(items, context.store),
+        year=year,
     )
