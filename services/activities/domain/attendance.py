@@ -1,4 +1,4 @@
-"""Presence: an interval opens at check-in and closes at check-out, both by the server's clock."""
+"""Attendance intervals, which open at check-in and close at check-out by the server's clock."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -15,31 +15,31 @@ _TRACES = ("device", "distance")
 
 
 class NotCheckedIn(Conflict):
-    """Raised at a check-out without a check-in."""
+    """Raised when a volunteer checks out without having checked in."""
 
     zh = "您还没有签到，不能签退。"
     en = "You have not checked in, so you cannot check out."
 
 
 class CheckOutForgotten(Conflict):
-    """Raised when the check-out comes so late that the shift was closed without it."""
+    """Raised when the check-out window has closed and the system has set the check-out time."""
 
     zh = (
         "签退时间已过，系统已按场次结束时间（不晚于您签到时的结束时间）为您签退并作标记；"
         "如有出入请联系负责人更正。"
     )
     en = (
-        "Check-out is over: it was set to the shift's end, or to the end as it stood at your "
-        "check-in if that is earlier, and marked. "
-        "If that is wrong, ask the organiser for a correction."
+        "Check-out has closed. You were checked out automatically at the end of the "
+        "shift (no later than the end time when you checked in) and the record was "
+        "flagged. If that is wrong, ask the organiser for a correction."
     )
 
 
 class OwnAttendance(Forbidden):
-    """Raised when an organiser records her own presence: nobody vouches for herself."""
+    """Raised when an organiser tries to record their own attendance."""
 
     zh = "不能为自己登记考勤，请由另一位负责人操作。"
-    en = "You cannot record your own attendance. Please let another organiser do it."
+    en = "You cannot record your own attendance. Ask another organiser to do it."
 
 
 def must_not_be_own(recorder: str, volunteer_id: str) -> None:
@@ -49,20 +49,24 @@ def must_not_be_own(recorder: str, volunteer_id: str) -> None:
 
 
 def opening(attendance_id: str, at: datetime, by: str, recorder: str | None) -> dict[str, Any]:
-    """What a row's ``open`` holds. ``by``: the way (CHECK_WAYS); ``recorder``: who did it, if
-    not the volunteer herself."""
+    """Build the open check-in stored in a sign-up's ``open`` field.
+
+    ``by`` is the check-in method (CHECK_WAYS). ``recorder`` is the organiser who recorded it, or
+    None for a self check-in.
+    """
     return {"attendance_id": attendance_id, "at": at, "by": by, "recorded_by": recorder}
 
 
 def opened_as(interval: Mapping[str, Any]) -> dict[str, Any]:
-    """What a row's ``open`` held before this interval closed."""
+    """Rebuild the open check-in from which a closed interval was made."""
     at, by = interval["check_in_at"], interval["checked_in_by"]
     return opening(interval["attendance_id"], at, by, interval["recorded_by"])
 
 
 def may_check_out(row: Row, now: datetime) -> bool:
-    """True: close the open interval; False: it is closed already, the last one is the answer. So is
-    what ended with a cancellation, which has a reason.
+    """Return True if there is an open interval to close, False if it is already closed.
+
+    An interval closed by a cancellation has a reason and does not count as forgotten.
 
     Raises NotCheckedIn, CheckOutForgotten.
     """
@@ -79,7 +83,7 @@ def may_check_out(row: Row, now: datetime) -> bool:
 
 
 def closed(opened: Mapping[str, Any], at: datetime, by: str, recorder: str | None) -> Interval:
-    """The interval of an ``open`` that ends at ``at``, never before it began."""
+    """Close an open check-in at ``at``, or at its check-in time if that is later."""
     return {
         "attendance_id": opened["attendance_id"],
         "check_in_at": opened["at"],
@@ -94,35 +98,46 @@ def closed(opened: Mapping[str, Any], at: datetime, by: str, recorder: str | Non
 
 
 def closed_by_itself(row: Row) -> Interval:
-    """A forgotten check-out: the interval ends with the shift, and no later than the end that
-    stood at check-in. Else an organiser could add hours to herself: move the end, and forget."""
+    """Close a forgotten check-in at the end of the shift.
+
+    The end is capped at the shift's end as of check-in. Otherwise organisers could gain hours by
+    extending the shift and not checking out.
+    """
     end = min(row["end"], row["open"].get("until", row["end"]))
     return closed(row["open"], end, "system", None)
 
 
 def first_in(row: Row, intervals: Iterable[Interval]) -> datetime | None:
-    """When somebody first came, who has these ``intervals``; None where nothing stands."""
-    came = [one["check_in_at"] for one in intervals if not one["void"]]
-    return min([*came, row["open"]["at"]] if row["open"] else came, default=None)
+    """Return the earliest check-in time, ignoring void intervals, or None."""
+    check_in_times = [interval["check_in_at"] for interval in intervals if not interval["void"]]
+    return min(
+        [*check_in_times, row["open"]["at"]] if row["open"] else check_in_times, default=None
+    )
 
 
 def minutes_of(interval: Mapping[str, Any]) -> int:
-    """How long somebody was there, each end cut to its minute as the hour bank cuts it: from
-    11:46:46 to 11:50:04 it is 4 minutes, for everybody who asks."""
-    came, left = (interval[end].timestamp() // 60 for end in ("check_in_at", "check_out_at"))
-    return int(left - came)
+    """Return the interval's length, truncating both ends to the minute as the hours service does.
+
+    For example, 11:46:46 to 11:50:04 is 4 minutes.
+    """
+    start_minute, end_minute = (
+        interval[end].timestamp() // 60 for end in ("check_in_at", "check_out_at")
+    )
+    return int(end_minute - start_minute)
 
 
 def traces_of(opened: Mapping[str, Any]) -> dict[str, Any]:
-    """What an ``open`` keeps of the phone. It is told once, when the interval closes, and then
-    forgotten here."""
+    """Return the device and distance stored with an open check-in.
+
+    They are published once, when the interval closes, and then discarded by this service.
+    """
     return {name: opened[name] for name in _TRACES if name in opened}
 
 
 def attendance_data(row: Row, interval: Mapping[str, Any]) -> dict[str, Any]:
-    """The data of the event ``attendance_recorded`` for one interval of a row."""
-    unknown = {"identified": False} if row.get("identified") is False else {}
-    return unknown | {
+    """Build the ``attendance_recorded`` event payload for an interval."""
+    unidentified_flag = {"identified": False} if row.get("identified") is False else {}
+    return unidentified_flag | {
         "attendance_id": interval["attendance_id"],
         "sign_up_id": row["_id"],
         "activity_id": row["activity_id"],

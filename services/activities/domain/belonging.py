@@ -1,4 +1,4 @@
-"""What an activity belongs to, an item of the plan or a project, and the place it is held at."""
+"""Links from an activity to its plan items, projects and venue."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -10,46 +10,56 @@ TASK, PROJECT, PLACE = "task", "project", "place"
 
 
 class UnknownCase(Invalid):
-    """Raised for what is not there, is closed, or is another unit's."""
+    """Raised when the linked record is missing, closed or belongs to another organisation."""
 
-    zh = "没有这项工作、项目或阵地，或者它已经结束、不属于您的单位。"
-    en = "There is no such plan item, project or place, or it is closed or another unit's."
+    zh = "该工作事项、项目或阵地不存在、已结束或不属于本单位。"
+    en = (
+        "This plan item, project or venue does not exist, is closed or belongs to another "
+        "organisation."
+    )
 
 
 def with_year(case: Record) -> Record:
-    """An item of the plan that was told without ``year`` has it at the start of its title."""
+    """Fill in the ``year`` of a plan item whose event gave it only as a prefix of the title."""
     if case["kind"] != TASK or "year" in case:
         return case
     return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}
 
 
 def called(case: Record) -> str:
-    """What organisers choose it by: the same item may stand in the plan of each year."""
+    """Return the label shown to organisers. Plan items recur, so theirs includes the year."""
     return f"{case['year']} {case['title']}" if case["kind"] == TASK else str(case["title"])
 
 
-def check_case(found: Record | None, kinds: Iterable[str], paths: Iterable[str], at: str) -> None:
-    """It must be open, of one of ``kinds``, and stand above or below one of ``paths``; ``at``: the
-    field that names it. Raises UnknownCase."""
-    fits = found and found["status"] == "open" and found["kind"] in kinds
-    home = found["organisation_path"] if found else ""
-    if not fits or not any(home.startswith(one) or one.startswith(home) for one in paths):
-        raise UnknownCase(field=at)
+def check_case(case: Record | None, kinds: Iterable[str], paths: Iterable[str], field: str) -> None:
+    """Check that the case is open, of one of ``kinds``, and above or below one of ``paths``.
+
+    ``field`` is the input field to blame. Raises UnknownCase.
+    """
+    is_linkable = case and case["status"] == "open" and case["kind"] in kinds
+    case_path = case["organisation_path"] if case else ""
+    if not is_linkable or not any(
+        case_path.startswith(path) or path.startswith(case_path) for path in paths
+    ):
+        raise UnknownCase(field=field)
 
 
-def held_at(place: Record, fields: Record, before: Record) -> dict[str, Any]:
-    """``fields`` that name a place anew, with its address, point and radius wherever they say
-    nothing else than the record did ``before``; a point is {latitude, longitude}."""
-    found = dict(fields)
-    if place["address"] and found.get("address", "") in ("", before.get("address", "")):
-        found["address"] = place["address"]
-    if on_earth := place["place"]:
-        if not found.get("point") or found["point"] == in_degrees(before.get("point")):
-            found["point"] = {name: on_earth[name] for name in ("latitude", "longitude")}
-        check_in = found.get("check_in") or {"location": False, "radius": None}
+def held_at(venue: Record, fields: Record, before: Record) -> dict[str, Any]:
+    """Copy a newly chosen venue's address, point and radius into ``fields``.
+
+    Only values that are blank or unchanged from ``before`` are replaced. A point is {latitude,
+    longitude}.
+    """
+    merged = dict(fields)
+    if venue["address"] and merged.get("address", "") in ("", before.get("address", "")):
+        merged["address"] = venue["address"]
+    if location := venue["place"]:
+        if not merged.get("point") or merged["point"] == in_degrees(before.get("point")):
+            merged["point"] = {name: location[name] for name in ("latitude", "longitude")}
+        check_in = merged.get("check_in") or {"location": False, "radius": None}
         if check_in["radius"] in (None, before.get("check_in", {}).get("radius")):
-            found["check_in"] = {**check_in, "radius": on_earth["radius"]}
-    return found
+            merged["check_in"] = {**check_in, "radius": location["radius"]}
+    return merged
 
 
 def in_degrees(point: Record | None) -> dict[str, float] | None:

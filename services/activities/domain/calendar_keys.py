@@ -1,7 +1,7 @@
-"""The key of a person's calendar feed: who has it reads her shifts, and nothing else.
+"""Signed keys that give read-only access to a volunteer's calendar feed.
 
-It is made from her id and how often she renewed it, under a secret of the office, so that nothing
-is stored for those who never use it; renewing makes all earlier ones worthless.
+A key signs the volunteer's id and a renewal count, so nothing is stored for those who never use the
+feed. Renewing invalidates all earlier keys.
 """
 
 import base64
@@ -14,20 +14,20 @@ _ID_BYTES, _TURN_BYTES, _MAC_BYTES = 12, 4, 20
 
 
 class NoSuchCalendar(NotFound):
-    """Raised for a key that is not, or no longer, one of ours."""
+    """Raised for an invalid or superseded calendar key."""
 
-    zh = "没有这个日历，或其地址已更换。请在“我的班次”中重新复制地址。"
-    en = "There is no such calendar, or its address was renewed. Copy it again from “My shifts”."
+    zh = "没有这个日历，或其地址已更换。请在“我的报名”中重新复制地址。"
+    en = "This calendar link is invalid or has been reset. Copy it again from “My shifts”."
 
 
-def calendar_key(secret: bytes, volunteer_id: str, turn: int) -> str:
-    """48 letters, safe in a query. ``volunteer_id``: 24 hex digits."""
-    body = bytes.fromhex(volunteer_id) + turn.to_bytes(_TURN_BYTES, "big")
+def calendar_key(secret: bytes, volunteer_id: str, renewal_count: int) -> str:
+    """Return a URL-safe key of 48 characters. ``volunteer_id`` is 24 hex digits."""
+    body = bytes.fromhex(volunteer_id) + renewal_count.to_bytes(_TURN_BYTES, "big")
     return base64.urlsafe_b64encode(body + _mac(secret, body)).decode()
 
 
 def read_calendar_key(secret: bytes, key: str) -> tuple[str, int]:
-    """Whose key it is, and of which turn. Raises NoSuchCalendar."""
+    """Verify a key and return its volunteer id and renewal count. Raises NoSuchCalendar."""
     try:
         raw = base64.b64decode(key, altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):

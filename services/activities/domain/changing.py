@@ -1,4 +1,4 @@
-"""What may change in an activity that people can see and have signed up for."""
+"""Rules for editing a published activity."""
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
@@ -15,33 +15,36 @@ Record = Mapping[str, Any]
 
 
 class PlacesTaken(Conflict):
-    """Raised when places would drop below those taken."""
+    """Raised when a role's capacity would drop below the number of accepted sign-ups."""
 
     zh = "岗位“{role}”已录取{taken}人，名额不能少于{taken}。"
-    en = "Places taken as “{role}”: {taken}; there cannot be fewer."
+    en = "Places for “{role}” cannot be fewer than the {taken} already filled."
 
 
 class ShiftInUse(Conflict):
-    """Raised when a shift or role with sign-ups is left out of a change."""
+    """Raised when an edit removes a shift or role that has sign-ups."""
 
     zh = "该场次或岗位已有人报名，不能删除。请取消该场次，报名者会收到通知。"
-    en = "People have signed up here, so it cannot be removed. Cancel the shift; they will be told."
+    en = (
+        "You cannot delete a shift or role that has sign-ups. Cancel the shift instead and "
+        "its volunteers will be notified."
+    )
 
 
 class Fixed(Conflict):
-    """Raised for a field that people have signed up by."""
+    """Raised when an edit changes a field that is locked after publication."""
 
     zh = "活动发布后不能修改此项。"
-    en = "This cannot change once the activity is published."
+    en = "This cannot be changed once the activity is published."
 
 
 class UnknownShift(Invalid):
     zh = "此活动没有这个场次或岗位；新增时不要填写编号。"
-    en = "This activity has no such shift or role; leave the id out to add one."
+    en = "This activity has no such shift or role. To add one, leave out the ID."
 
 
 def merge(old: Record, changes: Record, new_id: Callable[[], str]) -> dict[str, Any]:
-    """``old`` with ``changes``; a list of shifts replaces the shifts, except cancelled ones.
+    """Apply ``changes`` to ``old``. A list of shifts replaces all but the cancelled shifts.
 
     Raises UnknownShift for ids that ``old`` does not have.
     """
@@ -49,53 +52,60 @@ def merge(old: Record, changes: Record, new_id: Callable[[], str]) -> dict[str, 
     if "shifts" in changes:
         before = {shift["shift_id"]: shift for shift in old["shifts"]}
         cancelled = [s for s in old["shifts"] if s["cancelled"] is not None]
-        for place, shift in enumerate(changes["shifts"]):
-            _check_known(shift, before, f"shifts.{place}")
-        gone = {shift["shift_id"] for shift in cancelled}
-        held = [_kept(s, before) for s in changes["shifts"] if s.get("shift_id") not in gone]
-        merged["shifts"] = [*cancelled, *held]
+        for index, shift in enumerate(changes["shifts"]):
+            _check_known(shift, before, f"shifts.{index}")
+        cancelled_ids = {shift["shift_id"] for shift in cancelled}
+        active_shifts = [
+            _kept(s, before) for s in changes["shifts"] if s.get("shift_id") not in cancelled_ids
+        ]
+        merged["shifts"] = [*cancelled, *active_shifts]
     return compose(merged, new_id)
 
 
 def _kept(shift: Record, before: Mapping[str, Record]) -> Record:
-    """Return the shift as sent, with its stored origins and, unless sent, what its roles give."""
-    was = before.get(shift.get("shift_id", ""), {"roles": ()})
+    """Fill a submitted shift and its roles with the stored ``origin`` and ``gives`` they omit."""
+    old_shift = before.get(shift.get("shift_id", ""), {"roles": ()})
     stored = {
         role["role_id"]: {"gives": giving.gives(role), "origin": role.get("origin")}
-        for role in was["roles"]
+        for role in old_shift["roles"]
     }
     roles = [{**stored.get(role.get("role_id"), {}), **role} for role in shift["roles"]]
-    return {"origin": was.get("origin"), **shift, "roles": roles}
+    return {"origin": old_shift.get("origin"), **shift, "roles": roles}
 
 
 def _check_known(shift: Record, before: Mapping[str, Record], field: str) -> None:
     shift_id = shift.get("shift_id")
     if shift_id is not None and shift_id not in before:
         raise UnknownShift(field=f"{field}.shift_id")
-    known = {role["role_id"] for role in before[shift_id]["roles"]} if shift_id else set()
-    for place, role in enumerate(shift["roles"]):
-        if role.get("role_id") is not None and role["role_id"] not in known:
-            raise UnknownShift(field=f"{field}.roles.{place}.role_id")
+    role_ids = {role["role_id"] for role in before[shift_id]["roles"]} if shift_id else set()
+    for index, role in enumerate(shift["roles"]):
+        if role.get("role_id") is not None and role["role_id"] not in role_ids:
+            raise UnknownShift(field=f"{field}.roles.{index}.role_id")
 
 
 def window_follows(old: Record, new: Record, now: datetime) -> dict[str, datetime]:
-    """The sign-up window where the activity was moved and the window was not: put off, it closes
-    later by as much; moved up, it opens earlier. Else nobody could sign up for the new day."""
+    """Move the sign-up window with a rescheduled activity, unless the edit sets the window itself.
+
+    If the activity is postponed, the window closes later by the same amount; if it is brought
+    forward, the window opens earlier. Otherwise nobody could sign up for the new date.
+    """
     if old["status"] != "published" or not (old["starts_at"] and new["starts_at"]):
         return {}
-    by = new["starts_at"] - old["starts_at"]
-    name = "closes_at" if by > timedelta(0) else "opens_at"
-    if not by or not old[name] or new[name] != old[name]:
+    offset = new["starts_at"] - old["starts_at"]
+    name = "closes_at" if offset > timedelta(0) else "opens_at"
+    if not offset or not old[name] or new[name] != old[name]:
         return {}
     if name == "opens_at" and old[name] <= now:
         return {}
-    return {name: old[name] + by}
+    return {name: old[name] + offset}
 
 
 def check_change(
     old: Record, new: Record, counters: Mapping[str, Record], now: datetime
 ) -> list[str]:
-    """What changes in a published activity, by field name; ``counters`` by "shift_id:role_id".
+    """Validate an edit to a published activity and return the names of the changed fields.
+
+    ``counters`` is keyed by "shift_id:role_id".
 
     Raises NotComplete, NoShifts, Fixed, ShiftInUse, InThePast, PlacesTaken.
     """
@@ -110,32 +120,32 @@ def check_change(
 
 
 def removed(new: Record, counters: Mapping[str, Record]) -> list[str]:
-    """The counters whose shift or role ``new`` no longer has."""
+    """Return the ids of the counters whose shift or role is missing from ``new``."""
     return sorted(set(counters) - set(_roles(new)))
 
 
 def _check_times(old: Record, new: Record, now: datetime) -> None:
-    """A start moves only before it is reached, an end only before it is over."""
+    """Raise InThePast if a start or end time moves from or into the past."""
     before = {shift["shift_id"]: shift for shift in old["shifts"]}
-    for place, shift in enumerate(new["shifts"]):
-        was = before.get(shift["shift_id"])
+    for index, shift in enumerate(new["shifts"]):
+        old_shift = before.get(shift["shift_id"])
         for name in ("start", "end"):
-            if was is None or was[name] != shift[name]:
-                moments = [shift[name]] if was is None else [shift[name], was[name]]
+            if old_shift is None or old_shift[name] != shift[name]:
+                moments = [shift[name]] if old_shift is None else [shift[name], old_shift[name]]
                 if min(moments) <= now:
-                    raise InThePast(field=f"shifts.{place}.{name}")
+                    raise InThePast(field=f"shifts.{index}.{name}")
 
 
 def _check_gives(old: Record, new: Record) -> None:
-    """People have signed up for hours, or to learn. Raises Fixed."""
-    gave = {key: giving.gives(role) for key, (_, role) in _roles(old).items()}
+    """Raise Fixed if a role's credit type (service, training or none) changes."""
+    old_credit_types = {key: giving.gives(role) for key, (_, role) in _roles(old).items()}
     for key, (field, role) in _roles(new).items():
-        if gave.get(key, giving.gives(role)) != giving.gives(role):
+        if old_credit_types.get(key, giving.gives(role)) != giving.gives(role):
             raise Fixed(field=f"{field}.gives")
 
 
 def check_places(new: Record, counters: Mapping[str, Record]) -> None:
-    """Raises ShiftInUse, PlacesTaken."""
+    """Check the new capacities against existing sign-ups. Raises ShiftInUse, PlacesTaken."""
     roles = _roles(new)
     for place_id, counter in counters.items():
         if place_id not in roles and in_use(counter):
@@ -148,9 +158,12 @@ def check_places(new: Record, counters: Mapping[str, Record]) -> None:
 
 
 def _roles(activity: Record) -> dict[str, tuple[str, Record]]:
-    """Each role by its counter's id, with where it stands in the input."""
+    """Map each counter id to the role's input field path and the role."""
     return {
-        counter_id(shift["shift_id"], role["role_id"]): (f"shifts.{at}.roles.{place}", role)
-        for at, shift in enumerate(activity["shifts"])
-        for place, role in enumerate(shift["roles"])
+        counter_id(shift["shift_id"], role["role_id"]): (
+            f"shifts.{shift_index}.roles.{role_index}",
+            role,
+        )
+        for shift_index, shift in enumerate(activity["shifts"])
+        for role_index, role in enumerate(shift["roles"])
     }

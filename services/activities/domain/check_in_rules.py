@@ -1,8 +1,7 @@
-"""Who may check in when: the reasons for a no, in the order a person wants to hear them.
+"""Check-in rules, evaluated so that the most helpful error comes first.
 
-A row is a sign-up as the store keeps it. The store's check-in says the same as a filter of one
-conditional write; these functions explain what that write refused, and a test holds the two
-together.
+A row is a stored sign-up. The store enforces the same rules in the filter of one conditional write;
+these functions explain why that write was refused. A test keeps the two consistent.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,15 +24,13 @@ class NotSignedUp(Conflict):
 
 
 class NotAccepted(Conflict):
-    """Raised when a sign-up waits, or was given back or declined."""
+    """Raised when the sign-up is pending, waitlisted, withdrawn or declined."""
 
     zh = "您的报名目前是“{status_zh}”，只有已录取的报名才能签到。"
-    en = "Your sign-up is {status}; only accepted ones can check in."
+    en = "Your sign-up status is “{status}”. You can only check in if you have been accepted."
 
 
 class ShiftCancelled(Conflict):
-    """Raised when the shift does not take place."""
-
     zh = "这个场次已取消。"
     en = "This shift was cancelled."
 
@@ -49,36 +46,36 @@ class TooLate(Conflict):
     """Raised when the shift is over."""
 
     zh = "这个场次已于{end}结束，不能再签到。"
-    en = "This shift ended at {end}; nobody can check in any more."
+    en = "This shift ended at {end}. Check-in has closed."
 
 
 class PairsUsed(Conflict):
-    """Raised when a person has been in and out as often as one day allows."""
+    """Raised when a volunteer has reached the activity's daily check-in limit."""
 
     zh = "您今天在本活动已签到{limit}次，达到每天上限。"
-    en = "Check-ins that a day allows at this activity: {limit}. You have used them all today."
+    en = "You have reached today's check-in limit for this activity ({limit})."
 
 
 class OwnCode(Forbidden):
-    """Raised when whoever shows the code tries to use it: nobody vouches for herself."""
+    """Raised when the organiser who displayed the check-in code tries to use it."""
 
     zh = "您展示过本场次的签到码，不能自己扫码签到，请另一位负责人为您点名。"
     en = (
-        "You have shown this shift's code yourself, so you cannot use it. "
-        "Let another organiser call you on the roll."
+        "You displayed this shift's check-in code, so you cannot use it yourself. Ask "
+        "another organiser to check you in by roll call."
     )
 
 
 class TooManyTries(TooMany):
-    """Raised when a person typed wrong digits again and again."""
+    """Raised after too many incorrect check-in codes."""
 
-    zh = "数字码输错次数过多，请{seconds}秒后再试，或直接扫描二维码。"
-    en = "Too many wrong digits. Try again in {seconds} s, or scan the code instead."
+    zh = "签到码输错次数过多，请{seconds}秒后再试，或直接扫描二维码。"
+    en = "Too many incorrect codes. Try again in {seconds} s, or scan the QR code instead."
 
 
 @dataclass(frozen=True, slots=True)
 class CheckInRules:
-    """The office's settings for check-in."""
+    """The installation's check-in settings."""
 
     zone: ZoneInfo
     pairs_a_day: int
@@ -86,7 +83,7 @@ class CheckInRules:
     tries_window: timedelta
 
     def day(self, at: datetime) -> str:
-        """The local day a check-in belongs to: "2025-11-22"."""
+        """Return the local date of a check-in, such as "2025-11-22"."""
         return at.astimezone(self.zone).date().isoformat()
 
 
@@ -94,7 +91,7 @@ STATUS_ZH = {
     "applied": "待审核",
     "waitlisted": "候补中",
     "declined": "未录取",
-    "withdrawn": "已退出",
+    "withdrawn": "已取消报名",
     "no_show": "缺席",
 }
 
@@ -102,10 +99,10 @@ STATUS_ZH = {
 def check_in_refusal(
     row: Row | None, now: datetime, rules: CheckInRules, *, pairs: int | None = None
 ) -> Refusal | None:
-    """Why this person may not be checked in at ``now``; None when she may (or is in already).
+    """Return the error that prevents check-in, or None if it is allowed or already done.
 
-    ``pairs``: how often she has been in at this activity today, where that is more than the row
-    itself says. These are the rules for every road, the roll call too.
+    ``pairs`` is today's check-in count across the whole activity; it defaults to this sign-up's
+    count. The rules apply to every check-in method, including roll call.
     """
     if row is None:
         return NotSignedUp()
@@ -126,30 +123,34 @@ def check_in_refusal(
 
 
 def own_code_refusal(row: Row) -> Refusal | None:
-    """Whoever has shown a shift's code is no stranger to it: another organiser calls her."""
+    """Return OwnCode if this volunteer has displayed the shift's check-in code."""
     return OwnCode() if row.get("shows_code") else None
 
 
 def tries_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | None:
-    """Guessing six digits is stopped per person and shift, for a while."""
+    """Return TooManyTries while the volunteer is locked out of this shift for guessing codes."""
     tries = row.get("tries")
     if not tries or tries["count"] < rules.tries:
         return None
-    left = tries["since"] + rules.tries_window - now
-    return TooManyTries(seconds=max(1, round(left.total_seconds()))) if left > timedelta() else None
+    remaining = tries["since"] + rules.tries_window - now
+    return (
+        TooManyTries(seconds=max(1, round(remaining.total_seconds())))
+        if remaining > timedelta()
+        else None
+    )
 
 
 def pairs_on(row: Row, day: str) -> int:
-    """How many check-ins of this row belong to the local ``day``."""
+    """Count the sign-up's check-ins on a local date."""
     return int(row.get("pairs", {}).get(day, 0))
 
 
 def shares_a_day(
     shift_id: str, shifts: Iterable[Row], early: timedelta, rules: CheckInRules
 ) -> bool:
-    """Whether another of the activity's ``shifts`` takes check-ins on a local day this one does.
+    """Return whether another shift accepts check-ins on the same local date as this one.
 
-    ``early``: how long before a shift's start check-in opens.
+    ``early`` is how long before a shift starts its check-in opens.
     """
     days = {
         shift["shift_id"]: (rules.day(shift["start"] - early), rules.day(shift["end"]))

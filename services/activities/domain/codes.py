@@ -1,9 +1,9 @@
-"""The code that changes every 30 seconds: proof of standing before the organiser's screen now.
+"""Rotating check-in codes, which show that a volunteer can see the organiser's screen.
 
-It is made from the shift and the server's time alone, so that showing and checking it costs no
-read and no write. A token goes into the QR picture's URL; six digits are for typing. Both are
-good for the step they were shown in and for the next one: with the usual steps of 30 seconds,
-30 to 60 seconds. A screenshot sent to somebody at home comes too late.
+A code derives from the shift and the server time, so generating and verifying it needs no database
+access. It has two forms: a token for the QR code's URL, and six digits to type. Both are valid for
+the current time step and the next (30 to 60 seconds by default), so a forwarded screenshot soon
+expires.
 """
 
 import base64
@@ -16,42 +16,41 @@ from shared.refusal import Conflict, Invalid
 
 DIGITS = 6
 TOKEN_LETTERS = 39
-_SKEW = timedelta(seconds=2)  # how far the clocks of two of our servers may be apart
+_SKEW = timedelta(seconds=2)  # tolerated clock difference between servers
 _SHIFT_BYTES, _STEP_BYTES, _MAC_BYTES = 12, 4, 12
 _BODY_BYTES = _SHIFT_BYTES + _STEP_BYTES + 1
 
 
 class CodeNotOurs(Invalid):
-    """Raised when a token was not made by this service, or was changed on its way."""
+    """Raised when a token is malformed or its signature is invalid."""
 
     zh = "这不是有效的签到码，请扫描活动现场屏幕上的二维码。"
-    en = "This is no check-in code of ours. Please scan the one on the screen at the activity."
+    en = "That is not a valid check-in code. Scan the QR code on the screen at the activity."
 
 
 class CodeExpired(Conflict):
-    """Raised when a code was real but is over: a screenshot, or a slow hand."""
+    """Raised when a correctly signed token has expired."""
 
     zh = "签到码已过期（每30秒更换，截图无效），请扫描现场屏幕上的最新二维码。"
     en = (
-        "This code is over: it changes every 30 seconds, and a screenshot does not work. "
-        "Please scan the one on the screen now."
+        "That code has expired. It changes every 30 seconds, so screenshots do not "
+        "work. Scan the code currently on the screen."
     )
 
 
 class WrongDigits(Conflict):
-    """Raised when six digits are not this shift's now."""
+    """Raised when the six digits do not match a current code for the shift."""
 
-    zh = "数字码不正确或已过期，请输入现场屏幕上的最新6位数字。"
-    en = "These digits are wrong or over. Please type the six digits on the screen now."
+    zh = "签到码不正确或已过期，请输入现场屏幕上的最新6位数字。"
+    en = "That code is incorrect or has expired. Enter the 6-digit code currently on the screen."
 
 
 @dataclass(frozen=True, slots=True)
 class Code:
-    """What one step's code says.
+    """The payload of a check-in code for one time step.
 
-    ``shared_day``: the activity has other shifts on the same day, so that a person's pairs must
-    be counted over several sign-ups. Whoever shows the code has read that; whoever checks it
-    need not.
+    ``shared_day`` means that the activity has other shifts that day, so the daily check-in limit
+    spans several sign-ups. Carrying it in the code saves a read at check-in.
     """
 
     shift_id: str
@@ -65,32 +64,32 @@ class Code:
 
 @dataclass(frozen=True, slots=True)
 class Codes:
-    """Makes and reads codes with one key. ``seconds`` is the length of a step."""
+    """A generator and verifier of check-in codes. ``seconds`` is the length of a time step."""
 
     secret: bytes
     seconds: int = 30
 
     def at(self, shift_id: str, now: datetime, *, shared_day: bool) -> Code:
-        """The code of ``shift_id`` (24 hex digits) to show at ``now``."""
+        """Return the code to display at ``now``. ``shift_id`` is 24 hex digits."""
         return Code(shift_id, self._step(now), shared_day)
 
     def next_at(self, code: Code) -> datetime:
-        """When the next code is shown; ``code`` itself is good for one step more."""
+        """Return when the next code appears. ``code`` stays valid for one more step."""
         return datetime.fromtimestamp((code.step + 1) * self.seconds, UTC)
 
     def token(self, code: Code) -> str:
-        """The token for the URL: 39 letters, safe in a path."""
+        """Encode the code as a URL-safe token of 39 characters."""
         body = code.body()
         raw = body + self._mac(b"token", body)[:_MAC_BYTES]
         return base64.urlsafe_b64encode(raw).decode()[:TOKEN_LETTERS]
 
     def digits(self, code: Code) -> str:
-        """The six digits for typing."""
+        """Return the code's six-digit form."""
         number = int.from_bytes(self._mac(b"digits", code.body())[:8], "big")
         return str(number % 10**DIGITS).zfill(DIGITS)
 
     def read_token(self, token: str, now: datetime) -> Code:
-        """The code a token carries. Raises CodeNotOurs, CodeExpired."""
+        """Verify and decode a token. Raises CodeNotOurs, CodeExpired."""
         try:
             raw = base64.b64decode(token + "=", altchars=b"-_", validate=True)
         except (binascii.Error, ValueError):
@@ -107,12 +106,12 @@ class Codes:
             raise CodeExpired(field="token")
         return code
 
-    def read_digits(self, shift_id: str, typed: str, now: datetime) -> Code:
-        """The code whose digits these are. Raises WrongDigits."""
+    def read_digits(self, shift_id: str, digits: str, now: datetime) -> Code:
+        """Return the current code that matches the digits. Raises WrongDigits."""
         for step in self._good_steps(now):
             for shared_day in (False, True):
                 code = Code(shift_id, step, shared_day)
-                if hmac.compare_digest(self.digits(code).encode(), typed.encode()):
+                if hmac.compare_digest(self.digits(code).encode(), digits.encode()):
                     return code
         raise WrongDigits(field="digits")
 
@@ -120,8 +119,8 @@ class Codes:
         return int(at.timestamp()) // self.seconds
 
     def _good_steps(self, now: datetime) -> range:
-        """The step before, the present one, the next when another server may be there already."""
+        """Return the previous and current steps, plus the next if it is within the clock skew."""
         return range(self._step(now) - 1, self._step(now + _SKEW) + 1)
 
-    def _mac(self, use: bytes, body: bytes) -> bytes:
-        return hmac.digest(self.secret, use + b"\x1f" + body, "sha256")
+    def _mac(self, purpose: bytes, body: bytes) -> bytes:
+        return hmac.digest(self.secret, purpose + b"\x1f" + body, "sha256")

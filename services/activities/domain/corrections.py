@@ -1,7 +1,8 @@
-"""Correcting a recorded interval: by somebody else, with a reason, new times within the window.
+"""Rules for correcting recorded attendance.
 
-Who recorded it corrects it after checking (Order 67 of 2021, articles 12 and 13). What stood
-there before stays in the interval's ``history``.
+A correction needs a reason, an author other than the volunteer, and times within the shift's
+check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions stay in the interval's
+``history``.
 """
 
 from collections.abc import Mapping
@@ -26,7 +27,7 @@ class NoSuchAttendance(NotFound):
     """Raised when no interval has this id, or it is not closed yet."""
 
     zh = "没有这条考勤记录，或尚未签退。"
-    en = "There is no such attendance, or it is not checked out yet."
+    en = "This attendance record does not exist or has no check-out yet."
 
 
 class CheckOutBeforeCheckIn(Invalid):
@@ -37,24 +38,24 @@ class CheckOutBeforeCheckIn(Invalid):
 
 
 class OutsideShift(Conflict):
-    """Raised when a corrected time lies outside the shift and its grace."""
+    """Raised when a corrected time is outside the shift and its grace periods."""
 
     zh = "更正后的时间须在{opens}至{closes}之间。"
-    en = "The corrected times must lie between {opens} and {closes}."
+    en = "The corrected times must be between {opens} and {closes}."
 
 
 class NotOverYet(Conflict):
     """Raised when a corrected check-out lies in the future."""
 
     zh = "签退时间不能晚于现在。"
-    en = "The check-out cannot be later than now."
+    en = "The check-out cannot be in the future."
 
 
 class EnteredAfterwards(Conflict):
-    """Raised for a back-entry: the two persons and the proof it rests on are the hour bank's."""
+    """Raised for a back-entry, whose approval and evidence belong to the hours service."""
 
     zh = "这段时间是补录的，请在“补录”中办理。"
-    en = "This presence was entered afterwards. Please correct it among the back-entries."
+    en = "This attendance is a back-entry. Correct it under “Back-entries”."
 
 
 class ActivityVoided(Conflict):
@@ -68,22 +69,22 @@ class OverlapsAnother(Conflict):
     """Raised when the corrected interval would overlap another one of the same sign-up."""
 
     zh = "更正后的时间与同一场次的另一条考勤（{begin}至{end}）重叠。"
-    en = "The corrected times overlap another attendance of this shift, {begin} to {end}."
+    en = "The corrected times overlap another attendance record for this shift ({begin} to {end})."
 
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """What shall stand there instead. ``void``: it counts nothing, and the times stay."""
+    """A requested correction. A ``void`` interval keeps its times but no longer counts."""
 
     reason: str
     check_in_at: datetime | None = None
     check_out_at: datetime | None = None
     void: bool = False
-    revision: int | None = None  # what the corrector saw; None: whatever stands there
+    revision: int | None = None  # expected revision; None skips the check
 
 
 def find_interval(row: Row, attendance_id: str) -> Interval:
-    """Raises NoSuchAttendance."""
+    """Return a copy of the interval with this id. Raises NoSuchAttendance."""
     for interval in row["intervals"]:
         if interval["attendance_id"] == attendance_id:
             return dict(interval)
@@ -99,7 +100,7 @@ def corrected(
     now: datetime,
     zone: ZoneInfo,
 ) -> Interval | None:
-    """The interval as it stands afterwards, one revision on; None when it says that already.
+    """Validate a correction and return the revised interval, or None if nothing changes.
 
     Raises NoSuchAttendance, OwnAttendance, EnteredAfterwards, Changed, CheckOutBeforeCheckIn,
     OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
@@ -126,7 +127,7 @@ def corrected(
 def _must_lie_within(
     row: Row, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
 ) -> None:
-    """A time that stood there may stay: the shift may have moved away from it since."""
+    """Check changed times only, because the shift may have moved since the others were recorded."""
     opens, closes = row["opens_at"], row["closes_at"]
     for field, time in (("check_in_at", begin), ("check_out_at", end)):
         if time != interval[field] and not opens <= time <= closes:
@@ -141,8 +142,8 @@ def _must_fit(
     if end > now:
         raise NotOverYet(field="check_out_at")
     for other in row["intervals"]:
-        apart = end <= other["check_in_at"] or other["check_out_at"] <= begin
-        if other["attendance_id"] != attendance_id and not other["void"] and not apart:
+        is_disjoint = end <= other["check_in_at"] or other["check_out_at"] <= begin
+        if other["attendance_id"] != attendance_id and not other["void"] and not is_disjoint:
             times = (spoken(other["check_in_at"], zone), spoken(other["check_out_at"], zone))
             raise OverlapsAnother(field="check_in_at", begin=times[0], end=times[1])
     if row["open"] and end > row["open"]["at"]:
@@ -155,14 +156,19 @@ def revised(
 ) -> Interval:
     """Return the next revision of an interval, with the current one in its history."""
     before = {field: interval[field] for field in _KEPT}
-    ways = {
-        way: "correction" if new[moment] != interval[moment] else interval[way]
-        for way, moment in (("checked_in_by", "check_in_at"), ("checked_out_by", "check_out_at"))
+    methods = {
+        method_field: "correction"
+        if new[time_field] != interval[time_field]
+        else interval[method_field]
+        for method_field, time_field in (
+            ("checked_in_by", "check_in_at"),
+            ("checked_out_by", "check_out_at"),
+        )
     }
     return {
         **interval,
         **new,
-        **ways,
+        **methods,
         "recorded_by": by,
         "reason": reason,
         "revision": interval["revision"] + 1,

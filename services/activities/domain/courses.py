@@ -1,7 +1,7 @@
-"""Courses: activities with a role that gives training. Their shifts are the lessons.
+"""Rules for courses: activities with a training role, whose shifts are lessons.
 
-Whoever has been in a share of the lessons has passed, and may have a qualification for it. Lessons
-before she joined count in that share, but she is absent in none of them.
+A learner passes by attending a set share of the lessons and may then earn a qualification. Lessons
+held before the learner joined count towards the total but are not marked as absences.
 """
 
 from calendar import monthrange
@@ -14,12 +14,13 @@ from services.activities.domain.giving import TRAINING, gives
 
 Record = Mapping[str, Any]
 USUAL = {"qualification": None, "share": 80, "months": None}
-"""``share``: per cent of the lessons; ``months``: so long the qualification holds, None: always.
-Without a qualification they say nothing."""
+"""``share`` is the percentage of lessons needed to pass. ``months`` is how long the qualification
+is valid; None means indefinitely.
+"""
 
 
 def lessons(activity: Record) -> list[Record]:
-    """The shifts that are held and where somebody learns, by start."""
+    """Return the uncancelled shifts that have a training role, in start order."""
     return [
         shift
         for shift in activity["shifts"]
@@ -28,44 +29,52 @@ def lessons(activity: Record) -> list[Record]:
 
 
 def terms_of(activity: Record) -> dict[str, Any] | None:
-    """What it asks of its learners and gives them; None: it is no course."""
+    """Return the course's pass mark and qualification, or None if the activity is not a course."""
     return dict(activity.get("course") or USUAL) if lessons(activity) else None
 
 
-def needed(terms: Record, number: int) -> int:
-    """In how many of so many lessons one must have been."""
-    return -(-int(terms["share"]) * number // 100)
+def needed(terms: Record, lesson_count: int) -> int:
+    """Return how many lessons a learner must attend to pass."""
+    return -(-int(terms["share"]) * lesson_count // 100)
 
 
 def further(activity: Record, shift_id: str, role: Record, now: datetime) -> list[tuple[str, str]]:
-    """(shift id, role id) of the other lessons ahead in which one has the same role."""
+    """Return (shift id, role id) for the other upcoming lessons with the same role."""
     if gives(role) != TRAINING:
         return []
     return [
-        (shift["shift_id"], same["role_id"])
+        (shift["shift_id"], other_role["role_id"])
         for shift in lessons(activity)
-        for same in shift["roles"]
+        for other_role in shift["roles"]
         if shift["shift_id"] != shift_id and shift["start"] > now
-        if (same["name"], gives(same)) == (role["name"], TRAINING)
+        if (other_role["name"], gives(other_role)) == (role["name"], TRAINING)
     ]
 
 
 def ahead(activity: Record, now: datetime) -> list[str]:
-    """The ids of the lessons that have not begun."""
     return [shift["shift_id"] for shift in lessons(activity) if shift["start"] > now]
 
 
 def standing_in(rows: Iterable[Record], now: datetime) -> str:
-    """What a learner with these rows is in the lessons ahead, or was in the last one: accepted,
-    waitlisted or applied; "": she has left the course, or only dropped in."""
-    signed = sorted((row for row in rows if "walk_in" not in row["marks"]), key=itemgetter("start"))
-    some = [row for row in signed if row["start"] > now] or signed[-1:]
-    had = {"accepted" if row["status"] == "no_show" else _had(row) for row in some}
-    return next((one for one in ("accepted", "waitlisted", "applied") if one in had), "")
+    """Return the learner's best status in the upcoming lessons, or else in the last lesson.
+
+    The result is "accepted", "waitlisted", "applied", or "" for a walk-in or a learner who has
+    left.
+    """
+    sign_ups = sorted(
+        (row for row in rows if "walk_in" not in row["marks"]), key=itemgetter("start")
+    )
+    relevant_rows = [row for row in sign_ups if row["start"] > now] or sign_ups[-1:]
+    statuses = {"accepted" if row["status"] == "no_show" else _had(row) for row in relevant_rows}
+    return next(
+        (status for status in ("accepted", "waitlisted", "applied") if status in statuses), ""
+    )
 
 
 def open_to_newcomers(shifts: Sequence[Record], now: datetime) -> list[dict[str, Any]]:
-    """Return counted shifts in which a course has only the places free in every lesson ahead."""
+    """Return the shifts with each training role's free places set to its minimum in upcoming
+    lessons.
+    """
     free: dict[str, int] = {}
     for lesson in lessons({"shifts": shifts}):
         for role in lesson["roles"]:
@@ -80,126 +89,147 @@ def open_to_newcomers(shifts: Sequence[Record], now: datetime) -> list[dict[str,
 
 
 def places_held(rows: Iterable[Record]) -> int:
-    """Count a learner's places in the course, past and future. Dropping in gives none."""
+    """Count a learner's accepted lessons, past and future, excluding walk-ins."""
     return sum(
         row["status"] in ("accepted", "no_show") and "walk_in" not in row["marks"] for row in rows
     )
 
 
 def _had(row: Record) -> str:
-    """What she has, or had until the lesson was called off."""
-    called_off = row["status"] == "cancelled" and row.get("ended")
-    return str(called_off["was"] if called_off else row["status"])
+    """Return the sign-up's status, or its previous status if the lesson was cancelled."""
+    cancellation = row["status"] == "cancelled" and row.get("ended")
+    return str(cancellation["was"] if cancellation else row["status"])
 
 
 def added(activity: Record, rows: Collection[Record], now: datetime) -> list[tuple[Record, Record]]:
-    """The lessons ahead, each with its role, that were not there when a learner with these rows
-    signed up for all; none where she is in the course no more."""
+    """Return (lesson, role) for upcoming lessons added since the learner enrolled.
+
+    The list is empty if the learner has left the course.
+    """
     if not standing_in(rows, now):
         return []
-    known, names = {row["shift_id"] for row in rows}, {row["role"] for row in rows}
+    shift_ids, role_names = {row["shift_id"] for row in rows}, {row["role"] for row in rows}
     return [
         (shift, role)
         for shift in lessons(activity)
-        if shift["start"] > now and shift["shift_id"] not in known
+        if shift["start"] > now and shift["shift_id"] not in shift_ids
         for role in shift["roles"]
-        if role["name"] in names and gives(role) == TRAINING
+        if role["name"] in role_names and gives(role) == TRAINING
     ]
 
 
 def told_of(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
-    """Of how many lessons the message about each of these rows speaks, by its id. A learner is told
-    once for a course, with the first of them; 0: another row's message speaks of it. ``apart``:
-    once for each status, as she may have a place in some lessons and wait for others."""
-    found: dict[str, int] = {}
-    first: dict[tuple[str, str, str], str] = {}
+    """Map each sign-up id to the number of lessons its notification covers.
+
+    A learner is notified once per course, through the first sign-up; the others map to 0. With
+    ``apart``, there is one notification per status, since a learner may be accepted for some
+    lessons and waitlisted for others.
+    """
+    counts: dict[str, int] = {}
+    first_ids: dict[tuple[str, str, str], str] = {}
     for row in rows:
-        what = row["activity_id"] if gives(row) == TRAINING else row["_id"]
-        key = (row["volunteer_id"], what, row["status"] if apart else "")
-        first.setdefault(key, row["_id"])
-        found[row["_id"]] = 0
-        found[first[key]] += 1
-    return found
+        group_id = row["activity_id"] if gives(row) == TRAINING else row["_id"]
+        key = (row["volunteer_id"], group_id, row["status"] if apart else "")
+        first_ids.setdefault(key, row["_id"])
+        counts[row["_id"]] = 0
+        counts[first_ids[key]] += 1
+    return counts
 
 
 def length_in(lesson: Record, row: Record) -> int:
-    """Minutes of the lesson in which she was there."""
-    inside = (
-        (max(one["check_in_at"], lesson["start"]), min(one["check_out_at"], lesson["end"]))
-        for one in row["intervals"]
-        if not one["void"]
+    """Return the minutes for which the learner was present during the lesson."""
+    overlaps = (
+        (
+            max(interval["check_in_at"], lesson["start"]),
+            min(interval["check_out_at"], lesson["end"]),
+        )
+        for interval in row["intervals"]
+        if not interval["void"]
     )
-    return sum(int((left - came).total_seconds() // 60) for came, left in inside if left > came)
+    return sum(int((end - start).total_seconds() // 60) for start, end in overlaps if end > start)
 
 
-def attended(lesson: Record, row: Record, least: int) -> bool:
-    """Whether she was there for ``least`` per cent of the lesson."""
-    whole = (lesson["end"] - lesson["start"]).total_seconds() / 60
-    return bool(length_in(lesson, row) * 100 >= least * whole)
+def attended(lesson: Record, row: Record, min_percent: int) -> bool:
+    """Return whether the learner was present for at least ``min_percent`` of the lesson."""
+    lesson_minutes = (lesson["end"] - lesson["start"]).total_seconds() / 60
+    return bool(length_in(lesson, row) * 100 >= min_percent * lesson_minutes)
 
 
 def standing(lesson: Record, row: Record, now: datetime, grace: timedelta) -> str:
-    """How the attendance sheet has it: present, late, early, excused, absent; "" where nothing can
-    be said yet. Who gave her place back has excused herself."""
+    """Return "present", "late", "early", "excused", "absent", or "" if not yet known.
+
+    A learner who cancelled the sign-up is excused.
+    """
     if row["status"] == "withdrawn":
         return "excused"
-    came = [one for one in row["intervals"] if not one["void"]]
-    if not came:
-        over = row["status"] in ("accepted", "no_show") and lesson["end"] <= now
-        return "present" if row["open"] else "absent" if over else ""
-    if min(one["check_in_at"] for one in came) > lesson["start"] + grace:
+    intervals = [interval for interval in row["intervals"] if not interval["void"]]
+    if not intervals:
+        has_ended = row["status"] in ("accepted", "no_show") and lesson["end"] <= now
+        return "present" if row["open"] else "absent" if has_ended else ""
+    if min(interval["check_in_at"] for interval in intervals) > lesson["start"] + grace:
         return "late"
-    left = max(one["check_out_at"] for one in came)
-    return "early" if left < lesson["end"] - grace and not row["open"] else "present"
+    last_check_out = max(interval["check_out_at"] for interval in intervals)
+    return "early" if last_check_out < lesson["end"] - grace and not row["open"] else "present"
 
 
 def missed(row: Record, now: datetime) -> bool:
-    """Whether a lesson is over in which she had a place and nobody saw her."""
-    learns, came = gives(row) == TRAINING, any(not one["void"] for one in row["intervals"])
-    over = row["end"] <= now and row["status"] in ("accepted", "no_show")
-    return learns and over and not came and not row["open"]
+    """Return whether an accepted learner failed to attend a lesson that has ended."""
+    is_training, was_present = (
+        gives(row) == TRAINING,
+        any(not interval["void"] for interval in row["intervals"]),
+    )
+    has_ended = row["end"] <= now and row["status"] in ("accepted", "no_show")
+    return is_training and has_ended and not was_present and not row["open"]
 
 
 def outcome(
-    activity: Record, rows: Iterable[Record], least: int, zone: tzinfo
+    activity: Record, rows: Iterable[Record], min_percent: int, zone: tzinfo
 ) -> dict[str, Any] | None:
-    """What a learner with these ``rows`` has of it: {title, qualification, date, until, lessons,
-    attended, minutes, void}; ``void``: she has not passed. Days are local. None: it is no course.
+    """Return a learner's course result, or None if the activity is not a course.
+
+    ``void`` is true if the learner has not passed. Dates are local.
     """
-    terms, held = terms_of(activity), lessons(activity)
+    terms, all_lessons = terms_of(activity), lessons(activity)
     if terms is None:
         return None
-    known = {row["shift_id"]: row for row in rows}
-    taken = [(one, known[one["shift_id"]]) for one in held if one["shift_id"] in known]
-    been = sum(attended(lesson, row, least) for lesson, row in taken)
-    day = max(one["end"] for one in held).astimezone(zone).date()
-    ends = terms["qualification"] and terms["months"]
+    rows_by_shift = {row["shift_id"]: row for row in rows}
+    enrolled = [
+        (shift, rows_by_shift[shift["shift_id"]])
+        for shift in all_lessons
+        if shift["shift_id"] in rows_by_shift
+    ]
+    attended_count = sum(attended(lesson, row, min_percent) for lesson, row in enrolled)
+    day = max(shift["end"] for shift in all_lessons).astimezone(zone).date()
+    expires = terms["qualification"] and terms["months"]
     return {
         "title": activity["title"],
         "qualification": terms["qualification"],
         "date": day.isoformat(),
-        "until": later(day, terms["months"]).isoformat() if ends else None,
-        "lessons": len(held),
-        "attended": been,
-        "minutes": sum(length_in(lesson, row) for lesson, row in taken),
-        "void": been < needed(terms, len(held)) or activity["status"] == "cancelled",
+        "until": later(day, terms["months"]).isoformat() if expires else None,
+        "lessons": len(all_lessons),
+        "attended": attended_count,
+        "minutes": sum(length_in(lesson, row) for lesson, row in enrolled),
+        "void": attended_count < needed(terms, len(all_lessons))
+        or activity["status"] == "cancelled",
     }
 
 
 def later(day: date, months: int) -> date:
-    """The same day so many months on, or the last one of a shorter month."""
+    """Add months to a date, clamping to the last day of a shorter month."""
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
 def valid_passes(person: Record) -> list[dict[str, Any]]:
-    """Return the passed courses that neither a correction nor the office has taken back."""
+    """Return the volunteer's course passes that are neither void nor revoked."""
     entries = person.get("earned", ())
     return [entry for entry in entries if not entry["void"] and not entry.get("revoked")]
 
 
 def holds(person: Record, day: date) -> set[str]:
-    """The qualifications of a person on that day: those attested, and those of courses."""
-    earned = (one for one in valid_passes(person) if one["qualification"])
-    valid = {one["qualification"] for one in earned if (one["until"] or "9") >= day.isoformat()}
+    """Return the volunteer's attested qualifications and those from courses valid on ``day``."""
+    earned = (entry for entry in valid_passes(person) if entry["qualification"])
+    valid = {
+        entry["qualification"] for entry in earned if (entry["until"] or "9") >= day.isoformat()
+    }
     return valid | set(person["qualifications"])

@@ -1,7 +1,7 @@
-"""What the hour bank says counts, beside the presence it counts for.
+"""Credits published by the hours service, as they appear on the roster.
 
-Of an attendance it tells the minutes. A back-entry, which two persons vouched for in the hour bank,
-is a presence that nobody here has recorded: the roster learns of it this way.
+A credit gives the minutes counted for an attendance. Back-entries are approved in the hours
+service, so their credit is also how the roster learns of the attendance.
 """
 
 from dataclasses import dataclass
@@ -11,14 +11,14 @@ from typing import Any
 from services.activities.domain.check_in_rules import Row
 
 BACK_ENTRY = "back_entry"
-"""How somebody checked in and out whose presence was entered afterwards."""
+"""The check-in and check-out method of a back-entry."""
 
 
 @dataclass(frozen=True, slots=True)
 class Credit:
-    """What counts now for an attendance. ``journal_id`` grows with each word about the same one.
+    """The minutes currently credited for an attendance.
 
-    ``stands``: False when it was taken back.
+    ``journal_id`` increases with each update. ``stands`` is False once the credit is reversed.
     """
 
     attendance_id: str
@@ -33,7 +33,7 @@ class Credit:
 
 
 def entered_afterwards(credit: Credit) -> dict[str, Any]:
-    """The interval of a back-entry."""
+    """Build the attendance interval for a back-entry."""
     return {
         "attendance_id": credit.attendance_id,
         "check_in_at": credit.check_in_at,
@@ -50,12 +50,12 @@ def entered_afterwards(credit: Credit) -> dict[str, Any]:
 
 
 def with_back_entry(row: Row, credit: Credit) -> dict[str, Any] | None:
-    """The fields of a row that change with what is heard of a back-entry; None: it is old news."""
-    known = {one["attendance_id"]: one for one in row["intervals"]}
-    before = known.get(credit.attendance_id)
+    """Return the sign-up fields that a back-entry changes, or None if the event is stale."""
+    intervals = {interval["attendance_id"]: interval for interval in row["intervals"]}
+    before = intervals.get(credit.attendance_id)
     if before and before["journal_id"] >= credit.journal_id:
         return None
-    known[credit.attendance_id] = entered_afterwards(credit)
+    intervals[credit.attendance_id] = entered_afterwards(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
-    changes = {"intervals": list(known.values()), "marks": [*marks, BACK_ENTRY]}
+    changes = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
     return changes | ({"status": "accepted"} if credit.stands and not row.get("voided") else {})

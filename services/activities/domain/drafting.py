@@ -1,7 +1,7 @@
-"""What makes a description of an activity consistent, before anybody can see it.
+"""Normalise and validate an activity's fields.
 
-The fields are those of the activity's record (see ``store/activities.py``), shifts and roles with
-or without their ids.
+The fields are those of the stored activity (see ``store/activities.py``). Shifts and roles may not
+have ids yet.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -21,10 +21,13 @@ class EndBeforeStart(Invalid):
 
 
 class ShiftTooLong(Invalid):
-    """Raised for a shift longer than the office's longest: most likely a wrong date."""
+    """Raised when a shift exceeds the maximum length, usually because of a wrong date."""
 
     zh = "一个场次最长{hours}小时，请检查日期；多天的活动请分成几个场次。"
-    en = "A shift lasts at most {hours} hours. Check the date, or make several shifts."
+    en = (
+        "A shift cannot be longer than {hours} hours. Check the date, or split it into "
+        "several shifts."
+    )
 
 
 class WindowTurned(Invalid):
@@ -34,29 +37,29 @@ class WindowTurned(Invalid):
 
 class AgesTurned(Invalid):
     zh = "最大年龄不能小于最小年龄。"
-    en = "The highest age cannot be below the lowest."
+    en = "The maximum age cannot be below the minimum age."
 
 
 class RoleTwice(Invalid):
     zh = "同一场次中岗位名称“{role}”重复。"
-    en = "The role “{role}” stands twice in one shift."
+    en = "The role “{role}” appears twice in the same shift."
 
 
 class MinimumTooHigh(Invalid):
     zh = "岗位“{role}”的最少人数不能超过名额。"
-    en = "“{role}” cannot need more people than it has places."
+    en = "The minimum number of people for “{role}” cannot exceed its places."
 
 
 class ShiftTwice(Invalid):
     zh = "同一场次或岗位被提交了两次。"
-    en = "The same shift or role was sent twice."
+    en = "The same shift or role was submitted twice."
 
 
 class NoPoint(Invalid):
-    """Raised when check-in by location is allowed but nothing says where."""
+    """Raised when check-in by location is enabled without coordinates or a radius."""
 
     zh = "允许定位签到时，请填写活动地点的坐标和允许的半径（米）。"
-    en = "Check-in by location needs the activity's point and a radius in metres."
+    en = "To allow check-in by location, enter the coordinates and a radius in metres."
 
 
 class TooFewForLocation(Invalid):
@@ -65,7 +68,7 @@ class TooFewForLocation(Invalid):
 
 
 def compose(fields: Record, new_id: Callable[[], str]) -> dict[str, Any]:
-    """``fields`` as the record keeps them: ids given, shifts by start, first and last instant."""
+    """Prepare fields for storage: assign ids, sort the shifts and set the overall start and end."""
     composed = dict(fields)
     shifts = [_shift(shift, new_id) for shift in fields.get("shifts", ())]
     composed["shifts"] = sorted(shifts, key=lambda shift: (shift["start"], shift["shift_id"]))
@@ -88,30 +91,30 @@ def _shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
 
 
 def plain_role(role: Record) -> dict[str, Any]:
-    """A role without its id; ``minimum`` only where so many are needed."""
+    """Return a role's fields without its id, omitting an unset ``minimum``."""
     minimum = {"minimum": role["minimum"]} if role.get("minimum") else {}
     return {"name": role["name"], "places": role["places"], **minimum, **giving.said(role)}
 
 
 def span(shifts: Sequence[Record]) -> dict[str, datetime | None]:
-    """``starts_at`` and ``ends_at`` over the shifts that are not cancelled."""
-    held = [shift for shift in shifts if shift["cancelled"] is None]
+    """Return ``starts_at`` and ``ends_at`` across the shifts that are not cancelled."""
+    active_shifts = [shift for shift in shifts if shift["cancelled"] is None]
     return {
-        "starts_at": min((shift["start"] for shift in held), default=None),
-        "ends_at": max((shift["end"] for shift in held), default=None),
+        "starts_at": min((shift["start"] for shift in active_shifts), default=None),
+        "ends_at": max((shift["end"] for shift in active_shifts), default=None),
     }
 
 
 def check(activity: Record, longest_hours: int, location_people: int) -> None:
-    """Raises the first thing that contradicts itself; ``field`` says where it stands."""
+    """Raise an error for the first inconsistent field."""
     opens, closes = activity["opens_at"], activity["closes_at"]
     if opens is not None and closes is not None and closes <= opens:
         raise WindowTurned(field="closes_at")
     youngest, oldest = activity["minimum_age"], activity["maximum_age"]
     if youngest is not None and oldest is not None and oldest < youngest:
         raise AgesTurned(field="maximum_age")
-    for place, shift in enumerate(activity["shifts"]):
-        _check_shift(shift, f"shifts.{place}", longest_hours)
+    for index, shift in enumerate(activity["shifts"]):
+        _check_shift(shift, f"shifts.{index}", longest_hours)
     _check_ids(activity["shifts"])
     if activity["check_in"]["location"]:
         _check_location(activity, location_people)
@@ -123,11 +126,11 @@ def _check_shift(shift: Record, field: str, longest_hours: int) -> None:
     if shift["end"] - shift["start"] > timedelta(hours=longest_hours):
         raise ShiftTooLong(field=f"{field}.end", hours=longest_hours)
     names: set[str] = set()
-    for place, role in enumerate(shift["roles"]):
+    for index, role in enumerate(shift["roles"]):
         if role["name"] in names:
-            raise RoleTwice(field=f"{field}.roles.{place}.name", role=role["name"])
+            raise RoleTwice(field=f"{field}.roles.{index}.name", role=role["name"])
         if (role.get("minimum") or 0) > role["places"]:
-            raise MinimumTooHigh(field=f"{field}.roles.{place}.minimum", role=role["name"])
+            raise MinimumTooHigh(field=f"{field}.roles.{index}.minimum", role=role["name"])
         names.add(role["name"])
 
 
@@ -152,7 +155,7 @@ def _check_location(activity: Record, location_people: int) -> None:
 
 
 def as_copy(activity: Record) -> dict[str, Any]:
-    """The fields of a new draft that says the same; its shifts get ids of their own."""
+    """Return the fields for a duplicate draft, without ids or a sign-up window."""
     fields = {name: value for name, value in whole(activity).items() if name in BY_NAME}
     fields |= {"opens_at": None, "closes_at": None}
     fields["shifts"] = [

@@ -1,7 +1,7 @@
-"""Who may sign up for a shift, and when.
+"""Eligibility and timing rules for signing up to a shift.
 
-Age, ability and health match the work (Regulations, article 15); some work needs a qualification
-(article 16). The limits are the activity's own.
+Work must suit a volunteer's age, ability and health (Regulations, article 15), and some work needs
+a qualification (article 16). Each activity sets its own limits.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,10 +16,10 @@ Record = Mapping[str, Any]
 
 
 class NotOpen(Conflict):
-    """Raised for an activity that is no longer, or not, held as published."""
+    """Raised when the activity is not published or the shift is not accepting sign-ups."""
 
     zh = "此活动目前不接受报名。"
-    en = "This activity takes no sign-ups."
+    en = "This activity is not accepting sign-ups."
 
 
 class OrganisationClosed(Conflict):
@@ -39,14 +39,14 @@ class WindowClosed(Conflict):
 
 class ShiftBegun(Conflict):
     zh = "该场次已经开始，请到现场联系负责人。"
-    en = "This shift has begun. Please see the organiser on site."
+    en = "This shift has started. Speak to the organiser on site."
 
 
 class ShiftOver(Conflict):
-    """Raised when somebody is to be entered afterwards: that is a back-entry, with its proof."""
+    """Raised when a volunteer is added after the shift has ended, which requires a back-entry."""
 
     zh = "该场次已经结束。请用补录登记，并附上证明。"
-    en = "This shift is over. Enter her as a back-entry, with its proof."
+    en = "This shift has ended. Add a back-entry with evidence instead."
 
 
 class NotActive(Forbidden):
@@ -63,17 +63,17 @@ class TooYoung(Conflict):
 
 class TooOld(Conflict):
     zh = "活动当天年龄不能超过{maximum}岁。"
-    en = "You may be at most {maximum} years old on the day."
+    en = "You must be aged {maximum} or under on the day."
 
 
 class QualificationMissing(Conflict):
     zh = "此活动需要资格：{missing}。"
-    en = "This activity needs the qualification: {missing}."
+    en = "To take part you must be qualified in: {missing}."
 
 
 class TeamsOnly(Conflict):
     zh = "此活动仅限指定志愿服务队的队员报名。"
-    en = "This activity is for the members of certain teams."
+    en = "This activity is only open to members of selected teams."
 
 
 class ChooseRole(Invalid):
@@ -87,7 +87,7 @@ class UnknownRole(Invalid):
 
 
 def check_window(activity: Record, shift: Record, now: datetime, zone: tzinfo) -> None:
-    """Raises NotOpen, WindowNotOpen, ShiftBegun, WindowClosed."""
+    """Check that sign-up is open. Raises NotOpen, WindowNotOpen, ShiftBegun, WindowClosed."""
     if activity["opens_at"] is not None and now < activity["opens_at"]:
         raise WindowNotOpen(opens_at=spoken(activity["opens_at"], zone))
     check_held(activity, shift)
@@ -97,10 +97,10 @@ def check_window(activity: Record, shift: Record, now: datetime, zone: tzinfo) -
 
 
 def check_walk_in(activity: Record, shift: Record, now: datetime, early: timedelta) -> None:
-    """Whoever comes to the place may be entered from ``early`` before the shift until it ends.
+    """Allow walk-ins from ``early`` before the shift starts until it ends.
 
-    Not sooner: a walk-in passes by the sign-up window and the waitlist. One that a phone kept is
-    told when the activity may be over. Raises NotOpen.
+    They are not allowed sooner because they bypass the sign-up window and waitlist. A walk-in
+    recorded offline may be synced after the activity has ended. Raises NotOpen.
     """
     if activity["status"] != "ended":
         check_held(activity, shift)
@@ -117,7 +117,7 @@ def check_goes_on(shift: Record, now: datetime) -> None:
 
 
 def check_held(activity: Record, shift: Record) -> None:
-    """Raises NotOpen unless the shift takes place as published."""
+    """Raise NotOpen unless the activity is published and the shift is not cancelled."""
     if activity["status"] != "published" or shift["cancelled"] is not None:
         raise NotOpen()
 
@@ -138,9 +138,9 @@ _REQUIREMENTS: dict[type[Refusal], str] = {
 
 @dataclass(frozen=True, slots=True)
 class Requirements:
-    """An activity's demands on a volunteer: the one check behind every place given or kept.
+    """An activity's eligibility requirements, checked whenever a place is granted or reviewed.
 
-    ``row`` is the sign-up in question; ``youngest`` is the installation's minimum age.
+    ``row`` is the sign-up being checked; ``youngest`` is the installation's minimum age.
     """
 
     activity: Record
@@ -178,7 +178,7 @@ class Requirements:
             yield QualificationMissing(missing="、".join(missing))
 
     def _shift(self, row: Record) -> Record:
-        """Return the shift as it is now: the row may not have followed a change yet."""
+        """Return the current shift, since the sign-up's copy of its times may be stale."""
         shifts = self.activity["shifts"]
         return next((shift for shift in shifts if shift["shift_id"] == row["shift_id"]), row)
 
@@ -199,32 +199,32 @@ def is_team_waived(row: Record) -> bool:
 
 
 def choose_role(shift: Record, role_id: str | None) -> Record:
-    """The role asked for, or the only one. Raises ChooseRole, UnknownRole."""
+    """Return the requested role, or the shift's only role. Raises ChooseRole, UnknownRole."""
     if role_id is None and len(shift["roles"]) > 1:
         raise ChooseRole(field="role_id")
     for role in shift["roles"]:
         if role_id in (None, role["role_id"]):
-            found: Record = role
-            return found
+            chosen_role: Record = role
+            return chosen_role
     raise UnknownRole(field="role_id")
 
 
 def marks(shift: Record, person: Record, zone: tzinfo, accompanied_below: int) -> list[str]:
-    """What the roster says of this person from the start: "accompanied" for a young child."""
+    """Return a new sign-up's roster flags: "accompanied" for a young child."""
     return ["accompanied"] if _age(shift, person, zone) < accompanied_below else []
 
 
 def _age(shift: Record, person: Record, zone: tzinfo) -> int:
-    """On the shift's day, as the office counts days."""
+    """Return the volunteer's age on the shift's local date."""
     day = shift["start"].astimezone(zone).date()
     return age_on(date.fromisoformat(person["birth_date"]), day)
 
 
 def age_on(born: date, day: date) -> int:
-    """Whole years; born on 29 February one is a year older on 1 March."""
+    """Return the age in whole years. A 29 February birthday falls on 1 March in common years."""
     return day.year - born.year - ((day.month, day.day) < (born.month, born.day))
 
 
 def spoken(moment: datetime, zone: tzinfo) -> str:
-    """An instant as people read it, in the office's zone: 2026-05-01 09:00."""
+    """Format a time in the given zone, such as 2026-05-01 09:00."""
     return moment.astimezone(zone).strftime("%Y-%m-%d %H:%M")

@@ -1,4 +1,4 @@
-"""How a sign-up ends before its time: by whom, why, and what it was, so that it can be restored."""
+"""End a sign-up early, recording who did it, why, and the state needed to restore it."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -10,14 +10,15 @@ from services.activities.domain.facts import instant
 
 Row = Mapping[str, Any]
 ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
-"""What was ended by a cancellation or a suspension comes back with it."""
+"""System causes. Sign-ups are restored when a cancellation or suspension is undone."""
 
 
 @dataclass(frozen=True, slots=True)
 class Ending:
-    """``by``: one of the contract's DOERS; ``name``: of the organiser who did it.
+    """The details of a sign-up's withdrawal, removal or cancellation.
 
-    ``reason``: as it is told to the volunteer. ``again``: she may sign up once more.
+    ``by`` is one of the event contract's DOERS and ``name`` is the organiser's name. ``reason`` is
+    shown to the volunteer. ``again`` is whether the volunteer may sign up again.
     """
 
     status: str
@@ -27,23 +28,28 @@ class Ending:
     again: bool = True
 
 
-def ended(row: Row, ending: Ending) -> dict[str, Any]:
-    """The fields of a live row that ends."""
-    was = {name: getattr(ending, name) for name in ("by", "name", "again")}
-    was |= {"was": row["status"], "queue": row["queue"]}
-    return {"status": ending.status, "queue": None, "reason": ending.reason, "ended": was}
+def ended(row: Row, termination: Ending) -> dict[str, Any]:
+    """Return the field updates that end an active sign-up."""
+    details = {name: getattr(termination, name) for name in ("by", "name", "again")}
+    details |= {"was": row["status"], "queue": row["queue"]}
+    return {
+        "status": termination.status,
+        "queue": None,
+        "reason": termination.reason,
+        "ended": details,
+    }
 
 
 def was_removed(row: Row) -> bool:
-    """Whether an organiser took away a place or a turn, rather than decline an application."""
-    was = (row.get("ended") or {}).get("was")
-    return row["status"] == "declined" and was in ("accepted", "waitlisted")
+    """Return whether an organiser removed an accepted or waitlisted volunteer."""
+    previous_status = (row.get("ended") or {}).get("was")
+    return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")
 
 
 def cut_short(row: Row, at: datetime, reason: str | None) -> Interval | None:
-    """The interval of somebody who is there and for whom it ends ``at``; None when she is not.
+    """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
 
-    It is no longer than that of a forgotten check-out.
+    The interval is never longer than a forgotten check-out's would be.
     """
     if not row["open"]:
         return None
@@ -51,12 +57,11 @@ def cut_short(row: Row, at: datetime, reason: str | None) -> Interval | None:
     return closed(row["open"], end, "system", None) | {"reason": reason}
 
 
-def told(row: Row, ending: Ending, left: Interval | None) -> dict[str, Any]:
-    """What the event of it says beside the sign-up: what she had, who ended it, until when she was
-    there."""
-    more = {"was": row["status"], "done_by": ending.by, "again": ending.again}
-    if ending.name:
-        more["done_by_name"] = ending.name
-    if left:
-        more["left_at"] = instant(left["check_out_at"])
-    return more
+def told(row: Row, termination: Ending, interval: Interval | None) -> dict[str, Any]:
+    """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
+    data = {"was": row["status"], "done_by": termination.by, "again": termination.again}
+    if termination.name:
+        data["done_by_name"] = termination.name
+    if interval:
+        data["left_at"] = instant(interval["check_out_at"])
+    return data

@@ -1,4 +1,4 @@
-"""Reasons why a line of a list or of a paper sheet cannot be entered."""
+"""Errors for lines that an organiser enters from a name list or sign-in sheet."""
 
 from shared.refusal import Invalid
 
@@ -7,7 +7,10 @@ class MoreToKnow(Invalid):
     """Raised when a new person lacks a name, sex or age."""
 
     zh = "首次登记需要姓名、性别和年龄（或出生年份），用空格隔开，例如：王桂花 女 62岁。"
-    en = "A new person needs a name, sex and age (or year of birth): Mary Li f 62."
+    en = (
+        "For a new person, enter their name, gender and age (or year of birth), for "
+        "example: Mary Li f 62."
+    )
 
 
 class UnclearName(Invalid):
@@ -16,8 +19,8 @@ class UnclearName(Invalid):
 
 
 class NumberOfNewPerson(Invalid):
-    zh = "编号 {number} 对不上。请核对；首次登记的人不用写编号。"
-    en = "Volunteer number {number} does not fit. Check it, or leave it out for a new person."
+    zh = "编号 {number} 不匹配，请核对；首次登记无需填写编号。"
+    en = "Volunteer number {number} does not match. Check it, or leave it out for a new person."
 
 
 class LeftBeforeArrival(Invalid):

@@ -1,4 +1,4 @@
-"""What rows and events say, from an activity and a person. Events: RFC 3339."""
+"""Build event payloads and the fields that a sign-up copies from its activity and volunteer."""
 
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
@@ -38,10 +38,10 @@ _ACTIVITY = (
 def place_of(
     activity: Record, shift: Record, role: Record, window: tuple[int, int]
 ) -> dict[str, Any]:
-    """The fields of a sign-up row that follow the activity.
+    """Return the sign-up fields copied from the activity, shift and role.
 
-    ``window``: how many minutes before the start check-in opens, and after the end check-out
-    closes.
+    ``window`` is (minutes before the start that check-in opens, minutes after the end that
+    check-out closes).
     """
     opens, closes = window
     return {
@@ -66,12 +66,12 @@ def place_of(
 
 
 def unit_of(path: str) -> dict[str, Any]:
-    """Where the organising unit stands: its path, and all units above it and itself."""
+    """Return an organisation's path, with the ids of its ancestors and itself."""
     return {"organisation_path": path, "organisation_ids": path.strip("/").split("/")}
 
 
 def person_of(person: Record) -> dict[str, Any]:
-    """The fields of a sign-up row that follow the person."""
+    """Return the sign-up fields copied from the volunteer."""
     return {
         "volunteer_id": person["_id"],
         "number": person["number"],
@@ -87,20 +87,20 @@ def person_of(person: Record) -> dict[str, Any]:
     }
 
 
-def sign_up_data(row: Record, **more: Any) -> dict[str, Any]:
-    """The data of every event about a sign-up (SignUpFact), of ``row`` as it will be saved."""
+def sign_up_data(row: Record, **extra: Any) -> dict[str, Any]:
+    """Build a sign-up event payload (SignUpFact) from the row about to be saved."""
     return {
         "sign_up_id": row["_id"],
         **{name: row[name] for name in _SIGN_UP},
         "start": instant(row["start"]),
         "end": instant(row["end"]),
-        **more,
+        **extra,
     }
 
 
-def activity_data(activity: Record, **more: Any) -> dict[str, Any]:
-    """The data of every event about an activity (ActivityState), of it as it will be saved."""
-    given = giving.given(activity["shifts"])
+def activity_data(activity: Record, **extra: Any) -> dict[str, Any]:
+    """Build an activity event payload (ActivityState) from the activity about to be saved."""
+    credit_types = giving.given(activity["shifts"])
     return {
         "activity_id": activity["_id"],
         **{name: activity[name] for name in _ACTIVITY},
@@ -109,7 +109,7 @@ def activity_data(activity: Record, **more: Any) -> dict[str, Any]:
                 "shift_id": shift["shift_id"],
                 "start": instant(shift["start"]),
                 "end": instant(shift["end"]),
-                **given[shift["shift_id"]],
+                **credit_types[shift["shift_id"]],
             }
             for shift in activity["shifts"]
             if shift["cancelled"] is None
@@ -120,7 +120,7 @@ def activity_data(activity: Record, **more: Any) -> dict[str, Any]:
         "belongs_to": activity.get("belongs_to", []),
         "results": activity.get("results"),
         "course": courses.terms_of(activity),
-        **more,
+        **extra,
     }
 
 
@@ -129,7 +129,7 @@ def _instant_or_none(moment: datetime | None) -> str | None:
 
 
 def place_on_earth(activity: Record) -> dict[str, Any] | None:
-    """Where it is, in degrees, and the metres around; None where nobody said."""
+    """Return the activity's coordinates and check-in radius in metres, or None if unset."""
     if not activity.get("point"):
         return None
     longitude, latitude = activity["point"]["coordinates"]
@@ -138,5 +138,5 @@ def place_on_earth(activity: Record) -> dict[str, Any] | None:
 
 
 def instant(moment: datetime) -> str:
-    """RFC 3339 in UTC with milliseconds."""
+    """Format a time as RFC 3339 in UTC with milliseconds."""
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")

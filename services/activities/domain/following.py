@@ -1,4 +1,4 @@
-"""What a change of the activity means for one sign-up."""
+"""Work out how an edit to an activity affects each of its sign-ups."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -25,10 +25,9 @@ _TOLD = {
 
 
 def changes(row: Record, target: Record) -> list[str]:
-    """What changes for this person, by the names the messages know; empty: nothing of hers.
+    """Return the names of the changes that the volunteer should be notified of.
 
-    A deadline that comes earlier is news, a later one is none; nor is a letter that was mended in
-    the title: who wants to tell of it writes a message.
+    A later cancellation deadline and a typo fix in the title are left out.
     """
     names = [name for field, name in _TOLD.items() if row[field] != target[field]]
     names += [name for name, value in said(ON_ROSTER, row).items() if value != target[name]]
@@ -40,25 +39,25 @@ def changes(row: Record, target: Record) -> list[str]:
 
 
 def of_all(row: Record, target: Record) -> bool:
-    """Whether what changes for her is the same for each lesson of a course."""
+    """Return whether the changes apply equally to every lesson of a course."""
     names = changes(row, target)
     return bool(names) and not {"start", "end"} & {*names}
 
 
 def _mended(old: str, new: str) -> bool:
-    """Whether it is the same title but for a slip."""
+    """Return whether two titles are similar enough for the edit to be a typo fix."""
     return SequenceMatcher(None, old, new).ratio() >= _MOSTLY
 
 
 def put_off(row: Record, target: Record, now: datetime) -> bool:
-    """Whether somebody who has checked in stands there for a shift that is later now."""
+    """Return whether the volunteer is checked in to a shift that has since been postponed."""
     return row["open"] is not None and now < target["opens_at"]
 
 
 def presence(row: Record, target: Record) -> dict[str, Any]:
-    """What an open check-in remembers when its shift's end moves: the end that stood at check-in.
+    """Return the update that records the shift's original end on an open check-in.
 
-    ``until`` is written by the first move only; check-in itself writes nothing more for it.
+    ``open.until`` is set only the first time the end moves, so check-in need not write it.
     """
     opened = row["open"]
     if not opened or "until" in opened or row["end"] == target["end"]:
@@ -67,13 +66,16 @@ def presence(row: Record, target: Record) -> dict[str, Any]:
 
 
 def moved(busy: Sequence[Record], activity: Record) -> list[Record]:
-    """Busy times with the activity's shifts where they now are."""
-    times = {s["shift_id"]: {"start": s["start"], "end": s["end"]} for s in activity["shifts"]}
+    """Return a volunteer's busy times, updated to the activity's current shift times."""
+    times = {
+        shift["shift_id"]: {"start": shift["start"], "end": shift["end"]}
+        for shift in activity["shifts"]
+    }
     return [{**entry, **times.get(entry["shift_id"], {})} for entry in busy]
 
 
 def called_off(activity: Record, shift: Record) -> tuple[str, datetime | None] | None:
-    """Why a shift is not held, and since when that is said; None: it is held."""
+    """Return the reason and time of a shift's cancellation, or None if it is going ahead."""
     if shift["cancelled"] is not None:
         return shift["cancelled"], shift.get("cancelled_at")
     if activity["status"] == "cancelled":
@@ -82,34 +84,43 @@ def called_off(activity: Record, shift: Record) -> tuple[str, datetime | None] |
 
 
 def held_shifts(activity: Record) -> list[str]:
-    """The ids of the shifts that take place."""
-    return [s["shift_id"] for s in activity["shifts"] if called_off(activity, s) is None]
+    """Return the ids of the shifts that are not cancelled."""
+    return [
+        shift["shift_id"] for shift in activity["shifts"] if called_off(activity, shift) is None
+    ]
 
 
 def fate(row: Record, activity: Record, target: Record, person: Record | None) -> str:
-    """What becomes of a row; ``person`` is known for accepted rows, as she now is.
+    """Decide whether to update, cancel, restore or retry a sign-up.
 
-    A shift that was over when the rest was cancelled took place. LATER: her busy times were just
-    written by somebody else; the row is looked at again.
+    ``person`` is the current volunteer record, given for accepted sign-ups. A shift that ended
+    before the cancellation is unaffected. A retry means that the volunteer's busy times were
+    written concurrently.
     """
-    shift = next(one for one in activity["shifts"] if one["shift_id"] == row["shift_id"])
-    off = called_off(activity, shift)
-    if off:
-        since = off[1]
+    shift = next(
+        candidate for candidate in activity["shifts"] if candidate["shift_id"] == row["shift_id"]
+    )
+    cancellation = called_off(activity, shift)
+    if cancellation:
+        since = cancellation[1]
         return FOLLOWS if since and shift["end"] <= since else CANCELLED
     if row["status"] == "cancelled":
         return RESTORED
     if row["status"] != "accepted" or person is None:
         return FOLLOWS
-    own = [entry for entry in person["busy"] if entry["sign_up_id"] == row["_id"]]
-    if any((e["start"], e["end"]) != (target["start"], target["end"]) for e in own):
+    own_entries = [entry for entry in person["busy"] if entry["sign_up_id"] == row["_id"]]
+    if any(
+        (entry["start"], entry["end"]) != (target["start"], target["end"]) for entry in own_entries
+    ):
         return LATER
     return FOLLOWS
 
 
 def overlapping(row: Record, target: Record, person: Record | None) -> dict[str, Any]:
-    """{overlaps}: the other place that is at the same time now, where she has one. Nobody loses a
-    place by it: she is asked."""
+    """Return ``{"overlaps": title}`` if the shift now clashes with another of the volunteer's.
+
+    Both sign-ups are kept, and the volunteer is asked to choose.
+    """
     if row["status"] != "accepted" or person is None:
         return {}
     other = placing.clash(person["busy"], {**row, **target})

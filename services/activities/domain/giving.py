@@ -1,4 +1,4 @@
-"""What a role gives those who take part in it: service hours, training, or nothing."""
+"""A role's credit type (stored as ``gives``): service hours, training or nothing."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -11,25 +11,31 @@ SERVICE, TRAINING, NOTHING = GIVES
 
 
 class GivesOther(Conflict):
-    """Raised when somebody who is there, or was, is to take a role that gives something else."""
+    """Raised when a volunteer who has checked in is moved to a role with another credit type."""
 
     zh = "已经签到，不能调到性质不同的岗位（服务、培训或不计时长）。"
-    en = "There is a check-in already, so the new role must give the same as the old one."
+    en = (
+        "This volunteer has already checked in, so the new role must be of the same type "
+        "(service, training or no hours)."
+    )
 
 
 def gives(record: Record) -> str:
-    """Of a role, or of a sign-up for one. Those that do not say so give service."""
-    found: str = record.get("gives") or SERVICE
-    return found
+    """Return the credit type of a role or sign-up. The default is service."""
+    credit_type: str = record.get("gives") or SERVICE
+    return credit_type
 
 
 def given(shifts: Iterable[Record]) -> dict[str, dict[str, list[str]]]:
-    """By shift what its roles give, as events say it: only where some of them give no service."""
-    found = {one["shift_id"]: sorted({*map(gives, one["roles"])}) for one in shifts}
-    other = any({*some} - {SERVICE} for some in found.values())
-    return {key: {"gives": some} if other else {} for key, some in found.items()}
+    """Return each shift's credit types for an event, omitted if all roles earn service hours."""
+    types_by_shift = {shift["shift_id"]: sorted({*map(gives, shift["roles"])}) for shift in shifts}
+    has_non_service = any({*types} - {SERVICE} for types in types_by_shift.values())
+    return {
+        shift_id: {"gives": types} if has_non_service else {}
+        for shift_id, types in types_by_shift.items()
+    }
 
 
 def said(record: Record) -> dict[str, str]:
-    """As records keep it: only where it is not service."""
+    """Return the ``gives`` field to store, omitting the default."""
     return {} if gives(record) == SERVICE else {"gives": gives(record)}

@@ -1,8 +1,7 @@
-"""An activity from somebody else's list: when it is, and what becomes of one that is over.
+"""Convert imported spreadsheet rows into an activity.
 
-A row is one shift with one role; rows of one activity follow each other. Only future activities
-can be published, so what is over comes in as a closed record, marked ``imported``, and only when
-the list is declared an archive.
+Each row is one role in one shift, and an activity's rows are consecutive. A past activity is
+accepted only if marked for archiving, and becomes a closed record flagged ``imported``.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +16,7 @@ from shared.refusal import Invalid
 Values = Mapping[str, Any]
 Times = tuple[datetime, datetime]
 Moment = tuple[date | None, str]
-"""What a cell says of a time: the day, and the clock times as they are written."""
+"""A cell's date and its unparsed time text."""
 ARCHIVE = "archive"
 MOST_SHIFTS = 200
 _ROUNDING_HOURS = 0.06  # 1:20 is often written as 1.3
@@ -40,8 +39,8 @@ class DayMissing(Invalid):
 
 
 class TimesDiffer(Invalid):
-    zh = "同一行的几列写了不同的日期或时间。"
-    en = "The columns of this row tell different days or times."
+    zh = "同一行各列的日期或时间不一致。"
+    en = "The columns in this row have conflicting dates or times."
 
 
 class NotArchived(InThePast):
@@ -62,21 +61,24 @@ class DurationDiffers(Invalid):
 
 class TimeMissing(Invalid):
     zh = "缺少时间：请填写起止时间，如 09:00-12:00，或开始时间和时长。"
-    en = "The time is missing: give start and end as in 09:00-12:00, or the start and the length."
+    en = "The time is missing. Enter a range such as 09:00-12:00, or a start time and duration."
 
 
 class EndWithoutTime(Invalid):
-    """Raised for an end that is a day alone, as a spreadsheet shows midnight."""
+    """Raised when the end has a date but no time, which is how spreadsheets show midnight."""
 
     zh = "结束时间只有日期：若在午夜结束，请在开始的日期后写24:00；否则请补上时间。"
-    en = "The end is a day without its time. Add it; for midnight write 24:00 behind the first day."
+    en = (
+        "The end has a date but no time. Add the time, or for midnight enter the start date "
+        "followed by 24:00."
+    )
 
 
 class PeriodNotShift(Invalid):
-    """Raised for a row that tells a period: when people are needed in it, nobody can know."""
+    """Raised when a row gives a date range, from which shifts cannot be inferred."""
 
     zh = "从{first}到{last}是一段时期而不是一个场次：每个场次请单独写一行。"
-    en = "From {first} to {last} is a period, not a shift: give one row for each shift."
+    en = "{first} to {last} is a date range, not a shift. Use one row for each shift."
 
 
 class EndBeforeStart(Invalid):
@@ -86,29 +88,29 @@ class EndBeforeStart(Invalid):
 
 class PlacesMissing(Invalid):
     zh = "请填写所需人数，至少1人。"
-    en = "Say how many people are needed, at least 1."
+    en = "Enter the number of people needed (at least 1)."
 
 
 class RowsDiffer(Invalid):
     zh = "同一活动的各行在此列内容不一致。"
-    en = "The rows of this activity do not say the same here."
+    en = "This column must have the same value in every row of the activity."
 
 
 class TooManyShifts(Invalid):
     zh = "一个活动最多{most}个场次。"
-    en = "An activity has at most {most} shifts."
+    en = "An activity can have at most {most} shifts."
 
 
 class HalfPoint(Invalid):
     zh = "经度和纬度须同时填写，且在有效范围内。"
-    en = "Latitude and longitude go together, each within its range."
+    en = "Enter both a valid latitude and a valid longitude."
 
 
 def activity_of(rows: Sequence[Values], zone: tzinfo, now: datetime) -> dict[str, Any]:
-    """The fields of a draft, or of a closed record when the activity is over.
+    """Return the fields of a draft, or of a closed record for a past activity.
 
-    ``zone`` is where the list's days and times belong, unless its mapping says another. Raises
-    the refusals above, and InThePast for what is over and no archive.
+    ``zone`` applies unless the rows specify a time zone. Raises the errors defined above, and
+    InThePast for an activity that has started and is not being archived.
     """
     rows = [{**row, **_when(row)} for row in rows]
     fields: dict[str, Any] = {name: _same(rows, name) for name in _SHARED}
@@ -133,10 +135,10 @@ def activity_of(rows: Sequence[Values], zone: tzinfo, now: datetime) -> dict[str
 
 
 def _when(row: Values) -> dict[str, Any]:
-    """Day, last day and clock times of a row, in whichever columns they stand."""
-    nothing: Moment = (None, "")
-    begins = [row[name] or nothing for name in ("date", "times", "starts")]
-    ends = [row[name] or nothing for name in ("ends", "end_date")]
+    """Extract a row's date, end date and times from whichever columns hold them."""
+    empty: Moment = (None, "")
+    begins = [row[name] or empty for name in ("date", "times", "starts")]
+    ends = [row[name] or empty for name in ("ends", "end_date")]
     days, last_days = ({day for day, _ in moments if day} for moments in (begins, ends))
     if not days:
         raise DayMissing(field="date")
@@ -146,8 +148,8 @@ def _when(row: Values) -> dict[str, Any]:
         times = _agreed_times(
             [clock for _, clock in begins if clock], [clock for _, clock in ends if clock]
         )
-    except Invalid as no:
-        no.field = "times"
+    except Invalid as error:
+        error.field = "times"
         raise
     return {"date": days.pop(), "end_date": next(iter(last_days), None), "times": times}
 
@@ -168,10 +170,10 @@ def _agreed_times(starts: Sequence[str], ends: Sequence[str]) -> list[time] | No
 
 
 def _same(rows: Sequence[Values], name: str) -> Any:
-    said = {row[name] for row in rows if row[name] is not None}
-    if len(said) > 1:
+    values = {row[name] for row in rows if row[name] is not None}
+    if len(values) > 1:
         raise RowsDiffer(field=name)
-    return next(iter(said), None)
+    return next(iter(values), None)
 
 
 def _point(latitude: float | None, longitude: float | None) -> dict[str, float] | None:
@@ -183,7 +185,7 @@ def _point(latitude: float | None, longitude: float | None) -> dict[str, float] 
 
 
 def _days(rows: Sequence[Values], zone: tzinfo) -> Times:
-    """From the beginning of the first day to the end of the last one."""
+    """Return the start of the first day and the end of the last."""
     for row in rows:
         if row["end_date"] is not None and row["end_date"] < row["date"]:
             raise EndBeforeStart(field="end_date")
@@ -206,7 +208,7 @@ def _shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[dict[s
 
 
 def _times(row: Values, zone: tzinfo) -> Times:
-    """An end that is not after the start is on the next day: over midnight is right."""
+    """Return a shift's start and end. An end at or before the start falls on the next day."""
     times, hours = row["times"] or (), row["hours"]
     if len(times) == 1 and not hours and row["ends"]:
         raise EndWithoutTime(field="ends")

@@ -1,4 +1,4 @@
-"""Which of our drawings an activity has: by what it is called, else by its kind."""
+"""Choose an activity's default illustration from keywords in its title or category."""
 
 DRAWN: tuple[tuple[str, tuple[str, ...]], ...] = (
     ("health", ("医", "诊", "健康", "急救", "献血", "health", "clinic")),
@@ -14,9 +14,9 @@ OTHERS = "kindness"
 
 
 def drawing_of(title: str, kind: str) -> str:
-    """A name of ``DRAWN``, or ``OTHERS``."""
+    """Return the name of the first matching illustration, trying the title first."""
     for text in (title.lower(), kind.lower()):
-        for name, words in DRAWN:
-            if any(word in text for word in words):
+        for name, keywords in DRAWN:
+            if any(keyword in text for keyword in keywords):
                 return name
     return OTHERS

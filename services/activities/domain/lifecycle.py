@@ -1,4 +1,4 @@
-"""Draft → published → changed / cancelled → ended → closed, and what each step asks for."""
+"""Preconditions for an activity's status changes: publish, cancel, end and close."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -20,10 +20,10 @@ _STATUS_WORDS = {
 
 
 class WrongStatus(Conflict):
-    """Raised when an activity in its present status cannot take the step."""
+    """Raised when the activity's status does not allow the action."""
 
     zh = "活动当前状态为“{status_zh}”，不能进行此操作。"
-    en = "This activity is {status_en}, so this cannot be done."
+    en = "You cannot do this because the activity is {status_en}."
 
     def __init__(self, activity: Record) -> None:
         zh, en = _STATUS_WORDS["voided" if activity.get("voided") else activity["status"]]
@@ -31,70 +31,69 @@ class WrongStatus(Conflict):
 
 
 class WindowOver(Conflict):
-    """Raised at publication when nobody could sign up any more."""
+    """Raised when publishing after the sign-up deadline."""
 
     zh = "报名截止时间已过。"
-    en = "The sign-up window is over already."
+    en = "The sign-up deadline has passed."
 
 
 class NotComplete(Invalid):
-    """Raised at publication when something people must know is blank.
+    """Raised when publishing with a required field blank.
 
-    Recruiting states the risks (Regulations, article 12); a record of service needs place and
-    content (Measures, article 7).
+    Recruitment notices must state the risks (Regulations, article 12), and service records need a
+    location and description (Measures, article 7).
     """
 
     zh = "发布前请填写：{field_zh}。"
-    en = "Before publication this is needed: {field_en}."
+    en = "Before publishing, enter {field_en}."
 
 
 class InsuranceMissing(Invalid):
-    """Raised at publication of work with bodily risk for which nobody is insured (Regulations,
-    article 17: accident insurance before such work)."""
+    """Raised when publishing hazardous work without insurance (Regulations, article 17)."""
 
     zh = "有人身危险的活动须先为志愿者购买人身意外伤害保险，请填写保险信息。"
-    en = "Work with bodily risk needs accident insurance first. Please say which."
+    en = "Activities with a risk of injury need accident insurance. Enter the insurance details."
 
 
 class AlreadyOver(Conflict):
     """Raised when nothing is left to cancel."""
 
     zh = "活动或场次已经结束，不能取消。"
-    en = "It is over already, so it cannot be cancelled."
+    en = "This activity or shift has ended and cannot be cancelled."
 
 
 class NotOver(Conflict):
-    """Raised when an activity is to be closed while a shift is still ahead."""
+    """Raised when closing an activity before its last shift has ended."""
 
     zh = "活动尚未结束，不能结项。"
-    en = "It is not over yet, so it cannot be closed."
+    en = "You cannot close the activity until it has ended."
 
 
 class NotBegun(Conflict):
-    """Raised when something is to be put into the file of an activity that has not begun."""
+    """Raised when adding a summary or photo before the activity starts."""
 
     zh = "活动尚未开始，开始后才能填写总结和上传照片。"
-    en = "It has not begun yet. A summary and photos are added from its start on."
+    en = "You can add a summary and photos once the activity has started."
 
 
 class NoShifts(Invalid):
     zh = "发布前至少需要一个场次，每个场次至少一个岗位。"
-    en = "Publication needs at least one shift, and each shift at least one role."
+    en = "Before publishing, add at least one shift, with at least one role in each."
 
 
 class InThePast(Conflict):
-    """Raised for a shift that has begun: only future activities are published."""
+    """Raised when a shift's time is in the past."""
 
     zh = "场次的开始时间已过。只能发布将来的活动；补录请使用补录功能。"
-    en = "This shift has begun. Only future activities can be published."
+    en = "This shift's start time has passed. Only future activities can be published."
 
 
 _FIELD_WORDS = {
     "title": ("活动名称", "a title"),
-    "kind": ("活动类别", "a kind"),
+    "kind": ("活动类别", "a category"),
     "description": ("活动内容", "a description"),
-    "risks": ("风险提示（没有风险也请写明）", "the stated risks (say so when there are none)"),
-    "address": ("活动地点", "an address"),
+    "risks": ("风险提示（没有风险也请写明）", "the risks (or state that there are none)"),
+    "address": ("活动地点", "a location"),
 }
 
 
@@ -104,16 +103,15 @@ def check_publishable(activity: Record, now: datetime) -> None:
     check_complete(activity)
     if activity["closes_at"] is not None and activity["closes_at"] <= now:
         raise WindowOver(field="closes_at")
-    for place, shift in enumerate(activity["shifts"]):
+    for index, shift in enumerate(activity["shifts"]):
         if shift["start"] <= now:
-            raise InThePast(field=f"shifts.{place}.start")
+            raise InThePast(field=f"shifts.{index}.start")
 
 
 def check_complete(activity: Record) -> None:
-    """Raises NotComplete, InsuranceMissing or NoShifts when people could not know what they sign
-    up for, or would do it uninsured."""
-    for no in left_blank(activity):
-        raise no
+    """Check the fields required to publish. Raises NotComplete, InsuranceMissing, NoShifts."""
+    for error in left_blank(activity):
+        raise error
     if activity.get("bodily_risk") and not activity.get("insurance"):
         raise InsuranceMissing(field="insurance")
     if activity["starts_at"] is None or not all(shift["roles"] for shift in activity["shifts"]):
@@ -121,10 +119,10 @@ def check_complete(activity: Record) -> None:
 
 
 def left_blank(activity: Record) -> list[NotComplete]:
-    """What people must know and is blank, each with its field."""
+    """Return an error for each required field that is blank."""
     blank = [name for name in NEEDED if not activity.get(name)]
-    words = {name: _FIELD_WORDS[name] for name in blank}
-    return [NotComplete(field=n, field_zh=zh, field_en=en) for n, (zh, en) in words.items()]
+    labels = {name: _FIELD_WORDS[name] for name in blank}
+    return [NotComplete(field=n, field_zh=zh, field_en=en) for n, (zh, en) in labels.items()]
 
 
 def check_status(activity: Record, *allowed: str) -> None:
@@ -134,21 +132,24 @@ def check_status(activity: Record, *allowed: str) -> None:
 
 
 def check_cancellable(activity: Record, now: datetime) -> None:
-    """Raises WrongStatus; a draft is not public and a finished activity has its attendance."""
+    """Check that the activity is published and has not ended. Raises WrongStatus, AlreadyOver."""
     check_status(activity, "published")
     if activity["ends_at"] <= now:
         raise AlreadyOver()
 
 
 def check_closable(activity: Record, now: datetime) -> None:
-    """Raises WrongStatus, NotOver. The job that ends activities need not have come by."""
+    """Check that the end time has passed, even if the status is not yet "ended".
+
+    Raises WrongStatus, NotOver.
+    """
     check_status(activity, "published", "ended")
     if activity["ends_at"] > now:
         raise NotOver()
 
 
 def check_file_open(activity: Record, now: datetime) -> None:
-    """Its file takes a summary and photos until it is closed. Raises WrongStatus, NotBegun."""
+    """Allow a summary and photos from the start until closing. Raises WrongStatus, NotBegun."""
     check_status(activity, "published", "ended")
     if activity["starts_at"] is None or activity["starts_at"] > now:
         raise NotBegun()
@@ -157,20 +158,20 @@ def check_file_open(activity: Record, now: datetime) -> None:
 def without_shift(
     activity: Record, shift_id: str, reason: str, now: datetime
 ) -> list[dict[str, Any]]:
-    """The shifts with that one cancelled. Raises WrongStatus, AlreadyOver."""
+    """Return the shifts with the given one cancelled. Raises WrongStatus, AlreadyOver."""
     check_status(activity, "published")
     shift = find_shift(activity, shift_id)
     if shift["end"] <= now or shift["cancelled"] is not None:
         raise AlreadyOver()
     return [
-        {**one, "cancelled": reason, "cancelled_at": now}
-        if one["shift_id"] == shift_id
-        else dict(one)
-        for one in activity["shifts"]
+        {**candidate, "cancelled": reason, "cancelled_at": now}
+        if candidate["shift_id"] == shift_id
+        else dict(candidate)
+        for candidate in activity["shifts"]
     ]
 
 
 def find_shift(activity: Record, shift_id: str) -> Record:
-    """The shift of that id; it is known to be in ``activity``."""
-    found: Record = next(s for s in activity["shifts"] if s["shift_id"] == shift_id)
-    return found
+    """Return the shift with this id, which must exist."""
+    shift: Record = next(s for s in activity["shifts"] if s["shift_id"] == shift_id)
+    return shift

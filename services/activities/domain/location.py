@@ -1,4 +1,4 @@
-"""Check-in by location alone: is the phone where the activity is? Metres and degrees (WGS 84)."""
+"""Distance checks for check-in by location, in metres and WGS 84 degrees."""
 
 from dataclasses import dataclass
 from math import asin, cos, radians, sin, sqrt
@@ -9,33 +9,33 @@ _EARTH_RADIUS_METRES = 6_371_008.8
 
 
 class LocationNotAllowed(Conflict):
-    """Raised when the activity does not take check-ins by location alone."""
+    """Raised when the activity does not allow check-in by location."""
 
     zh = "本活动不支持定位签到，请扫描现场二维码，或请负责人点名。"
     en = (
-        "This activity takes no check-in by location. Please scan the code on site, "
-        "or let the organiser call the roll."
+        "This activity does not allow check-in by location. Scan the QR code on site, "
+        "or ask the organiser to check you in."
     )
 
 
 class LocationTooVague(Conflict):
-    """Raised when the phone does not know well enough where it is."""
+    """Raised when the device's reported accuracy is too low."""
 
     zh = (
         "定位误差约{accuracy}米，超过允许的{limit}米。"
         "请打开精确定位、走到室外再试，或扫描现场二维码。"
     )
     en = (
-        "Your phone knows its place only to {accuracy} m; {limit} m are allowed. Switch on precise "
-        "location and step outside, or scan the code on site."
+        "Your location is only accurate to {accuracy} m and the limit is {limit} m. "
+        "Turn on precise location and try again outdoors, or scan the QR code on site."
     )
 
 
 class TooFarAway(Conflict):
-    """Raised when the phone is outside the circle around the activity's point."""
+    """Raised when the device is outside the check-in radius."""
 
     zh = "您距离活动地点约{distance}米，须在{radius}米以内才能签到。"
-    en = "You are about {distance} m from the activity; check-in works within {radius} m."
+    en = "You are about {distance} m from the activity. You must be within {radius} m to check in."
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,23 +44,23 @@ class Point:
     longitude: float
 
 
-def distance_metres(one: Point, other: Point) -> float:
-    """The way over the ground between two points, by the haversine formula (error below 0.6 %)."""
-    up = radians(other.latitude - one.latitude) / 2
-    along = radians(other.longitude - one.longitude) / 2
-    both = cos(radians(one.latitude)) * cos(radians(other.latitude))
-    share = sin(up) ** 2 + both * sin(along) ** 2
-    return 2 * _EARTH_RADIUS_METRES * asin(min(1.0, sqrt(share)))
+def distance_metres(origin: Point, destination: Point) -> float:
+    """Return the great-circle distance by the haversine formula (error below 0.6%)."""
+    half_latitude = radians(destination.latitude - origin.latitude) / 2
+    half_longitude = radians(destination.longitude - origin.longitude) / 2
+    cosines = cos(radians(origin.latitude)) * cos(radians(destination.latitude))
+    haversine = sin(half_latitude) ** 2 + cosines * sin(half_longitude) ** 2
+    return 2 * _EARTH_RADIUS_METRES * asin(min(1.0, sqrt(haversine)))
 
 
 def must_be_near(
     phone: Point, accuracy: float, venue: Point, *, radius: float, vaguest: float
 ) -> float:
-    """Let a phone pass whose circle of ``accuracy`` metres touches the venue's ``radius``; the
-    distance in metres.
+    """Check that the phone is within ``radius`` plus ``accuracy`` metres; return the distance.
 
-    An old phone in a hall is easily 50 m off, so its error is believed, but only up to
-    ``vaguest`` metres: else a claimed accuracy of a kilometre would open every door.
+    Positions indoors can be 50 m off, so the reported accuracy is allowed for. It is limited to
+    ``vaguest`` metres, or a client could pass from anywhere by claiming a large error.
+
     Raises LocationTooVague, TooFarAway.
     """
     if accuracy > vaguest:

@@ -1,24 +1,24 @@
-"""What is not there, or not for this person to know of."""
+"""Errors for activities, shifts and sign-ups that do not exist or are hidden from the caller."""
 
 from shared.refusal import NotFound
 
 
 class NoSuchActivity(NotFound):
-    """Raised for an unknown activity, and for a draft of others."""
+    """Raised for an unknown activity or a draft that the caller may not see."""
 
     zh = "没有这个活动。"
-    en = "There is no such activity."
+    en = "Activity not found."
 
 
 class NoSuchShift(NotFound):
-    """Raised for an unknown shift, and for one of a draft."""
+    """Raised for an unknown shift or a shift in a draft."""
 
     zh = "没有这个场次。"
-    en = "There is no such shift."
+    en = "Shift not found."
 
 
 class NoSuchSignUp(NotFound):
-    """Raised for an unknown sign-up, and for somebody else's."""
+    """Raised for an unknown sign-up or another volunteer's."""
 
     zh = "没有这条报名记录。"
-    en = "There is no such sign-up."
+    en = "Sign-up not found."

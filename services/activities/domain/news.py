@@ -1,10 +1,10 @@
-"""News of the office: what says no."""
+"""Errors for news items on the home page."""
 
 from shared.refusal import NotFound
 
 
 class NoSuchNews(NotFound):
-    """Raised when there is no such news, or it is not shown to this person."""
+    """Raised when a news item does not exist or is hidden from the caller."""
 
-    zh = "没有这条新闻，或已经收回。"
-    en = "There is no such news, or it was taken back."
+    zh = "该新闻不存在或已撤回。"
+    en = "This news item does not exist or has been withdrawn."

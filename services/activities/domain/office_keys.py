@@ -1,4 +1,4 @@
-"""Two keys of the office hold while one takes the other's place (docs/operate.md, Keys)."""
+"""Verify signed values against several keys during key rotation (see docs/operate.md)."""
 
 from collections.abc import Callable, Sequence
 from typing import TypeVar
@@ -9,11 +9,11 @@ Found = TypeVar("Found")
 
 
 def read_under(keys: Sequence[bytes], read: Callable[[bytes], Found]) -> Found:
-    """What ``read`` finds under the first key that fits. Raises what it raised under the newest."""
-    refused: Refusal | None = None
+    """Return ``read(key)`` for the first key that works, or raise the newest key's error."""
+    first_error: Refusal | None = None
     for key in keys:
         try:
             return read(key)
-        except Refusal as no:
-            refused = refused or no
-    raise refused or ValueError("there is no key")
+        except Refusal as error:
+            first_error = first_error or error
+    raise first_error or ValueError("there is no key")

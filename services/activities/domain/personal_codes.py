@@ -1,8 +1,8 @@
-"""A volunteer's own code: she shows it, and an organiser's phone knows her, without network too.
+"""Personal QR codes, which identify a volunteer to an organiser's phone even offline.
 
-It names the person and the local day it is good for, under a keyed mark of the office. A prepared
-roster holds of each code only a hash: the phone recognises a code it is shown, and cannot make one.
-It says who stands there, no more; it is the organiser's tap that counts.
+A code is a signed volunteer id and local date. The offline roster holds only hashes of the codes,
+so the phone can recognise them but not generate them. A code only identifies the volunteer; the
+organiser records the attendance.
 """
 
 import base64
@@ -23,41 +23,43 @@ _HASH_LETTERS = 24
 
 
 class PersonalCodeNotOurs(Invalid):
-    """Raised when a personal code was not made by this office, or was changed on its way."""
+    """Raised when a personal code is malformed or its signature is invalid."""
 
     zh = "这不是有效的个人码，请志愿者打开“我的码”页面出示。"
-    en = "This is no personal code of ours. Please let the volunteer open her code's page."
+    en = "That is not a valid personal code. Ask the volunteer to open their personal code page."
 
 
 class PersonalCodeOver(Conflict):
-    """Raised when a personal code is of another day than the one it was shown on."""
+    """Raised when a personal code is presented on the wrong day."""
 
     zh = "个人码仅当天有效，这是{day}的个人码。"
-    en = "A personal code is good for one day; this one is of {day}."
+    en = "Personal codes are valid for one day only. This one is for {day}."
 
 
 @dataclass(frozen=True, slots=True)
 class PersonalCodes:
-    """Makes and reads personal codes with the office's key; ``zone`` says when its days begin."""
+    """A generator and verifier of personal codes. ``zone`` determines the local date."""
 
     secret: bytes
     zone: ZoneInfo
 
     def of(self, volunteer_id: str, day: date) -> str:
-        """The code of this person (24 hex digits) for the local ``day``: 40 letters."""
+        """Return a volunteer's 40-character code for a local date. The id is 24 hex digits."""
         body = bytes.fromhex(volunteer_id) + day.toordinal().to_bytes(_DAY_BYTES, "big")
         raw = body + self._mac(body)
         return PREFIX + base64.urlsafe_b64encode(raw).decode()
 
     def marks(self, volunteer_id: str, opens: datetime, closes: datetime) -> list[str]:
-        """What a phone compares with the hash of a code it scans, a day from ``opens`` to
-        ``closes`` each."""
+        """Return the hash of the volunteer's code for each day from ``opens`` to ``closes``."""
         first, last = (moment.astimezone(self.zone).date() for moment in (opens, closes))
         days = (first + timedelta(days=n) for n in range((last - first).days + 1))
         return [mark_of(self.of(volunteer_id, day)) for day in days]
 
     def read(self, code: str, at: datetime) -> str:
-        """Whose code it is, as shown at ``at``. Raises PersonalCodeNotOurs, PersonalCodeOver."""
+        """Verify a code presented at ``at`` and return the volunteer id.
+
+        Raises PersonalCodeNotOurs, PersonalCodeOver.
+        """
         try:
             raw = base64.b64decode(code.removeprefix(PREFIX), altchars=b"-_", validate=True)
         except (binascii.Error, ValueError):
@@ -75,5 +77,5 @@ class PersonalCodes:
 
 
 def mark_of(code: str) -> str:
-    """The hash of a code that stands in a prepared roster; static/kept.js makes the same."""
+    """Hash a code for the offline roster. The hash must match the one computed in the browser."""
     return hashlib.sha256(code.encode()).hexdigest()[:_HASH_LETTERS]

@@ -1,16 +1,16 @@
-"""Photos in the file of an activity: how large they are kept, and what says no."""
+"""The size limit and errors for photos in an activity's archive."""
 
 from shared.refusal import Conflict, NotFound
 
 LONGEST_SIDE = 2000
-"""Pixels; a larger photo is made smaller."""
+"""In pixels. Larger photos are scaled down."""
 
 
 class PhotosFull(Conflict):
     zh = "每个活动最多{most}张照片，请先删除几张。"
-    en = "An activity has at most {most} photos. Remove some first."
+    en = "This activity has reached its photo limit ({most}). Delete a photo first."
 
 
 class NoSuchPhoto(NotFound):
     zh = "没有这张照片。"
-    en = "There is no such photo."
+    en = "Photo not found."

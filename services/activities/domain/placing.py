@@ -1,8 +1,8 @@
-"""What becomes of a sign-up: applied, accepted, waitlisted; given back, chosen, declined.
+"""Rules for sign-up statuses, schedule clashes and cancellation deadlines.
 
-first come          → accepted | waitlisted → accepted (moved up)
+first come          → accepted | waitlisted → accepted (promoted)
 organiser chooses   → applied → accepted | declined
-from any of them    → withdrawn (by the person) | cancelled (the activity or shift is)
+from any of them    → withdrawn (by the volunteer) | cancelled (with the activity or shift)
 """
 
 from collections.abc import Mapping, Sequence
@@ -18,66 +18,66 @@ LIVE = ("applied", "accepted", "waitlisted")
 
 class AlreadySignedUp(Conflict):
     zh = "您已报名该场次。"
-    en = "You have signed up for this shift already."
+    en = "You have already signed up for this shift."
 
 
 class WasDeclined(Conflict):
-    """Raised when somebody asks again whom the organiser has declined for good."""
+    """Raised when a declined volunteer signs up again without being allowed to."""
 
     zh = "负责人未录取您参加该场次，不能再次报名。如有变化，负责人可以重新录取您。"
     en = (
-        "The organiser declined your sign-up for this shift, so you cannot sign up again. "
-        "She can still give you a place."
+        "The organiser declined your sign-up for this shift, so you cannot sign up "
+        "again. They can still accept you later."
     )
 
 
 class ShiftFull(Conflict):
     zh = "岗位“{role}”已满员。"
-    en = "There is no free place as “{role}”."
+    en = "There are no places left for “{role}”."
 
 
 class NotLive(Conflict):
-    """Raised when a sign-up is no longer one that could be given back or decided."""
+    """Raised when a sign-up is no longer pending, accepted or waitlisted."""
 
     zh = "此报名已不在有效状态。"
-    en = "This sign-up is no longer open."
+    en = "This sign-up is no longer active."
 
 
 class HasAttendance(Conflict):
-    zh = "已经签到，不能退出报名；请使用签退。"
-    en = "There is a check-in already, so the place cannot be given back. Please check out instead."
+    zh = "已经签到，不能取消报名；请使用签退。"
+    en = "A sign-up cannot be cancelled after check-in. Check out instead."
 
 
 class TooLateToWithdraw(Conflict):
-    """Raised after the deadline (Regulations, article 22: who cannot come says so in time)."""
+    """Raised after the cancellation deadline (Regulations, article 22, requires timely notice)."""
 
-    zh = "退出报名的截止时间（{deadline}）已过。如不能参加，请尽快联系负责人{name}：{phone}。"
-    en = "Places could be given back until {deadline}. If you cannot come, call {name}: {phone}."
+    zh = "取消报名截止时间（{deadline}）已过。如不能参加，请尽快联系负责人{name}：{phone}。"
+    en = "The cancellation deadline was {deadline}. If you cannot attend, call {name}: {phone}."
 
 
 class NotAnApplication(Conflict):
     zh = "此报名不需要录取。"
-    en = "This sign-up does not wait for a decision."
+    en = "This sign-up is not awaiting a decision."
 
 
 class TimesOverlap(Conflict):
-    """Raised when the person has a place elsewhere at the same time; back to back is fine."""
+    """Raised when the volunteer is accepted for an overlapping shift. Back-to-back is allowed."""
 
     zh = "时间与已报名的“{title}”（{start}至{end}）重叠。"
-    en = "There is a place in “{title}” at the same time already ({start} to {end})."
+    en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
 
 
 def clash(busy: Sequence[Record], row: Record) -> Record | None:
-    """The busy interval that overlaps the row's [start, end), other than its own."""
+    """Return another sign-up's busy time that overlaps this one's [start, end), or None."""
     for entry in busy:
-        other = entry["sign_up_id"] != row["_id"]
-        if other and entry["start"] < row["end"] and row["start"] < entry["end"]:
+        is_other = entry["sign_up_id"] != row["_id"]
+        if is_other and entry["start"] < row["end"] and row["start"] < entry["end"]:
             return entry
     return None
 
 
 def occupy(busy: Sequence[Record], row: Record, now: datetime, zone: tzinfo) -> list[Record]:
-    """Her busy times with this place in them. Raises TimesOverlap."""
+    """Return the busy times with this sign-up added. Raises TimesOverlap."""
     if other := clash(busy, row):
         raise TimesOverlap(
             title=other["title"], start=spoken(other["start"], zone), end=spoken(other["end"], zone)
@@ -86,12 +86,12 @@ def occupy(busy: Sequence[Record], row: Record, now: datetime, zone: tzinfo) -> 
 
 
 def with_place(busy: Sequence[Record], row: Record, now: datetime) -> list[Record]:
-    """Her busy times with this place in them; what is over is forgotten."""
-    return [*(one for one in vacate(busy, row) if one["end"] > now), busy_entry(row)]
+    """Add this sign-up to the busy times without checking for clashes, and drop past entries."""
+    return [*(entry for entry in vacate(busy, row) if entry["end"] > now), busy_entry(row)]
 
 
 def busy_entry(row: Record) -> dict[str, Any]:
-    """What a place is among somebody's busy times."""
+    """Build the entry for a sign-up in a volunteer's busy times."""
     return {
         "sign_up_id": row["_id"],
         "shift_id": row["shift_id"],
@@ -102,19 +102,20 @@ def busy_entry(row: Record) -> dict[str, Any]:
 
 
 def vacate(busy: Sequence[Record], row: Record) -> list[Record]:
-    """Her busy times without this place."""
+    """Return the busy times without this sign-up."""
     return [entry for entry in busy if entry["sign_up_id"] != row["_id"]]
 
 
 def check_again(row: Record | None, *, walk_in: bool = False) -> None:
-    """Whether one may sign up who has this row already. Raises AlreadySignedUp, WasDeclined.
+    """Check that an existing sign-up does not prevent a new one.
 
-    A walk-in may wait or have applied.
+    A walk-in may replace a pending, waitlisted or declined one. Raises AlreadySignedUp,
+    WasDeclined.
     """
-    again = {"withdrawn", "cancelled"}
+    replaceable = {"withdrawn", "cancelled"}
     if walk_in:
-        again |= {"declined", "waitlisted", "applied"}
-    if row is None or row["status"] in again:
+        replaceable |= {"declined", "waitlisted", "applied"}
+    if row is None or row["status"] in replaceable:
         return
     if row["status"] != "declined":
         raise AlreadySignedUp()
@@ -123,7 +124,7 @@ def check_again(row: Record | None, *, walk_in: bool = False) -> None:
 
 
 def check_live(row: Record) -> None:
-    """Raises NotLive, HasAttendance."""
+    """Check that the sign-up is active and has no attendance. Raises NotLive, HasAttendance."""
     if row["status"] not in LIVE:
         raise NotLive()
     if not may_be_released(row):
@@ -131,22 +132,24 @@ def check_live(row: Record) -> None:
 
 
 def may_be_released(row: Record) -> bool:
-    """Whether the row holds or wants a place and nobody has checked in with it."""
+    """Return whether the sign-up is active and has no attendance."""
     return row["status"] in LIVE and not attends(row)
 
 
 def attends(row: Record) -> bool:
-    """Whether she is there, or was. What was taken back holds nobody, nor what lies before the
-    shift since that was put off."""
+    """Return whether the volunteer is or was checked in.
+
+    Void intervals and those from before a postponement are ignored.
+    """
     opens = row.get("opens_at")
     return row["open"] is not None or any(
-        not one["void"] and (opens is None or one["check_out_at"] >= opens)
-        for one in row["intervals"]
+        not interval["void"] and (opens is None or interval["check_out_at"] >= opens)
+        for interval in row["intervals"]
     )
 
 
 def check_application(row: Record) -> None:
-    """Raises NotAnApplication unless the row waits for the organiser, or she said no to it."""
+    """Raise NotAnApplication unless the sign-up is pending or declined."""
     if row["status"] not in ("applied", "declined"):
         raise NotAnApplication()
 
@@ -154,11 +157,10 @@ def check_application(row: Record) -> None:
 def withdraw_until(
     activity: Record, row: Record, grace: timedelta, busy: Sequence[Record] = ()
 ) -> datetime | None:
-    """Until when this sign-up can be given back; None when it cannot at all.
+    """Return the sign-up's cancellation deadline, or None if it cannot be cancelled.
 
-    Only an accepted place binds: who waits or has applied may leave at any time before the start.
-    Whoever was given a place, or other times, has ``grace`` to say no, however late that was; and
-    who has come to have two places at a time (``busy``) may give back either of them.
+    Pending, waitlisted and clashing sign-ups can be cancelled until the shift starts. A volunteer
+    who was accepted or rescheduled late has ``grace`` to cancel, up to the start.
     """
     if not may_be_released(row):
         return None
@@ -174,8 +176,10 @@ def withdraw_until(
 def check_withdrawal(
     row: Record, until: datetime | None, in_charge: Record, now: datetime, zone: tzinfo
 ) -> None:
-    """``until`` as withdraw_until says, ``in_charge`` has the name and phone to call. Raises
-    NotLive, HasAttendance, TooLate…."""
+    """Check that the volunteer may still cancel; ``in_charge`` is the contact named if not.
+
+    Raises NotLive, HasAttendance, TooLateToWithdraw.
+    """
     check_live(row)
     if until is not None and now > until:
         raise TooLateToWithdraw(
@@ -184,15 +188,15 @@ def check_withdrawal(
 
 
 def counted(row: Record) -> str:
-    """Which number of the place counter holds this live row."""
+    """Return the capacity counter's field that counts this active sign-up."""
     return {"accepted": "taken", "waitlisted": "waiting", "applied": "applied"}[row["status"]]
 
 
 def in_use(counter: Record) -> int:
-    """How many have a place of this counter, wait for one or have applied."""
+    """Count a role's accepted, waitlisted and pending sign-ups."""
     return int(counter["taken"] + counter["waiting"] + counter["applied"])
 
 
 def counter_id(shift_id: str, role_id: str) -> str:
-    """The id of the counter of one role's places."""
+    """Return the id of a role's capacity counter."""
     return f"{shift_id}:{role_id}"

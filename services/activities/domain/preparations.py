@@ -1,7 +1,7 @@
-"""A roster prepared on a phone: a sealed note of who took it along, of which shift, and when.
+"""Signed tokens that record who downloaded a shift's offline roster, and when.
 
-The phone brings the note back with what it has kept. So the server knows, without writing anything
-down, from when on these taps may be, and by whom.
+The phone sends the token back when it syncs. This gives the server the organiser and the earliest
+valid check-in time without storing anything.
 """
 
 import base64
@@ -19,50 +19,50 @@ _START = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 class NoPreparation(Invalid):
-    """Raised when the note was not made here, or is of another shift."""
+    """Raised when the roster token is invalid or belongs to another shift."""
 
     zh = "本机保存的名单无效，请联网后重新保存名单。"
-    en = "The roster on this phone is not valid. Prepare it again when there is network."
+    en = "The roster saved on this phone is not valid. Save it again when you are online."
 
 
 class PreparedByAnother(Forbidden):
-    """Raised when somebody else took the roster along: whose taps are they?"""
+    """Raised when the caller is not the organiser who downloaded the roster."""
 
     zh = "名单由另一位负责人保存在本机，请由其本人登录后发送。记录仍保留在本机。"
     en = (
-        "Another organiser prepared this roster. Let her sign in and send. "
-        "Nothing is lost: the taps stay on this phone."
+        "Another organiser saved this roster. Ask them to sign in and send the records, "
+        "which are still saved on this phone."
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Preparation:
-    """Who (``by``, a volunteer id) took which shift's roster along; ``at`` by the server."""
+    """A roster download: the shift, the organiser's volunteer id and the server time."""
 
     shift_id: str
     by: str
     at: datetime
 
     def must_be(self, shift_id: str, by: str) -> None:
-        """Raises NoPreparation, PreparedByAnother."""
+        """Check the shift and organiser. Raises NoPreparation, PreparedByAnother."""
         if self.shift_id != shift_id:
             raise NoPreparation(field="prepared")
         if self.by != by:
             raise PreparedByAnother(field="prepared")
 
 
-def note_of(preparation: Preparation, secret: bytes) -> str:
-    """The sealed note, in letters that are safe everywhere."""
-    ids = bytes.fromhex(preparation.shift_id) + bytes.fromhex(preparation.by)
-    millis = (preparation.at - _START) // timedelta(milliseconds=1)
+def note_of(download: Preparation, secret: bytes) -> str:
+    """Encode a download as a signed, URL-safe token."""
+    ids = bytes.fromhex(download.shift_id) + bytes.fromhex(download.by)
+    millis = (download.at - _START) // timedelta(milliseconds=1)
     body = ids + millis.to_bytes(_TIME_BYTES, "big")
     return base64.urlsafe_b64encode(body + _mac(body, secret)).decode().rstrip("=")
 
 
-def read_note(note: str, secret: bytes) -> Preparation:
-    """Raises NoPreparation."""
+def read_note(token: str, secret: bytes) -> Preparation:
+    """Verify and decode a roster token. Raises NoPreparation."""
     try:
-        raw = base64.b64decode(note + "=" * (-len(note) % 4), altchars=b"-_", validate=True)
+        raw = base64.b64decode(token + "=" * (-len(token) % 4), altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
         raise NoPreparation(field="prepared") from None
     body, mac = raw[:_BODY_BYTES], raw[_BODY_BYTES:]

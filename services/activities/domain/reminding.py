@@ -1,17 +1,20 @@
-"""When somebody is reminded of her place: the day before, while she can still give it back."""
+"""Schedule shift reminders so that they arrive before the cancellation deadline."""
 
 from datetime import datetime, time, timedelta, tzinfo
 
 TO_SAY_NO = timedelta(hours=12)
-"""So long before the deadline to give a place back she hears of it."""
+"""The minimum time between a reminder and the cancellation deadline."""
 _MORNING, _EVENING = time(8), time(20)
 
 
 def remind_at(
     start: datetime, withdrawal_minutes: int, remind_minutes: int, zone: tzinfo
 ) -> datetime | None:
-    """``remind_minutes`` before the start, or earlier where places bind earlier; never at night:
-    then on the evening before. None: nobody is reminded."""
+    """Return when to send the reminder, or None if reminders are off.
+
+    This is ``remind_minutes`` before the start, or earlier if the cancellation deadline requires
+    it. A time at night moves back to 20:00.
+    """
     if not remind_minutes:
         return None
     deadline = start - timedelta(minutes=withdrawal_minutes)

@@ -1,4 +1,4 @@
-"""The roll: who is called, what comes of each call."""
+"""Roll-call entries, their outcomes and their validation."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -16,26 +16,26 @@ from shared.refusal import Conflict, NotFound, Refusal
 
 
 class NoSuchVolunteer(NotFound):
-    """Raised when a number or an id belongs to nobody we know."""
+    """Raised for an unknown volunteer number or id."""
 
     zh = "没有编号为“{number}”的志愿者。"
     en = "There is no volunteer with the number “{number}”."
 
 
 class CalledTwice(Conflict):
-    """Raised when one roll calls a person both in and out."""
+    """Raised when one roll call checks the same person both in and out."""
 
     zh = "同一份名单中此人既签到又签退，请分两次提交。"
-    en = "This roll calls the same person both in and out. Send two rolls."
+    en = "This roll call checks the same person both in and out. Submit the two separately."
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """One person called, and whether she comes ("in") or goes ("out").
+    """A request to check one volunteer "in" or "out".
 
-    She is named by ``sign_up_id``, ``volunteer_id`` or ``number``. ``walk_in``: she may not have
-    signed up; then she is entered first, in ``role_id``, where ``over_places`` is set even if
-    every place is taken. ``came_at``: when, where that is told later.
+    The volunteer is identified by ``sign_up_id``, ``volunteer_id`` or ``number``. A ``walk_in`` is
+    first signed up for ``role_id``, even beyond its capacity if ``over_places`` is set. ``came_at``
+    is the arrival time when it is recorded later.
     """
 
     action: str
@@ -49,25 +49,25 @@ class Call:
 
     @property
     def way(self) -> str:
-        """One of CHECK_WAYS."""
+        """Return the check-in method, one of CHECK_WAYS."""
         return "walk_in" if self.walk_in else "roll_call"
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """``word``: done, repeated or refused; with what stands there now, or why not."""
+    """An entry's result: ``word`` is "done", "repeated" or "refused"."""
 
     word: str
     attendance: Mapping[str, Any] = field(default_factory=dict)
     refusal: Refusal | None = None
 
 
-def refused(no: Refusal) -> Outcome:
-    return Outcome("refused", refusal=no)
+def refused(error: Refusal) -> Outcome:
+    return Outcome("refused", refusal=error)
 
 
 def repeated(first: Outcome, same_action: bool) -> Outcome:
-    """What comes of calling a person again whom the same roll has called before."""
+    """Return the outcome for a volunteer who is listed twice in one roll call."""
     if not same_action:
         return refused(CalledTwice())
     return first if first.word == "refused" else Outcome("repeated", first.attendance)
@@ -81,16 +81,16 @@ def must_write(
     rules: CheckInRules,
     pairs: int | None,
 ) -> bool:
-    """True: open or close the row's interval; False: it is so already.
+    """Validate a check-in or check-out; return False if it is already recorded.
 
-    ``pairs`` as in check_in_refusal. Raises NotSignedUp, OwnAttendance, and what check-in and
-    check-out raise.
+    ``pairs`` is as in check_in_refusal. Raises NotSignedUp, OwnAttendance and the check-in and
+    check-out errors.
     """
     if row is None:
         raise NotSignedUp()
     must_not_be_own(recorder, row["volunteer_id"])
     if action == "out":
         return may_check_out(row, now)
-    if no := check_in_refusal(row, now, rules, pairs=pairs):
-        raise no
+    if error := check_in_refusal(row, now, rules, pairs=pairs):
+        raise error
     return not row["open"]

@@ -1,7 +1,7 @@
-"""What a roster shows of a sign-up, and to whom it shows a whole phone number.
+"""Serialise sign-ups as roster rows for the API and exports.
 
-Personal information is not disclosed without consent (Regulations, article 20): a number is
-masked for all who do not run the activity.
+Phone numbers are masked for anyone who does not run the activity, because personal information may
+not be disclosed without consent (Regulations, article 20).
 """
 
 from collections.abc import Mapping, Sequence
@@ -48,7 +48,7 @@ MARK_WORDS = {
     "accompanied": ("需陪同", "comes with a grown-up"),
 }
 SAID = (*OF_PERSON, *OF_ACTIVITY)
-"""What rosters show beside what each of them has."""
+"""Additional volunteer and activity fields shown on rosters."""
 COLUMNS = (
     ("编号", "number"),
     ("姓名", "name"),
@@ -65,52 +65,52 @@ COLUMNS = (
     ("备注", "marks"),
     ("计入分钟", "minutes credited"),
     ("所得", "gives"),
-    *((one.zh, one.en) for one in SAID),
+    *((field.zh, field.en) for field in SAID),
 )
 
 
 def phone_as_shown(phone: str | None, whole: bool) -> str | None:
-    """``138****1234`` of an E.164 number, or the ``whole`` of it; Chinese ones without +86."""
+    """Format an E.164 number without +86, masked as ``138****1234`` unless ``whole`` is set."""
     if phone is None:
         return None
-    plain = phone.removeprefix("+86")
+    number = phone.removeprefix("+86")
     if whole:
-        return plain
-    if len(plain) < 3 + VISIBLE_TAIL:
+        return number
+    if len(number) < 3 + VISIBLE_TAIL:
         return "****"
-    return f"{plain[:3]}****{plain[-VISIBLE_TAIL:]}"
+    return f"{number[:3]}****{number[-VISIBLE_TAIL:]}"
 
 
 def counted(row: Row) -> list[Row]:
-    """The intervals that count something, oldest first."""
-    held = [interval for interval in row["intervals"] if not interval["void"]]
-    return sorted(held, key=lambda interval: interval["check_in_at"])
+    """Return the intervals that are not void, oldest first."""
+    intervals = [interval for interval in row["intervals"] if not interval["void"]]
+    return sorted(intervals, key=lambda interval: interval["check_in_at"])
 
 
 def minutes_present(row: Row) -> int:
-    """Between check-in and check-out; what of it is credited the bank decides."""
+    """Return the total minutes checked in, which may differ from the minutes credited."""
     return sum(map(minutes_of, counted(row)))
 
 
 def minutes_credited(row: Row) -> int | None:
-    """What the hour bank counts of it; None until it has told of every interval."""
-    stood = counted(row)
-    told = [one["credited"] for one in stood if "credited" in one]
-    return sum(told) if stood and len(told) == len(stood) else None
+    """Return the minutes credited, or None until the hours service has credited every interval."""
+    intervals = counted(row)
+    credited = [interval["credited"] for interval in intervals if "credited" in interval]
+    return sum(credited) if intervals and len(credited) == len(intervals) else None
 
 
 def marks_of(row: Row) -> list[str]:
-    """Return the row's marks and, unless the sign-up has ended, its unmet requirements."""
+    """Return the sign-up's flags and, while it is active, its unmet requirements."""
     return [*row["marks"], *(row.get("unmet", ()) if row["status"] in LIVE else ())]
 
 
 def line(row: Row, whole_phone: bool) -> dict[str, Any]:
-    """A roster line for the API."""
-    shown = (
+    """Serialise a sign-up for the roster API."""
+    fields = (
         "activity_id", "activity_title", "shift_id", "start", "end", "role_id", "role",
         "volunteer_id", "number", "name", "team_ids", "status", "signed_up_at",
     )  # fmt: skip
-    return {field: row[field] for field in shown} | {
+    return {field: row[field] for field in fields} | {
         **said(SAID, row),
         "sign_up_id": row["_id"],
         "gives": gives(row),
@@ -126,11 +126,11 @@ def line(row: Row, whole_phone: bool) -> dict[str, Any]:
 
 
 def _brief(interval: Row) -> dict[str, Any]:
-    told = (
+    fields = (
         "attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "void",
         "revision",
     )  # fmt: skip
-    return {field: interval[field] for field in told}
+    return {field: interval[field] for field in fields}
 
 
 def _still_open(opened: Row | None) -> list[dict[str, Any]]:
@@ -152,11 +152,11 @@ def _still_open(opened: Row | None) -> list[dict[str, Any]]:
 def cells(
     row: Row, whole_phone: bool, teams: Mapping[str, str], language: str, zone: tzinfo
 ) -> Sequence[object]:
-    """A roster line for a table, in the order of COLUMNS; times as the clock on the wall."""
-    intervals, at = counted(row), 0 if language == "zh" else 1
+    """Return a sign-up's export cells in the order of COLUMNS, with local times."""
+    intervals, label_index = counted(row), 0 if language == "zh" else 1
     ends = [interval["check_out_at"] for interval in intervals]
 
-    def told(moment: datetime | None) -> str:
+    def format_time(moment: datetime | None) -> str:
         return spoken(moment, zone) if moment else ""
 
     return (
@@ -165,15 +165,15 @@ def cells(
         phone_as_shown(row["phone"], whole_phone) or "",
         "、".join(teams.get(team_id, "") for team_id in row["team_ids"]),
         row["activity_title"],
-        told(row["start"]),
-        told(row["end"]),
+        format_time(row["start"]),
+        format_time(row["end"]),
         row["role"],
-        (REMOVED if was_removed(row) else STATUS_WORDS[row["status"]])[at],
-        told(row.get("first_in_at")),
-        told(max(ends, default=None)),
+        (REMOVED if was_removed(row) else STATUS_WORDS[row["status"]])[label_index],
+        format_time(row.get("first_in_at")),
+        format_time(max(ends, default=None)),
         minutes_present(row),
-        "、".join(MARK_WORDS.get(mark, (mark, mark))[at] for mark in marks_of(row)),
+        "、".join(MARK_WORDS.get(mark, (mark, mark))[label_index] for mark in marks_of(row)),
         minutes_credited(row),
-        GIVES[gives(row)][at],
+        GIVES[gives(row)][label_index],
         *said(SAID, row).values(),
     )

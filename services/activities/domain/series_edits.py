@@ -1,6 +1,6 @@
 """Carry an edit of one week over to a later week of its series: a three-way merge.
 
-A repeated shift or role stores the id of the first of its line as ``origin``. A repeated week lists
+A repeated shift or role stores the id of its original as ``origin``. A repeated week lists
 what was edited in it alone as ``exceptions``. Weeks from earlier releases have neither: their
 shifts are matched by weekday and time, and every difference counts as an exception.
 """
@@ -17,7 +17,7 @@ from services.activities.domain.giving import gives
 from shared.contracts.activity_fields import BY_NAME, whole
 
 Record = Mapping[str, Any]
-_LOCATION = ("address", "point", "place_id")  # merged together, or they would name two places
+_LOCATION = ("address", "point", "place_id")  # merged together to keep them consistent
 _WINDOW = ("opens_at", "closes_at")
 _SETS = ("qualifications", "belongs_to")  # additions and removals are carried item by item
 _NESTED = ("check_in", "course")
@@ -72,7 +72,7 @@ class _Merge:
         return fields
 
     def _choose(self, field: str, key: str, old: Any, new: Any, own: Any) -> Any:
-        """Return the new value if it was edited and the week's own is no exception."""
+        """Return the edited value, unless the week's own value is an exception."""
         if new in (old, own):
             return own
         if own != old and key in self.week.get("exceptions", [key]):
@@ -85,8 +85,8 @@ class _Merge:
         if name == "shifts":
             return self._shifts()
         if name in _SETS:
-            staying = [item for item in own if item in new or item not in old]
-            return staying + [item for item in new if item not in old and item not in own]
+            retained = [item for item in own if item in new or item not in old]
+            return retained + [item for item in new if item not in old and item not in own]
         if name in _NESTED and old and new and own:
             return {
                 key: self._choose(name, f"{name}.{key}", old.get(key), new[key], own.get(key))
@@ -142,32 +142,34 @@ class _Merge:
     def _added_shifts(self, added: Sequence[Record]) -> list[Record]:
         """Copy new shifts, except where the week already has an extra one at that time."""
         extra = [shift for shift in self.week["shifts"] if shift not in self.counterparts.values()]
-        taken = {(shift["start"], shift["end"]) for shift in extra}
+        existing_times = {(shift["start"], shift["end"]) for shift in extra}
         copies = [_copy(shift, self.distance, self.zone) for shift in added]
-        fresh = [shift for shift in copies if (shift["start"], shift["end"]) not in taken]
+        fresh = [shift for shift in copies if (shift["start"], shift["end"]) not in existing_times]
         if len(fresh) < len(copies):
             self.kept.add("shifts")
         return fresh
 
     def _times(self, old: Record, new: Record, own: Record) -> dict[str, datetime]:
-        """Return the edited ends of a shift: moved by as many days, at the new time of day."""
+        """Return a shift's edited start and end: the same day offset, at the new time of day."""
         edited = [name for name in ("start", "end") if old[name] != new[name]]
         slots = [self._slot(shift) for shift in (old, new, own)]
         if slots[2] != slots[0] and self._choose("shifts", _id(own), *slots) == slots[2]:
             return {}
         times = {}
         for name in edited:
-            before, after, here = (shift[name].astimezone(self.zone) for shift in (old, new, own))
-            day = here.date() + (after.date() - before.date())
-            clock = here.time() if after.time() == before.time() else after.time()
+            before, after, current = (
+                shift[name].astimezone(self.zone) for shift in (old, new, own)
+            )
+            day = current.date() + (after.date() - before.date())
+            clock = current.time() if after.time() == before.time() else after.time()
             times[name] = datetime.combine(day, clock, self.zone).astimezone(own[name].tzinfo)
         return times
 
     def _roles(
-        self, before: Sequence[Record], after: Sequence[Record], here: Sequence[Record]
+        self, before: Sequence[Record], after: Sequence[Record], current: Sequence[Record]
     ) -> list[Record]:
-        counterparts = _match(before, here, _origin, lambda role: role["name"])
-        edited, merged = ({_id(role): role for role in roles} for roles in (after, here))
+        counterparts = _match(before, current, _origin, lambda role: role["name"])
+        edited, merged = ({_id(role): role for role in roles} for roles in (after, current))
         for old in before:
             new, own = edited.pop(_id(old), None), counterparts.get(_id(old))
             if new and own:
@@ -181,12 +183,12 @@ class _Merge:
         roles = [*merged.values(), *added]
         if len(added) < len(edited) or not roles:
             self.kept.add("shifts")
-        return roles or list(here)
+        return roles or list(current)
 
     def _role(self, old: Record, new: Record, own: Record) -> Record:
-        before, after, here = map(_role_values, (old, new, own))
+        before, after, current = map(_role_values, (old, new, own))
         return dict(own) | {
-            name: self._choose("shifts", f"{_id(own)}.{name}", before[name], value, here[name])
+            name: self._choose("shifts", f"{_id(own)}.{name}", before[name], value, current[name])
             for name, value in after.items()
         }
 

@@ -1,4 +1,4 @@
-"""For a while the last change or cancellation of an activity can be taken back: slips happen."""
+"""Rules for undoing an activity's last edit or cancellation within a time limit."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
@@ -11,25 +11,24 @@ _ADDED = "增加的场次已撤回 · the shift was added by a slip"
 
 
 class NothingToTakeBack(Conflict):
-    """Raised when there was no change lately, or another one since, or it is over."""
+    """Raised when the undo period has passed, or the activity has since changed or ended."""
 
-    zh = "没有可以撤回的修改：只能撤回{minutes}分钟内的最后一次修改或取消，且活动尚未结束。"
+    zh = "没有可以撤销的修改：只能撤销{minutes}分钟内的最后一次修改或取消，且活动尚未结束。"
     en = (
-        "There is nothing to take back: only the last change or cancellation can be, within "
-        "{minutes} minutes and before it is over."
+        "There is nothing to undo. You can only undo the last edit or cancellation, "
+        "within {minutes} minutes and before the activity ends."
     )
 
 
 def remember(old: Record, changes: Record, now: datetime, minutes: int) -> dict[str, Any]:
-    """What a published activity keeps of itself when ``changes`` are written: how it was, and until
-    when that can be restored."""
+    """Return the undo snapshot to store with ``changes``: the old values and their expiry."""
     before = {name: old.get(name) for name in changes}
     until = now + timedelta(minutes=minutes)
     return {"before": {"fields": before, "revision": old["revision"] + 1, "until": until}}
 
 
 def take_back_until(activity: Record, now: datetime) -> datetime | None:
-    """Until when the last change can be taken back; None when it cannot."""
+    """Return the deadline for undoing the last edit, or None if it cannot be undone."""
     before = activity.get("before")
     if not before or before["revision"] != activity["revision"] or before["until"] < now:
         return None
@@ -39,31 +38,35 @@ def take_back_until(activity: Record, now: datetime) -> datetime | None:
 
 
 def is_over(activity: Record, now: datetime) -> bool:
-    """Whether its last shift is over. Where what came after was cancelled lately, not yet: that can
-    be taken back, or another shift be added."""
+    """Return whether the last shift has ended and no undo could restore a later one."""
     ends_at = activity["ends_at"]
     return bool(ends_at and ends_at <= now) and take_back_until(activity, now) is None
 
 
 def fields_before(activity: Record, now: datetime, minutes: int) -> dict[str, Any]:
-    """The fields as they were before the last change. Raises NothingToTakeBack."""
+    """Return the field values from before the last edit. Raises NothingToTakeBack."""
     if take_back_until(activity, now) is None:
         raise NothingToTakeBack(minutes=minutes)
     return dict(activity["before"]["fields"])
 
 
 def without_added(
-    before: Record, activity: Record, taken: Collection[str], now: datetime
+    before: Record, activity: Record, booked_shift_ids: Collection[str], now: datetime
 ) -> dict[str, Any]:
-    """The fields ``before``, with those shifts as cancelled that were added since and in which
-    somebody is, as ``taken`` says by their ids: she has to hear of it."""
+    """Return the fields to restore, keeping newly added shifts as cancelled if they have sign-ups.
+
+    Cancelling rather than deleting them ensures that their volunteers are notified.
+    """
     if "shifts" not in before:
         return dict(before)
-    known = {shift["shift_id"] for shift in before["shifts"]}
-    off = [
+    old_shift_ids = {shift["shift_id"] for shift in before["shifts"]}
+    cancelled_shifts = [
         {**shift, "cancelled": _ADDED, "cancelled_at": now}
         for shift in activity["shifts"]
-        if shift["shift_id"] not in known and shift["shift_id"] in taken
+        if shift["shift_id"] not in old_shift_ids and shift["shift_id"] in booked_shift_ids
     ]
-    shifts = sorted([*before["shifts"], *off], key=lambda one: (one["start"], one["shift_id"]))
+    shifts = sorted(
+        [*before["shifts"], *cancelled_shifts],
+        key=lambda shift: (shift["start"], shift["shift_id"]),
+    )
     return {**before, "shifts": shifts}

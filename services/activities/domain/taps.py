@@ -1,9 +1,8 @@
-"""Taps that a phone kept while it had no network, and the time that each counts.
+"""Offline check-ins and check-outs ("taps"), and the conversion of their times to server time.
 
-A tap is an organiser's call of the roll, told later. Its time comes from a clock nobody here can
-see, so it is bounded by what we do see: the roster was prepared then, the taps were sent now, and
-at both moments the phone said what its clock showed. In doubt the least counts: nobody
-gains by a clock that is wrong.
+The phone's clock is untrusted. Its offset is measured when the roster is downloaded and again at
+sync, and a tap must fall between those moments. If the offsets differ, the one giving the shorter
+attendance is used, so a wrong clock never adds hours.
 """
 
 from collections.abc import Sequence
@@ -14,45 +13,52 @@ from shared.refusal import Conflict
 
 OFFLINE = "offline"
 SLACK = timedelta(seconds=5)
-"""What a slow answer may put between the server's clock and the phone's note of it."""
+"""Allowance for network latency when comparing the phone's clock with the server's."""
 STEADY = timedelta(minutes=2)
-"""A phone whose clock moved less between preparing and sending has a steady clock."""
+"""The most that the phone's clock may drift between download and sync and still be stable."""
 
 
 class TapBeforeRoster(Conflict):
-    """Raised for a tap older than the roster it was made on."""
+    """Raised when a tap predates the roster download."""
 
     zh = "点名时间早于名单保存到本机的时间，不能计入。"
-    en = "This tap is older than the roster on this phone, so it cannot count."
+    en = "This time is before the roster was saved, so it cannot be recorded."
 
 
 class TapAfterSending(Conflict):
-    """Raised for a tap from the future."""
+    """Raised when a tap's time is in the future."""
 
     zh = "点名时间晚于发送时间，不能计入；请检查手机时钟。"
-    en = "This tap lies in the future, so it cannot count. Please look at the phone's clock."
+    en = "This time is in the future, so it cannot be recorded. Check the phone's clock."
 
 
 class SentTooLate(Conflict):
-    """Raised when taps come so long after the shift that they are a back-entry by now."""
+    """Raised when taps arrive after the sync deadline."""
 
     zh = "离线点名须在场次结束后{hours}小时内发送；已超过，请按补录办理。"
-    en = "Kept taps are taken until {hours} hours after the shift. Please file a back-entry."
+    en = (
+        "Offline records must be sent within {hours} hours of the shift ending. Submit a "
+        "back-entry instead."
+    )
 
 
 class LaterRecord(Conflict):
-    """Raised when attendance after the tap's time stands in the row already."""
+    """Raised when the sign-up already has attendance later than the tap."""
 
     zh = "此人在该时间之后已有考勤记录，未改动；如有出入请更正该条考勤。"
-    en = "There is a later attendance of this person already; nothing was changed. Correct it."
+    en = (
+        "This volunteer already has a later attendance record, so nothing was changed. "
+        "Correct that record if it is wrong."
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class Tap:
-    """One tap. ``tap_id``: the phone's own, the same when sent again. ``at``: by the phone's clock.
+    """A check-in or check-out recorded offline.
 
-    The person is named by ``sign_up_id``, ``volunteer_id``, ``number`` or a scanned ``code``.
-    ``walk_in`` as in a roll's call, and ``over_places``.
+    ``tap_id`` is the phone's idempotency key and ``at`` is by the phone's clock. The volunteer is
+    identified by ``sign_up_id``, ``volunteer_id``, ``number`` or a scanned ``code``. ``walk_in``
+    and ``over_places`` work as in a roll call.
     """
 
     tap_id: str
@@ -69,7 +75,7 @@ class Tap:
 
 @dataclass(frozen=True, slots=True)
 class Clocks:
-    """What the server's clock and the phone's showed, at preparing and at sending."""
+    """The server's and the phone's clock readings at roster download and at sync."""
 
     prepared_at: datetime
     phone_prepared_at: datetime
@@ -78,20 +84,26 @@ class Clocks:
 
     @property
     def ahead(self) -> timedelta:
-        """How much the phone's clock is ahead of ours now; negative: behind."""
+        """Return how far the phone's clock is ahead of the server's at sync."""
         return self.phone_sent_at - self.sent_at
 
     @property
     def steady(self) -> bool:
-        """Whether nobody has set the phone's clock since the roster was prepared."""
+        """Return whether the phone's clock offset has been stable since the download."""
         return abs(self.ahead - (self.phone_prepared_at - self.prepared_at)) <= STEADY
 
     def counted(self, tap: Tap) -> datetime:
-        """The tap's time by our clock: coming counts from the later of the two readings, going
-        until the earlier. Raises TapBeforeRoster, TapAfterSending."""
-        one = tap.at - (self.phone_prepared_at - self.prepared_at)
-        other = tap.at - self.ahead
-        early, late = min(one, other), max(one, other)
+        """Convert a tap's time to server time.
+
+        A check-in uses the later of the two estimates and a check-out the earlier. Raises
+        TapBeforeRoster, TapAfterSending.
+        """
+        by_download_offset = tap.at - (self.phone_prepared_at - self.prepared_at)
+        by_sync_offset = tap.at - self.ahead
+        early, late = (
+            min(by_download_offset, by_sync_offset),
+            max(by_download_offset, by_sync_offset),
+        )
         if late < self.prepared_at - SLACK:
             raise TapBeforeRoster(field="at")
         if early > self.sent_at + SLACK:
@@ -102,7 +114,7 @@ class Clocks:
 
 @dataclass(frozen=True, slots=True)
 class Visit:
-    """What is done in one write: a tap, or coming and going after each other."""
+    """A single tap, or a check-in paired with its check-out, saved in one write."""
 
     tap: Tap
     at: datetime
@@ -111,12 +123,12 @@ class Visit:
 
 
 def visits(taps: Sequence[tuple[Tap, datetime]]) -> list[Visit]:
-    """One person's taps with their counted times, in the order they were made."""
-    found: list[Visit] = []
-    for tap, at in sorted(taps, key=lambda one: one[0].at):
-        last = found[-1] if found else None
+    """Pair one volunteer's (tap, server time) entries into visits, in chronological order."""
+    paired: list[Visit] = []
+    for tap, at in sorted(taps, key=lambda timed_tap: timed_tap[0].at):
+        last = paired[-1] if paired else None
         if tap.action == "out" and last and last.tap.action == "in" and last.out is None:
-            found[-1] = replace(last, out=tap, left_at=max(at, last.at))
+            paired[-1] = replace(last, out=tap, left_at=max(at, last.at))
         else:
-            found.append(Visit(tap, at))
-    return found
+            paired.append(Visit(tap, at))
+    return paired

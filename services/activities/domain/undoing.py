@@ -1,4 +1,4 @@
-"""Taking a call of the roll back, soon after: the wrong person was tapped."""
+"""Rules for undoing a check-in or check-out that an organiser recorded by mistake."""
 
 from datetime import datetime, timedelta
 
@@ -12,31 +12,39 @@ REASON = "误点撤销 · tapped by mistake"
 
 
 class NothingToUndo(Conflict):
-    """Raised when the last move of a person was not a call, or was too long ago."""
+    """Raised when the last check-in or check-out is too old or was not made by an organiser."""
 
     zh = "只能撤销{minutes}分钟内由负责人点名的最后一次签到或签退；其他情况请用更正。"
     en = (
-        "Only an organiser's last call can be taken back, within {minutes} minutes. "
-        "Otherwise correct the attendance."
+        "You can only undo the last check-in or check-out made by an organiser, within "
+        "{minutes} minutes. Correct the attendance record instead."
     )
 
 
 def undoable(row: Row, now: datetime, minutes: int) -> str | None:
-    """ "in" or "out": which call of this row can be taken back; None: neither."""
+    """Return which action can be undone: "in", "out" or None."""
     since = now - timedelta(minutes=minutes)
     if opened := row["open"]:
         return "in" if opened["by"] in CALLED and opened["at"] >= since else None
     if not row["intervals"] or now > row["closes_at"]:
         return None
     last = row["intervals"][-1]
-    called = last["checked_out_by"] in CALLED and last["revision"] == 1 and not last["void"]
-    return "out" if called and last["check_out_at"] >= since else None
+    is_undoable = last["checked_out_by"] in CALLED and last["revision"] == 1 and not last["void"]
+    return "out" if is_undoable and last["check_out_at"] >= since else None
 
 
 def taken_back(interval: Interval, by: str, now: datetime) -> Interval:
-    """The interval, one revision on, that counts nothing."""
-    kept = ("check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "recorded_by",
-            "reason", "void", "revision")  # fmt: skip
+    """Return the next revision of the interval, marked void."""
+    history_fields = (
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "checked_out_by",
+        "recorded_by",
+        "reason",
+        "void",
+        "revision",
+    )
     return {
         **interval,
         "void": True,
@@ -44,5 +52,8 @@ def taken_back(interval: Interval, by: str, now: datetime) -> Interval:
         "reason": REASON,
         "revision": interval["revision"] + 1,
         "corrected_at": now,
-        "history": [*interval.get("history", []), {field: interval[field] for field in kept}],
+        "history": [
+            *interval.get("history", []),
+            {field: interval[field] for field in history_fields},
+        ],
     }

@@ -37,7 +37,7 @@ class NotVoided(Conflict):
 class CoordinatorNeeded(Forbidden):
     """Raised when an organiser would change everyone's hours at once."""
 
-    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由管理人员办理。"
+    zh = "该活动已有考勤记录，作废或恢复会影响志愿者的时长，请由管理员办理。"
     en = "This activity has attendance records, so only a coordinator can void or restore it."
 
 
@@ -80,12 +80,12 @@ def _logged(activity: Record, action: str, reason: str, by: str, now: datetime) 
 
 
 def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
-    """Cancel a sign-up and void its attendances. The hour bank reverses back-entries itself."""
+    """Cancel a sign-up and void its attendances. The hours service reverses back-entries."""
     decision = activity["void_log"][-1]
     intervals = list(row["intervals"])
     if unfinished := cut_short(row, now, decision["reason"]):
         intervals.append(unfinished)
-    counted = [
+    to_void = [
         interval
         for interval in intervals
         if not interval["void"] and interval["checked_in_by"] != BACK_ENTRY
@@ -94,8 +94,8 @@ def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
         **{name: row.get(name) for name in ("status", "reason", "first_in_at")},
         "attendance_ids": [],
     }
-    restorable = [interval["attendance_id"] for interval in counted if not _is_reversed(interval)]
-    changed = [_with_void(interval, True, decision, now) for interval in counted]
+    restorable = [interval["attendance_id"] for interval in to_void if not _is_reversed(interval)]
+    changed = [_with_void(interval, True, decision, now) for interval in to_void]
     fields: dict[str, Any] = {
         "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
         "open": None,
@@ -125,12 +125,12 @@ def restore_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdat
 
 
 def _is_reversed(interval: Interval) -> bool:
-    """Tell whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
+    """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
     return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
 
 
 def _with_void(interval: Interval, is_void: bool, decision: Record, now: datetime) -> Interval:
-    """Revise an attendance, keeping its times and the person who vouched for them."""
+    """Revise an attendance, keeping its times and who recorded them."""
     return revised(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )

@@ -1,4 +1,4 @@
-"""The same activity in another week: the clock on the wall stays, the date moves."""
+"""Date arithmetic for weekly repeats, preserving the local time of day."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
@@ -12,14 +12,14 @@ MOST_WEEKS = 26
 
 
 class NothingToRepeat(Conflict):
-    """Raised for an activity without a shift that is held."""
+    """Raised when the activity has no uncancelled shifts."""
 
     zh = "活动没有场次，无法按周重复。"
-    en = "The activity has no shift, so there is nothing to repeat."
+    en = "This activity has no shifts to repeat."
 
 
 def later(moment: datetime, weeks: int, zone: tzinfo) -> datetime:
-    """So many weeks on, at the same time by the clock on the wall of ``zone``."""
+    """Add whole weeks, keeping the local time in ``zone``."""
     return moved(moment, timedelta(weeks=weeks), zone)
 
 
@@ -30,18 +30,21 @@ def moved(moment: datetime, by: timedelta, zone: tzinfo) -> datetime:
 
 
 def all_moved(shifts: Sequence[Record], by: timedelta, zone: tzinfo) -> list[dict[str, Any]]:
-    """The same shifts with all their times moved alike."""
-    return [{**one, **{n: moved(one[n], by, zone) for n in ("start", "end")}} for one in shifts]
+    """Return the shifts with every start and end moved by the same offset."""
+    return [
+        {**shift, **{name: moved(shift[name], by, zone) for name in ("start", "end")}}
+        for shift in shifts
+    ]
 
 
 def monday_of(moment: datetime, zone: tzinfo) -> date:
-    """The first day of its week."""
+    """Return the Monday of the local week."""
     day = moment.astimezone(zone).date()
     return day - timedelta(days=day.weekday())
 
 
 def shifts_later(shifts: Sequence[Record], weeks: int, zone: tzinfo) -> list[dict[str, Any]]:
-    """Those shifts that are not cancelled, so many weeks on, as new ones without ids."""
+    """Copy the uncancelled shifts to a later week, without ids."""
     return [
         {
             "start": later(shift["start"], weeks, zone),
@@ -54,10 +57,9 @@ def shifts_later(shifts: Sequence[Record], weeks: int, zone: tzinfo) -> list[dic
 
 
 def weeks_until_ahead(starts_at: datetime | None, now: datetime, zone: tzinfo) -> int:
-    """How many weeks on, one at least, the first start lies ahead of ``now``: a copy at the same
-    hour would be the same activity twice.
+    """Return how many weeks to add for the start to be in the future.
 
-    Raises NothingToRepeat.
+    The minimum is 1, so that a copy never coincides with its original. Raises NothingToRepeat.
     """
     if starts_at is None:
         raise NothingToRepeat()
@@ -68,7 +70,7 @@ def weeks_until_ahead(starts_at: datetime | None, now: datetime, zone: tzinfo) -
 
 
 def window_later(activity: Record, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
-    """The sign-up window, so many weeks on."""
+    """Return the sign-up window moved by ``weeks``."""
     return {
         name: activity[name] and later(activity[name], weeks, zone)
         for name in ("opens_at", "closes_at")
