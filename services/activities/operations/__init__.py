@@ -1,4 +1,4 @@
-"""One file a use case, named by its verb: load, one domain call, one atomic save."""
+"""Use cases of the activities service. Each loads records, applies domain rules and saves."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -11,7 +11,7 @@ from services.activities.store import Store
 
 @dataclass(frozen=True, slots=True)
 class Means:
-    """What a step works with inside one transaction."""
+    """The store, settings, current time and database session of one transaction."""
 
     store: Store
     settings: ActivitySettings

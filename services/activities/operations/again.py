@@ -1,4 +1,4 @@
-"""A command that somebody was quicker than is done again, on what she left."""
+"""Retry a command after an optimistic locking conflict."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -12,11 +12,13 @@ Found = TypeVar("Found")
 
 
 def again(command: Callable[Asked, Found]) -> Callable[Asked, Found]:
-    """Let a command begin anew where it raises Changed: the worker ends activities by itself, say,
-    just when an organiser writes what one came to."""
+    """Decorate a command to be retried when it raises Changed.
+
+    For example, the worker may end an activity just as an organiser saves its results.
+    """
 
     @wraps(command)
-    def tried(*args: Asked.args, **kwargs: Asked.kwargs) -> Found:
+    def wrapper(*args: Asked.args, **kwargs: Asked.kwargs) -> Found:
         for _ in range(_TIMES):
             try:
                 return command(*args, **kwargs)
@@ -24,4 +26,4 @@ def again(command: Callable[Asked, Found]) -> Callable[Asked, Found]:
                 continue
         return command(*args, **kwargs)
 
-    return tried
+    return wrapper

@@ -1,4 +1,4 @@
-"""Keep the copy of an organisation; what it organises moves in the tree with it."""
+"""Replicate organisations and update the paths on their records when they move in the tree."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -7,10 +7,10 @@ from services.activities.store import Store
 
 
 def keep_organisation(states: Sequence[Mapping[str, Any]], *, store: Store) -> None:
-    """``states`` are data of OrganisationChanged, in any order; the highest revision stays.
+    """Store the highest revision among OrganisationChanged payloads, which may be out of order.
 
-    The copy says ``moving`` until all it organises has followed: cut off in between, the event
-    comes again and goes on.
+    The replica is flagged ``moving`` until all its records are updated, so a redelivered event
+    resumes an interrupted move.
     """
     newest = {state["organisation_id"]: state for state in sorted(states, key=_revision)}
     before = store.copies.organisations(newest)
@@ -18,11 +18,11 @@ def keep_organisation(states: Sequence[Mapping[str, Any]], *, store: Store) -> N
     store.copies.kept["organisations"].keep(
         {**state, "moving": True} if key in moving else state for key, state in newest.items()
     )
-    for organisation_id, now in store.copies.organisations(moving).items():
-        store.activities.move_organisation(organisation_id, now["path"])
-        store.copies.move_organisation(organisation_id, now["path"])
-        store.followers.move_organisation(organisation_id, now["path"])
-        store.copies.has_moved(now)
+    for organisation_id, organisation in store.copies.organisations(moving).items():
+        store.activities.move_organisation(organisation_id, organisation["path"])
+        store.copies.move_organisation(organisation_id, organisation["path"])
+        store.followers.move_organisation(organisation_id, organisation["path"])
+        store.copies.has_moved(organisation)
 
 
 def _revision(state: Mapping[str, Any]) -> int:

@@ -1,5 +1,8 @@
-"""Keep the copy of a volunteer; rosters follow it, and who is suspended or leaves gives her places
-back. Who returns from a suspension has them again, as far as they are free."""
+"""Replicate volunteers and apply their changes to sign-ups.
+
+A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension restores
+the sign-ups where places are still free.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -23,46 +26,53 @@ _CAUSES = {"suspended": SUSPENSION, "left": LEAVING}
 
 
 def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> None:
-    """``states`` are data of VolunteerState, in any order; the highest revision stays.
+    """Store the highest revision among VolunteerState payloads, which may be out of order.
 
-    What is done beyond the copy is judged by the copy as it then is, so a late event of a
-    suspension that is over takes nothing from anybody.
+    Side effects depend on the updated replica, not the event, so a stale suspension event cancels
+    nothing.
     """
     context.store.people.keep(states)
-    new = {s["volunteer_id"] for s in states if s["revision"] == 1 and s.get("identified", True)}
-    known = {s["volunteer_id"] for s in states} - new
-    people = context.store.people.those(known)
+    new_ids = {
+        state["volunteer_id"]
+        for state in states
+        if state["revision"] == 1 and state.get("identified", True)
+    }
+    existing_ids = {state["volunteer_id"] for state in states} - new_ids
+    people = context.store.people.those(existing_ids)
     context.store.followers.follow_people(
-        {key: facts.person_of(one) for key, one in people.items()}
+        {key: facts.person_of(person) for key, person in people.items()}
     )
-    active = {key for key, one in people.items() if one["status"] == "active"}
+    active = {key for key, person in people.items() if person["status"] == "active"}
     context.store.activities.note_charge(sorted(set(people) - active), sorted(active))
-    reasons = {(s["volunteer_id"], s["revision"]): s.get("reason") for s in states}
+    reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
     for key, person in people.items():
         if person["status"] != "active":
-            why = reasons.get((key, person["revision"]))
-            ending = Ending("withdrawn", _CAUSES[person["status"]], why)
-            _give_back(person, ending, context)
+            reason = reasons.get((key, person["revision"]))
+            termination = Ending("withdrawn", _CAUSES[person["status"]], reason)
+            _give_back(person, termination, context)
     _restore(people.values(), context)
     recheck_people(active, context=context)
 
 
-def _give_back(person: Document, ending: Ending, context: Context) -> None:
-    """End her live sign-ups of shifts that are not over, activity by activity; if she is there now,
-    that ends too."""
+def _give_back(person: Document, termination: Ending, context: Context) -> None:
+    """Withdraw the volunteer from all unfinished shifts, checking them out if necessary."""
 
     def work(sign_up_ids: list[str], session: ClientSession) -> None:
         rows = context.store.sign_ups.those(sign_up_ids, session)
-        live = [row for row in rows if row["status"] in placing.LIVE]
-        release(live, ending, Means(context.store, context.settings, context.clock(), session))
+        active_rows = [row for row in rows if row["status"] in placing.LIVE]
+        release(
+            active_rows,
+            termination,
+            Means(context.store, context.settings, context.clock(), session),
+        )
 
-    held = context.store.sign_ups.not_over(person["_id"], context.clock())
-    for sign_up_ids in _by_activity(held):
+    unfinished = context.store.sign_ups.not_over(person["_id"], context.clock())
+    for sign_up_ids in _by_activity(unfinished):
         context.store.transaction(partial(work, sign_up_ids))
 
 
 def _by_activity(rows: Iterable[Document]) -> Iterable[list[str]]:
-    """The ids of sign-ups, those of somebody in one activity together."""
+    """Group sign-up ids by volunteer and activity."""
     ids: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for row in rows:
         ids[row["volunteer_id"], row["activity_id"]].append(row["_id"])
@@ -70,12 +80,12 @@ def _by_activity(rows: Iterable[Document]) -> Iterable[list[str]]:
 
 
 def _restore(people: Iterable[Document], context: Context) -> None:
-    """Give those who are active what a suspension took from them."""
+    """Restore active volunteers' sign-ups that a suspension ended."""
     active = [person["_id"] for person in people if person["status"] == "active"]
 
     def work(sign_up_ids: list[str], session: ClientSession) -> None:
-        means = Means(context.store, context.settings, context.clock(), session)
-        restore_sign_ups(sign_up_ids, SUSPENSION, means)
+        transaction = Means(context.store, context.settings, context.clock(), session)
+        restore_sign_ups(sign_up_ids, SUSPENSION, transaction)
 
     ended = context.store.sign_ups.ended_by(SUSPENSION, active, context.clock())
     for sign_up_ids in _by_activity(ended):

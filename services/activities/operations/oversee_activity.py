@@ -1,4 +1,4 @@
-"""Who runs an activity: the person in charge, and organisers over its organisation."""
+"""Permission checks: an activity is managed by its person in charge and by organisers in scope."""
 
 from services.activities.domain.missing import NoSuchShift
 from services.activities.store import Store
@@ -7,7 +7,7 @@ from shared.storage.mongo import Document
 
 
 def oversees(identity: Identity, activity: Document) -> bool:
-    """Whether this person may see and record who is there."""
+    """Return whether the caller may view and record the activity's attendance."""
     in_charge = bool(activity["person_in_charge_id"] == identity.volunteer_id)
     return in_charge or identity.reaches("organiser", activity["organisation_path"])
 
@@ -19,7 +19,7 @@ def must_oversee(identity: Identity, activity: Document) -> None:
 
 
 def overseen(shift_id: str, identity: Identity, store: Store) -> Document:
-    """The activity of a shift, for those who run it. Raises NoSuchShift, OutOfScope."""
+    """Return the shift's activity if the caller manages it. Raises NoSuchShift, OutOfScope."""
     activity = store.activities.of_shift(shift_id)
     if activity is None:
         raise NoSuchShift
@@ -28,6 +28,6 @@ def overseen(shift_id: str, identity: Identity, store: Store) -> Document:
 
 
 def by_organiser(volunteer_id: str, store: Store) -> dict[str, str]:
-    """What an event says that an organiser caused, of whom it may be told."""
-    who = store.people.get(volunteer_id)
-    return {"done_by": "organiser"} | ({"done_by_name": who["name"]} if who else {})
+    """Return the event fields that attribute an action to an organiser."""
+    organiser = store.people.get(volunteer_id)
+    return {"done_by": "organiser"} | ({"done_by_name": organiser["name"]} if organiser else {})

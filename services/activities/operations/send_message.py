@@ -1,4 +1,4 @@
-"""Write to those who signed up: everybody meant is told once, by notifications."""
+"""Send an organiser's message to an activity's volunteers through the notifications service."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -24,8 +24,10 @@ _ATTEMPTS = 5
 
 @dataclass(frozen=True, slots=True)
 class SendMessage:
-    """``shift_id`` None means all shifts, ``role`` None all roles; ``statuses`` are some of
-    AUDIENCES."""
+    """A message and its recipient filters.
+
+    None for ``shift_id`` or ``role`` means all. ``statuses`` is a subset of AUDIENCES.
+    """
 
     activity_id: str
     text: str
@@ -36,7 +38,7 @@ class SendMessage:
 
 
 def send_message(message: SendMessage, *, context: Context) -> Document:
-    """The message as it was sent; a repeat finds the first. One write with all its events.
+    """Store the message and an event per recipient in one write. A retry returns the original.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NoSuchShiftHere, NobodyToTell, TooManyPeople,
     TooManyMessages.
@@ -45,55 +47,57 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     if activity is None:
         raise NoSuchActivity()
     must_oversee(message.by, activity)
-    key = command_id()
-    if found := context.store.messages.get(key):
-        return found
+    message_id = command_id()
+    if existing := context.store.messages.get(message_id):
+        return existing
     writing.check_writable(activity, message.shift_id)
     rows = _readers(message, context.store)
     for _ in range(_ATTEMPTS):
-        record = _record(message, key, len(rows), context)
+        record = _record(message, message_id, len(rows), context)
         if context.store.messages.insert(record, seal(_events(record, rows))):
             return record
-        if found := context.store.messages.get(key):
-            return found
+        if existing := context.store.messages.get(message_id):
+            return existing
     raise Changed()
 
 
 def _readers(message: SendMessage, store: Store) -> list[Document]:
-    most = writing.MOST_PEOPLE
+    limit = writing.MOST_PEOPLE
     rows = store.messages.readers(
-        message.activity_id, message.shift_id, message.statuses, most + 1, role=message.role
+        message.activity_id, message.shift_id, message.statuses, limit + 1, role=message.role
     )
     if not rows:
         raise writing.NobodyToTell()
-    if len(rows) > most:
-        raise writing.TooManyPeople(most=most)
+    if len(rows) > limit:
+        raise writing.TooManyPeople(most=limit)
     return rows
 
 
-def _record(message: SendMessage, key: str, people: int, context: Context) -> Document:
+def _record(
+    message: SendMessage, message_id: str, recipient_count: int, context: Context
+) -> Document:
     now = context.clock()
     local = now.astimezone(context.zone)
     day = f"{local:%Y-%m-%d}"
-    turn = context.store.messages.sent_on(message.activity_id, day)
-    if turn >= context.settings.messages_a_day:
+    sent_today = context.store.messages.sent_on(message.activity_id, day)
+    if sent_today >= context.settings.messages_a_day:
         tomorrow = local.replace(hour=0, minute=0, second=0, microsecond=0) + timedelta(days=1)
         wait = int((tomorrow - local).total_seconds()) + 1
         raise writing.TooManyMessages(most=context.settings.messages_a_day, seconds=wait)
-    who = context.store.people.get(message.by.volunteer_id)
+    sender = context.store.people.get(message.by.volunteer_id)
     return {
-        "_id": key,
+        "_id": message_id,
         "activity_id": message.activity_id,
         "shift_id": message.shift_id,
         "role": message.role,
         "statuses": list(message.statuses),
         "text": message.text,
         "sent_by": message.by.volunteer_id,
-        "sender": who["name"] if who else message.by.number,
+        "sender": sender["name"] if sender else message.by.number,
         "sent_at": now,
         "day": day,
-        "turn": turn,
-        "people": people,
+        "turn": sent_today,
+        "people": recipient_count,
     }
 
 

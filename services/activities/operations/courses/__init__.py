@@ -1,0 +1,1 @@
+"""Operations on courses: enrolment, lesson attendance, results and qualifications."""

@@ -1,4 +1,4 @@
-"""A learner who did not come had said so: the attendance sheet calls her excused."""
+"""Mark a learner's absence from a lesson as excused."""
 
 from services.activities.context import Context
 from services.activities.domain.courses import missed
@@ -13,12 +13,15 @@ from shared.storage.repeats import is_repeat
 
 
 class NotAbsent(Conflict):
-    zh = "只能更正培训课上缺席的人。"
-    en = "This is only for a learner who was absent from a lesson."
+    zh = "只能更正缺席该课次的学员。"
+    en = "You can only do this for a learner who was absent from a lesson."
 
 
 def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> Document:
-    """Her row of that lesson. Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed."""
+    """Excuse an absence and return the sign-up.
+
+    Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed.
+    """
     row = absent(sign_up_id, by, context=context)
     if is_repeat(row):
         return row
@@ -29,7 +32,10 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> Docume
 
 
 def absent(sign_up_id: str, by: Identity, *, context: Context) -> Document:
-    """The row of a learner who missed a lesson, or of a repeat. Raises as excuse_absence does."""
+    """Load the sign-up for a missed lesson, or one that this command has already updated.
+
+    Raises NoSuchSignUp, OutOfScope, NotAbsent.
+    """
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:
         raise NoSuchSignUp()

@@ -1,4 +1,4 @@
-"""Let the learners of a course into lessons that were added since they signed up."""
+"""Enrol a course's learners in lessons added after they signed up."""
 
 from collections import defaultdict
 from typing import Any
@@ -19,8 +19,10 @@ _ROADS: dict[str, Road] = {"applied": "organiser_chooses", "waitlisted": "waitli
 
 
 def join_added_lessons(activity_id: str, *, context: Context) -> None:
-    """Who has a place in the course gets one in each new lesson, as long as there are any; who
-    waits or has applied does so there too. Each is told once. A repeat finds nobody."""
+    """Sign learners up for new lessons with their current status, as capacity allows.
+
+    Each learner is notified once per resulting status. Safe to rerun.
+    """
     activity = context.store.activities.require(activity_id)
     if activity["status"] == "published":
         for volunteer_id in joining(activity, context=context):
@@ -28,19 +30,19 @@ def join_added_lessons(activity_id: str, *, context: Context) -> None:
 
 
 def joining(activity: Document, *, context: Context) -> list[str]:
-    """The learners who are not in each lesson ahead yet; who has a place in others comes first."""
+    """Return the ids of learners missing from an upcoming lesson, accepted learners first."""
     now = context.clock()
     if not courses.ahead(activity, now):
         return []
     learners: defaultdict[str, list[Document]] = defaultdict(list)
     for row in context.store.learners.rows(activity["_id"]):
         learners[row["volunteer_id"]].append(row)
-    found = [
-        (courses.standing_in(rows, now) != "accepted", rows[0]["signed_up_at"], key)
-        for key, rows in learners.items()
+    ranked = [
+        (courses.standing_in(rows, now) != "accepted", rows[0]["signed_up_at"], volunteer_id)
+        for volunteer_id, rows in learners.items()
         if courses.added(activity, rows, now)
     ]
-    return [key for *_, key in sorted(found)]
+    return [volunteer_id for *_, volunteer_id in sorted(ranked)]
 
 
 def _join(activity_id: str, volunteer_id: str, context: Context) -> None:
@@ -51,29 +53,33 @@ def _join(activity_id: str, volunteer_id: str, context: Context) -> None:
         person = store.people.get(volunteer_id, session)
         if person is None or person["status"] != "active" or activity["status"] != "published":
             return
-        keys = [id_from(one["shift_id"], volunteer_id) for one in courses.lessons(activity)]
-        rows = store.sign_ups.those(keys, session)
-        road = _ROADS.get(courses.standing_in(rows, now), "first_come")
-        found: list[tuple[Document, dict[str, Any]]] = []
+        sign_up_ids = [
+            id_from(lesson["shift_id"], volunteer_id) for lesson in courses.lessons(activity)
+        ]
+        rows = store.sign_ups.those(sign_up_ids, session)
+        mode = _ROADS.get(courses.standing_in(rows, now), "first_come")
+        new_sign_ups: list[tuple[Document, dict[str, Any]]] = []
         for shift, role in courses.added(activity, rows, now):
             row = row_of(None, activity, shift, role, person, None, now, settings)
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
-            placed = take_place(row, None, road, store=store, session=session)
-            row |= {"status": placed.status, "queue": placed.queue}
-            more: dict[str, Any] = {"done_by": "organiser"}
-            more |= {"position": placed.position} if placed.position else {}
-            if placed.status == "accepted":
-                more |= following.overlapping(row, row, person)
+            placement = take_place(row, None, mode, store=store, session=session)
+            row |= {"status": placement.status, "queue": placement.queue}
+            extra: dict[str, Any] = {"done_by": "organiser"}
+            extra |= {"position": placement.position} if placement.position else {}
+            if placement.status == "accepted":
+                extra |= following.overlapping(row, row, person)
                 person["busy"] = placing.with_place(person["busy"], row, now)
-            found.append((row, more))
+            new_sign_ups.append((row, extra))
         store.people.set_busy(volunteer_id, person["busy"], session)
-        lessons = courses.told_of((row for row, _ in found), apart=True)
-        for row, more in found:
-            number = lessons[row["_id"]]
-            if number > 1:
-                more["lessons"] = number
-            told = told_of_place({"revision": 0, **row}, activity, settings, person["busy"], **more)
-            event = fact(EVENTS[row["status"]], row["_id"], told, at=now) if number else None
+        lessons = courses.told_of((row for row, _ in new_sign_ups), apart=True)
+        for row, extra in new_sign_ups:
+            lesson_count = lessons[row["_id"]]
+            if lesson_count > 1:
+                extra["lessons"] = lesson_count
+            data = told_of_place(
+                {"revision": 0, **row}, activity, settings, person["busy"], **extra
+            )
+            event = fact(EVENTS[row["status"]], row["_id"], data, at=now) if lesson_count else None
             save_row(row, None, event, store=store, session=session)
 
     store.transaction(work)

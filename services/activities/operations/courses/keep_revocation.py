@@ -1,4 +1,4 @@
-"""Replicate the office's decisions on training records: a course's qualification follows them."""
+"""Replicate revocations and reinstatements of training records, which affect qualifications."""
 
 from collections.abc import Sequence
 
@@ -10,7 +10,7 @@ from shared.ids import id_from
 
 
 def keep_revocation(events: Sequence[Event], *, context: Context) -> None:
-    """Apply the highest decision on each pass, then recheck the learners' sign-ups."""
+    """Apply the latest decision on each course pass, then recheck the learners' sign-ups."""
     people = context.store.people.those({event["data"]["volunteer_id"] for event in events})
     for event in events:
         data, revoked = event["data"], event["type"] == TrainingRevoked.type

@@ -1,4 +1,4 @@
-"""Tell people 30 days before a qualification of theirs ends, and where the next course is."""
+"""Remind volunteers 30 days before a qualification expires, naming the next course."""
 
 from datetime import timedelta
 
@@ -12,26 +12,28 @@ _MOST = 500
 
 
 def remind_of_end(*, context: Context) -> None:
-    """Once for each; who has it anew by now, or by a paper of hers, is told nothing."""
+    """Send one reminder per qualification, unless it has been renewed or separately attested."""
     today, now = context.today, context.clock()
-    last = (today + timedelta(days=_DAYS)).isoformat()
-    for person in context.store.learners.ending(today.isoformat(), last, _MOST):
+    cutoff = (today + timedelta(days=_DAYS)).isoformat()
+    for person in context.store.learners.ending(today.isoformat(), cutoff, _MOST):
         for entry in valid_passes(person):
             name = entry["qualification"]
-            ends = entry["until"] and today.isoformat() <= entry["until"] <= last
-            if not (name and ends) or entry.get("reminded"):
+            expires_soon = entry["until"] and today.isoformat() <= entry["until"] <= cutoff
+            if not (name and expires_soon) or entry.get("reminded"):
                 continue
-            same = [one for one in valid_passes(person) if one["qualification"] == name]
-            renewed = any((one["until"] or "9") > last for one in same)
+            same_qualification = [
+                other for other in valid_passes(person) if other["qualification"] == name
+            ]
+            renewed = any((other["until"] or "9") > cutoff for other in same_qualification)
             renewed = renewed or name in person["qualifications"]
-            following = context.store.learners.next_course(name, now)
-            told = {
+            next_course = context.store.learners.next_course(name, now)
+            data = {
                 "volunteer_id": person["_id"],
                 "qualification": name,
                 "until": entry["until"],
-                "next_course": following and following["title"],
-                "next_date": following
-                and following["starts_at"].astimezone(context.zone).date().isoformat(),
+                "next_course": next_course and next_course["title"],
+                "next_date": next_course
+                and next_course["starts_at"].astimezone(context.zone).date().isoformat(),
             }
-            event = fact(QualificationDue, person["_id"], told, at=now)
+            event = fact(QualificationDue, person["_id"], data, at=now)
             context.store.learners.reminded(person["_id"], entry, [] if renewed else [event])

@@ -1,4 +1,4 @@
-"""Find out who has passed a course: when it is over, and when an attendance is corrected later."""
+"""Record who passed a course once it ends, and again after attendance corrections."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -17,57 +17,70 @@ from shared.storage.outbox import fact
 
 
 def settle_course(events: Sequence[Event], *, context: Context) -> None:
-    """After attendances of learners, and when a course is closed. Until the last lesson is over
-    nothing is settled.
+    """Update results on attendance and closure events, for courses that have ended.
 
-    Raises Hold when somebody else settles the same learner just now.
+    Raises Hold if a learner's result is being updated concurrently.
     """
     learners: defaultdict[str, set[str]] = defaultdict(set)
-    closed = set()
+    closed_ids = set()
     for data in (event["data"] for event in events):
         if data.get("gives") == TRAINING:
             learners[data["activity_id"]].add(data["volunteer_id"])
         elif data.get("course"):
-            closed.add(data["activity_id"])
-    found = context.store.activities.get_many({*learners, *closed}) if learners or closed else {}
-    for key, activity in found.items():
+            closed_ids.add(data["activity_id"])
+    activities = (
+        context.store.activities.get_many({*learners, *closed_ids})
+        if learners or closed_ids
+        else {}
+    )
+    for activity_id, activity in activities.items():
         if is_over(activity, context.clock()):
-            settle(activity, () if key in closed else learners[key], context=context)
+            settle(
+                activity,
+                () if activity_id in closed_ids else learners[activity_id],
+                context=context,
+            )
 
 
 def settle(activity: Document, volunteer_ids: Collection[str] = (), *, context: Context) -> None:
-    """Note in the copies of its learners, or of some of them, what each has of the course, and tell
-    what has changed. Raises Hold."""
+    """Store results on the learners' volunteer replicas and publish those that changed.
+
+    An empty ``volunteer_ids`` means all learners. Raises Hold.
+    """
     if courses.terms_of(activity) is None:
         return
     rows: defaultdict[str, list[Document]] = defaultdict(list)
     for row in context.store.learners.rows(activity["_id"], volunteer_ids):
         rows[row["volunteer_id"]].append(row)
     people = context.store.people.those(rows)
-    for key, person in people.items():
-        least = context.settings.lesson_percent
-        found = courses.outcome(activity, rows[key], least, context.zone)
-        before = next((one for one in _earned(person) if one["activity_id"] == activity["_id"]), {})
-        said = {name: value for name, value in before.items() if name in (found or {})}
-        if not found or found == said or (found["void"] and not before):
+    for volunteer_id, person in people.items():
+        min_percent = context.settings.lesson_percent
+        result = courses.outcome(activity, rows[volunteer_id], min_percent, context.zone)
+        before = next(
+            (course for course in _earned(person) if course["activity_id"] == activity["_id"]), {}
+        )
+        stored_result = {name: value for name, value in before.items() if name in (result or {})}
+        if not result or result == stored_result or (result["void"] and not before):
             continue
-        entry = {**before, **found, "activity_id": activity["_id"]}
+        entry = {**before, **result, "activity_id": activity["_id"]}
         entry["revision"] = before.get("revision", 0) + 1
-        unit = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
-        told = {
-            "pass_id": id_from("course", activity["_id"], key),
-            "volunteer_id": key,
+        organisation = context.store.copies.organisation(activity["organisation_id"]) or {
+            "name": ""
+        }
+        data = {
+            "pass_id": id_from("course", activity["_id"], volunteer_id),
+            "volunteer_id": volunteer_id,
             "activity_id": activity["_id"],
             "activity_title": entry["title"],
             "organisation_id": activity["organisation_id"],
             "organisation_path": activity["organisation_path"],
-            "unit": unit["name"],
+            "unit": organisation["name"],
             **{name: entry[name] for name in _TOLD},
             **({"revoked": True} if entry.get("revoked") else {}),
         }
-        event = fact(CoursePassed, key, told, at=context.clock())
-        if not context.store.learners.earn(key, entry, before, event):
-            raise Hold(f"the course {activity['_id']} is being settled")
+        event = fact(CoursePassed, volunteer_id, data, at=context.clock())
+        if not context.store.learners.earn(volunteer_id, entry, before, event):
+            raise Hold(f"the results of course {activity['_id']} are being updated")
     recheck_people(people, context=context)
 
 
@@ -77,5 +90,5 @@ _TOLD = (
 
 
 def _earned(person: Document) -> list[Document]:
-    found: list[Document] = person.get("earned", [])
-    return found
+    results: list[Document] = person.get("earned", [])
+    return results

@@ -1,6 +1,7 @@
-"""A learner whom nobody checked in was there: the organiser says so on the attendance sheet.
+"""Let an organiser mark a learner as present at a lesson without a check-in.
 
-Learning earns no hours, so no back-entry with its proof is asked for; who said it stands there.
+Training earns no service hours, so no back-entry or evidence is needed. The organiser's id is
+recorded.
 """
 
 from services.activities.context import Context
@@ -24,7 +25,7 @@ _WAY = "correction"
 
 
 def vouch_presence(sign_up_id: str, by: Identity, *, context: Context) -> Document:
-    """Her row, with the whole lesson; what is known better is corrected there.
+    """Record attendance for the whole lesson and return the sign-up.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, Changed.
     """
@@ -33,11 +34,9 @@ def vouch_presence(sign_up_id: str, by: Identity, *, context: Context) -> Docume
     if is_repeat(row):
         return row
     opened = opening(command_id(), row["start"], _WAY, recorder)
-    was_there = closed(opened, row["end"], _WAY, recorder)
+    interval = closed(opened, row["end"], _WAY, recorder)
     fields = {"status": "accepted", "first_in_at": row["start"]}
-    event = fact(
-        AttendanceRecorded, row["_id"], attendance_data(row, was_there), at=context.clock()
-    )
-    if not context.store.sign_ups.save(Change(row, fields, [event], was_there)):
+    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock())
+    if not context.store.sign_ups.save(Change(row, fields, [event], interval)):
         raise Changed()
     return {**row, **fields}

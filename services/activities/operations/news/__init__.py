@@ -1,1 +1,1 @@
-"""What the office tells everybody on the front page."""
+"""Operations on the home page's news items and pictures."""

@@ -1,4 +1,4 @@
-"""Write news for the front page, or write them over."""
+"""Create, edit and withdraw news items on the home page."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -11,12 +11,12 @@ from shared.pictures import small_photo
 from shared.storage.mongo import Document
 
 LONGEST_SIDE = 960
-"""Pixels of a picture: the width of a page."""
+"""In pixels, matching the page width."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteNews:
-    """``picture``: a file as it came, or nothing. ``shown_from`` None: from now on."""
+    """A news item to save. ``picture`` is an optional upload; ``shown_from`` defaults to now."""
 
     title: str
     text: str
@@ -26,13 +26,16 @@ class WriteNews:
     news_id: str | None = None
 
 
-def write_news(asked: WriteNews, *, by: Identity, context: Context) -> str:
-    """Its id. Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto."""
+def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
+    """Save a news item and return its id.
+
+    Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto.
+    """
     store, now = context.store.news, context.clock()
-    picture = small_photo(asked.picture, LONGEST_SIDE, "picture")[0] if asked.picture else None
-    before = _mine(asked.news_id, by, context) if asked.news_id else _new(by)
-    texts = {"title": asked.title, "text": asked.text, "about": asked.about}
-    shown_from = asked.shown_from or before.get("shown_from", now)
+    picture = small_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
+    before = _mine(command.news_id, by, context) if command.news_id else _new(by)
+    texts = {"title": command.title, "text": command.text, "about": command.about}
+    shown_from = command.shown_from or before.get("shown_from", now)
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
     store.keep(news)
     if picture:
@@ -40,25 +43,25 @@ def write_news(asked: WriteNews, *, by: Identity, context: Context) -> str:
     return str(news["_id"])
 
 
-def take_back_news(news_id: str, taken_back: bool, *, by: Identity, context: Context) -> None:
-    """Show them no more, or again. Raises NoSuchNews, OutOfScope."""
-    context.store.news.take_back(_mine(news_id, by, context)["_id"], taken_back)
+def take_back_news(news_id: str, withdrawn: bool, *, by: Identity, context: Context) -> None:
+    """Withdraw or restore a news item. Raises NoSuchNews, OutOfScope."""
+    context.store.news.take_back(_mine(news_id, by, context)["_id"], withdrawn)
 
 
 def _mine(news_id: str, by: Identity, context: Context) -> Document:
-    found = context.store.news.get(news_id)
-    if found is None:
+    news = context.store.news.get(news_id)
+    if news is None:
         raise NoSuchNews
-    by.must_reach("coordinator", found["organisation_path"])
-    return found
+    by.must_reach("coordinator", news["organisation_path"])
+    return news
 
 
 def _new(by: Identity) -> Document:
     path = min(by.paths("coordinator"), key=len)
-    unit = path.strip("/").rpartition("/")[2]
+    organisation_id = path.strip("/").rpartition("/")[2]
     return {
         "_id": command_id(),
-        "organisation_id": unit,
+        "organisation_id": organisation_id,
         "organisation_path": path,
         "taken_back": False,
     }

@@ -1,0 +1,1 @@
+"""Operations on attendance: check-in, check-out, roll call, offline sync and corrections."""

@@ -1,5 +1,8 @@
-"""Correct attendances as the hour bank has accepted it: filed by the volunteer, checked by one
-person, decided by another (order 67, articles 12 and 13)."""
+"""Apply attendance corrections approved in the hours service.
+
+The volunteer requests a correction, one person checks it and another approves it (Order 67,
+articles 12 and 13).
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -18,8 +21,11 @@ _TRIES = 3
 
 
 def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outcome]:
-    """Idempotent: an interval bears the ids of the requests it was corrected by. What cannot be
-    (the attendance is gone, the times overlap another) is poison, with the reason."""
+    """Apply each correction once; an interval stores the ids of those already applied.
+
+    An impossible correction (missing attendance, overlapping times) is dead-lettered with the
+    reason.
+    """
     return [_accept(event["data"], context) for event in events]
 
 
@@ -31,18 +37,18 @@ def _accept(data: Mapping[str, Any], context: Context) -> Outcome:
         row = context.store.attendance.of_attendance(key)
         if row is None:
             return Poison(f"there is no attendance {key} to correct")
-        before = find_interval(row, key).get("corrections", [])
-        if data["correction_id"] in before:
+        applied_ids = find_interval(row, key).get("corrections", [])
+        if data["correction_id"] in applied_ids:
             return Done()
         now = context.clock()
         try:
-            new = corrected(row, key, correction, by=by, now=now, zone=context.zone)
-        except Refusal as no:
-            return Poison(f"attendance {key} cannot be corrected: {no}")
-        if new is None:
+            interval = corrected(row, key, correction, by=by, now=now, zone=context.zone)
+        except Refusal as error:
+            return Poison(f"attendance {key} cannot be corrected: {error}")
+        if interval is None:
             return Done()
-        new["corrections"] = [*before, data["correction_id"]]
-        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, new), at=now)
-        if context.store.attendance.correct(row, new, event):
+        interval["corrections"] = [*applied_ids, data["correction_id"]]
+        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+        if context.store.attendance.correct(row, interval, event):
             return Done()
-    raise Hold(f"attendance {key} is being corrected by others")
+    raise Hold(f"attendance {key} is being corrected concurrently")

@@ -1,7 +1,7 @@
-"""Identify the people on an organiser's list and give each a place.
+"""Identify the people on an organiser's name list and sign them up for a shift.
 
-A new person's record is written in the transaction of her sign-up, so a refused line leaves
-nothing behind. A preview runs the same transaction and rolls it back.
+A new person is created in the same transaction as their sign-up, so a rejected line leaves nothing
+behind. A preview runs that transaction and rolls it back.
 """
 
 from collections import Counter
@@ -77,14 +77,14 @@ class Admission:
         self._store = context.store
         paths = by.paths("organiser")
         if not by.reaches("organiser", activity["organisation_path"]):
-            paths.append(activity["organisation_path"])  # she is the person in charge
+            paths.append(activity["organisation_path"])  # the caller is the person in charge
         self._directory = Directory(self._store.people.rows, paths, context.today)
         self._unsaved: dict[str, PersonDetails | None] = {}
         self._previewed_people: list[Document] = []
         self._previewed_places: Counter[str] = Counter()
 
     def process(self, line: Person, index: int, enter: Callable[[Document], str]) -> Entered:
-        """Identify the line's person and pass her to ``enter``, which returns the outcome."""
+        """Identify the line's person and pass them to ``enter``, which returns the outcome."""
         entry = Entered("refused")
         try:
             entry = self._identify(line, index)
@@ -101,7 +101,7 @@ class Admission:
         came_at: datetime | None,
         left_at: datetime | None = None,
     ) -> None:
-        """Sign the person up, unless that or her check-in at ``came_at`` is refused."""
+        """Sign the person up, unless the sign-up or a check-in at ``came_at`` would be refused."""
         must_not_be_own(self._by.volunteer_id, person["_id"])
 
         def work(session: ClientSession) -> None:
@@ -118,7 +118,7 @@ class Admission:
                 raise _RollBack
 
         if person not in self._previewed_people:
-            with suppress(_RollBack, AlreadySignedUp):  # another organiser may have been quicker
+            with suppress(_RollBack, AlreadySignedUp):  # a concurrent request may have won
                 self._store.transaction(work, turn=request.shift_id)
 
     def log_access(self, shift_id: str, entries: Sequence[Entered]) -> None:

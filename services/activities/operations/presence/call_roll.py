@@ -1,8 +1,7 @@
-"""Call the roll: an organiser checks up to 500 people in or out with one bulk write.
+"""Roll call: an organiser checks up to 500 people in or out with one bulk write.
 
-Each call has its own outcome. What is true already is "repeated" and changes nothing, so a roll
-sent twice, or beside the volunteers' own check-ins, records everybody once. Nobody records
-herself: another organiser does.
+Each entry has its own outcome. One that is already recorded is reported as "repeated", so retries
+and concurrent self check-ins create no duplicates. Organisers cannot record their own attendance.
 """
 
 from collections.abc import Sequence
@@ -40,24 +39,26 @@ class Roll:
 
 
 def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
-    """One outcome for each call, in their order. Raises NoSuchShift, OutOfScope, Busy."""
+    """Return one outcome per entry, in order. Raises NoSuchShift, OutOfScope, Busy."""
     activity = overseen(roll.shift_id, roll.by, context.store)
-    named = name_called(roll.shift_id, roll.calls, roll.by, context=context)
+    resolved_ids = name_called(roll.shift_id, roll.calls, roll.by, context=context)
     rules, early = (
         rules_of(context.settings),
         timedelta(minutes=context.settings.check_in_opens_minutes),
     )
-    reader = _Reader(
+    processor = _Reader(
         context.store, activity["_id"], roll.shift_id, roll.by.volunteer_id, context.clock(), rules
     )
     if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
-        return context.store.transaction(lambda session: reader.read(roll.calls, named, session))
-    return reader.read(roll.calls, named, None)
+        return context.store.transaction(
+            lambda session: processor.read(roll.calls, resolved_ids, session)
+        )
+    return processor.read(roll.calls, resolved_ids, None)
 
 
 @dataclass(slots=True)
 class _Reader:
-    """Reads the roll against the rows, and again where rows changed meanwhile."""
+    """A processor that applies a roll call to sign-ups, retrying after concurrent changes."""
 
     store: Store
     activity_id: str
@@ -69,15 +70,15 @@ class _Reader:
     def read(
         self,
         calls: Sequence[Call],
-        named: Sequence[str | Refusal],
+        resolved_ids: Sequence[str | Refusal],
         session: ClientSession | None,
     ) -> list[Outcome]:
-        """Under a session the day's pairs are counted over all shifts of the activity."""
-        written: set[str] = set()  # attendance ids of earlier rounds: they are done, not repeated
+        """Apply the entries. With a session, the daily check-in limit spans all shifts."""
+        written: set[str] = set()  # attendance ids from earlier attempts, reported as "done"
         for _ in range(_ATTEMPTS):
-            moves: Moves = {}
-            outcomes = self._round(calls, named, moves, written, session)
-            if not moves or self.store.attendance.write(list(moves.values()), session):
+            writes: Moves = {}
+            outcomes = self._round(calls, resolved_ids, writes, written, session)
+            if not writes or self.store.attendance.write(list(writes.values()), session):
                 return outcomes
             written |= {str(outcome.attendance.get("attendance_id")) for outcome in outcomes}
         raise Busy(seconds=1)
@@ -85,25 +86,25 @@ class _Reader:
     def _round(
         self,
         calls: Sequence[Call],
-        named: Sequence[str | Refusal],
-        moves: Moves,
+        resolved_ids: Sequence[str | Refusal],
+        writes: Moves,
         written: set[str],
         session: ClientSession | None,
     ) -> list[Outcome]:
-        ids = [name for name in named if isinstance(name, str)]
+        ids = [resolved_id for resolved_id in resolved_ids if isinstance(resolved_id, str)]
         rows = self.store.attendance.of_shift(self.shift_id, ids, session)
-        pairs = self._pairs(rows, session)
+        check_in_counts = self._pairs(rows, session)
         first: dict[str, tuple[str, Outcome]] = {}
         outcomes = []
-        for call, name in zip(calls, named, strict=True):
-            if isinstance(name, Refusal):
-                outcomes.append(refused(name))
-            elif name in first:
-                action, before = first[name]
+        for call, resolved_id in zip(calls, resolved_ids, strict=True):
+            if isinstance(resolved_id, Refusal):
+                outcomes.append(refused(resolved_id))
+            elif resolved_id in first:
+                action, before = first[resolved_id]
                 outcomes.append(repeated(before, action == call.action))
             else:
-                outcome = self._call(call, rows.get(name), moves, pairs, written)
-                first[name] = (call.action, outcome)
+                outcome = self._call(call, rows.get(resolved_id), writes, check_in_counts, written)
+                first[resolved_id] = (call.action, outcome)
                 outcomes.append(outcome)
         return outcomes
 
@@ -119,24 +120,30 @@ class _Reader:
         self,
         call: Call,
         row: Document | None,
-        moves: Moves,
-        pairs: dict[str, int] | None,
+        writes: Moves,
+        check_in_counts: dict[str, int] | None,
         written: set[str],
     ) -> Outcome:
         if row and is_repeat(row) and (row["open"] or row["intervals"]):
             return Outcome("done", _as_it_is(row))
-        so_far = pairs.get(row["volunteer_id"], 0) if row and pairs is not None else None
+        check_in_count = (
+            check_in_counts.get(row["volunteer_id"], 0)
+            if row and check_in_counts is not None
+            else None
+        )
         try:
-            new = must_write(call.action, row, self.recorder, self.now, self.rules, so_far)
-        except Refusal as no:
-            return refused(no)
+            is_new = must_write(
+                call.action, row, self.recorder, self.now, self.rules, check_in_count
+            )
+        except Refusal as error:
+            return refused(error)
         assert row is not None  # noqa: S101 (must_write refuses a missing row)
-        if new:
-            move = self._move(call, row)
-            moves[row["_id"]] = move
-            return Outcome("done", _told(row, move))
-        told = _as_it_is(row)
-        return Outcome("done" if told["attendance_id"] in written else "repeated", told)
+        if is_new:
+            write = self._move(call, row)
+            writes[row["_id"]] = write
+            return Outcome("done", _told(row, write))
+        attendance = _as_it_is(row)
+        return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
     def _move(self, call: Call, row: Document) -> Entry | Exit:
         if call.action == "out":
@@ -148,8 +155,8 @@ class _Reader:
         return Entry(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
 
 
-def _told(row: Document, move: Entry | Exit) -> Document:
-    return presence(row, move.opened) if isinstance(move, Entry) else answer(row, move.interval)
+def _told(row: Document, write: Entry | Exit) -> Document:
+    return presence(row, write.opened) if isinstance(write, Entry) else answer(row, write.interval)
 
 
 def _as_it_is(row: Document) -> Document:

@@ -1,7 +1,7 @@
-"""Check a volunteer in: one conditional write, and a read only to explain a no.
+"""Check a volunteer in with one conditional write.
 
-A launch event checks in thousands within minutes, so the good path is the proof (computed), then
-the one write that every rule stands in as a condition. Checking in twice gives the first answer.
+Large events check in thousands within minutes, so the normal path verifies the code in memory and
+puts every rule in the write's filter. The sign-up is read only to explain a refusal.
 """
 
 from collections.abc import Mapping
@@ -36,10 +36,11 @@ _ATTEMPTS = 3
 
 
 def check_in(claim: Claim, *, context: Context) -> dict[str, Any]:
-    """{sign_up_id, shift_id, attendance_id, check_in_at, checked_in_by}, the same when repeated:
-    under a key also when the code is over by then.
+    """Check the volunteer in and return the open attendance.
 
-    Raises what prove_presence raises, and NotSignedUp, NotAccepted, ShiftCancelled, TooEarly,
+    A retry returns the same result, even after the code expires if it has an idempotency key.
+
+    Raises the errors of prove_presence, and NotSignedUp, NotAccepted, ShiftCancelled, TooEarly,
     TooLate, PairsUsed, OwnCode, TooManyTries, Busy.
     """
     try:
@@ -54,67 +55,69 @@ def _check_in(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
     proof = prove_presence(claim, now, context=context)
     entry = _entry(claim, proof, now, context.settings)
     for _ in range(_ATTEMPTS):
-        pairs: int | None = None
+        check_in_count: int | None = None
         if proof.shared_day:
-            entered, pairs = _enter_counted(entry, context.store)
+            checked_in, check_in_count = _enter_counted(entry, context.store)
         else:
-            entered = context.store.attendance.enter(entry)
-        if entered:
+            checked_in = context.store.attendance.enter(entry)
+        if checked_in:
             return presence({"_id": entry.sign_up_id, "shift_id": proof.shift_id}, entry.opened)
         row = context.store.sign_ups.get(entry.sign_up_id)
         if (
             row
             and proof.way == "code"
-            and (no := tries_refusal(row, now, rules_of(context.settings)))
+            and (error := tries_refusal(row, now, rules_of(context.settings)))
         ):
-            raise no  # first of all, or a guesser would hear of the right digits
+            raise error  # checked first, so that a locked-out caller cannot confirm a guess
         if row is not None and row["open"]:
             return presence(row, row["open"])
-        if no := _refusal(row, proof, now, context.settings, pairs):
-            raise no
+        if error := _refusal(row, proof, now, context.settings, check_in_count):
+            raise error
     raise Busy(seconds=1)
 
 
 def _entry(claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings) -> Entry:
     rules = rules_of(settings)
-    typed = proof.way == "code"
+    used_digits = proof.way == "code"
     return Entry(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
         opened=opening(new_id(), now, proof.way, None) | traces(claim, proof, settings),
         day=rules.day(now),
         pairs_a_day=rules.pairs_a_day,
         by_code=proof.by_code,
-        tries=rules.tries if typed else None,
-        tries_since=now - rules.tries_window if typed else None,
+        tries=rules.tries if used_digits else None,
+        tries_since=now - rules.tries_window if used_digits else None,
         marks=("by_location",) if proof.way == "location" else (),
         command=command_key.get(),
     )
 
 
 def traces(claim: Claim, proof: Proof, settings: ActivitySettings) -> dict[str, Any]:
-    """What the detectors of the hour bank look at, where there is any. Of a phone's mark only a
-    keyed hash is kept: it says that two are the same, and nothing else."""
-    found: dict[str, Any] = {}
+    """Return the device hash and distance used for anomaly detection in the hours service.
+
+    The device id is stored as a keyed hash, which only reveals whether two devices match.
+    """
+    data: dict[str, Any] = {}
     if claim.device is not None:
         key = settings.code_secret.encode()[:64]
-        found["device"] = blake2b(claim.device.encode(), key=key, digest_size=12).hexdigest()
+        data["device"] = blake2b(claim.device.encode(), key=key, digest_size=12).hexdigest()
     if proof.distance is not None:
-        found["distance"] = proof.distance
-    return found
+        data["distance"] = proof.distance
+    return data
 
 
 def _enter_counted(entry: Entry, store: Store) -> tuple[bool, int | None]:
-    """The check-in where the day's pairs stand in several rows: under the person's lock."""
+    """Check in under the volunteer's lock, when the daily limit spans several sign-ups."""
 
     def work(session: ClientSession) -> tuple[bool, int | None]:
         row = store.sign_ups.get(entry.sign_up_id, session)
         if row is None:
             return False, None
-        who = [row["volunteer_id"]]
-        counted = store.attendance.pairs_on(row["activity_id"], who, entry.day, session)
-        pairs = counted[row["volunteer_id"]]
-        allowed = pairs < entry.pairs_a_day
-        return allowed and store.attendance.enter(entry, session), pairs
+        volunteer_ids = [row["volunteer_id"]]
+        counts = store.attendance.pairs_on(row["activity_id"], volunteer_ids, entry.day, session)
+        check_in_count = counts[row["volunteer_id"]]
+        allowed = check_in_count < entry.pairs_a_day
+        return allowed and store.attendance.enter(entry, session), check_in_count
 
     return store.transaction(work)
 
@@ -124,17 +127,17 @@ def _refusal(
     proof: Proof,
     now: datetime,
     settings: ActivitySettings,
-    pairs: int | None,
+    check_in_count: int | None,
 ) -> Refusal | None:
     rules = rules_of(settings)
-    if no := check_in_refusal(row, now, rules, pairs=pairs):
-        return no
+    if error := check_in_refusal(row, now, rules, pairs=check_in_count):
+        return error
     assert row is not None  # noqa: S101 (a missing row has been refused)
     return own_code_refusal(row) if proof.by_code else None
 
 
 def presence(row: Mapping[str, Any], opened: Mapping[str, Any]) -> dict[str, Any]:
-    """Being in, as the volunteer and her organiser are told it. ``row``: _id and shift_id."""
+    """Serialise an open check-in. ``row`` needs only ``_id`` and ``shift_id``."""
     return {
         "sign_up_id": row["_id"],
         "shift_id": row["shift_id"],

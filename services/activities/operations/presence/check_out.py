@@ -1,4 +1,4 @@
-"""Check a volunteer out: her interval closes, and the fact goes out with the same write."""
+"""Check a volunteer out, closing the interval and storing its outbox event in one write."""
 
 from datetime import datetime
 from typing import Any
@@ -33,10 +33,11 @@ _ATTEMPTS = 3
 
 
 def check_out(claim: Claim, *, context: Context) -> dict[str, Any]:
-    """{sign_up_id, shift_id, attendance_id, check_in_at, check_out_at, …}, the same when repeated:
-    under a key also when the code is over by then.
+    """Check the volunteer out and return the closed interval.
 
-    Raises what prove_presence raises, and NotSignedUp, NotCheckedIn, CheckOutForgotten, OwnCode,
+    A retry returns the same result, even after the code expires if it has an idempotency key.
+
+    Raises the errors of prove_presence, and NotSignedUp, NotCheckedIn, CheckOutForgotten, OwnCode,
     TooManyTries, Busy.
     """
     try:
@@ -54,33 +55,33 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
         row = context.store.sign_ups.get(sign_up_id)
         if row is None:
             raise NotSignedUp()
-        if proof.way == "code" and (no := tries_refusal(row, now, rules_of(context.settings))):
-            raise no
+        if proof.way == "code" and (error := tries_refusal(row, now, rules_of(context.settings))):
+            raise error
         if is_repeat(row) or not may_check_out(row, now):
             return answer(row, row["intervals"][-1])
-        going = _exit(row, proof, now)
-        if context.store.attendance.leave(going):
-            return answer(going.row, going.interval)
+        write = _exit(row, proof, now)
+        if context.store.attendance.leave(write):
+            return answer(write.row, write.interval)
     raise Busy(seconds=1)
 
 
 def _exit(row: Document, proof: Proof, now: datetime) -> Exit:
-    if proof.by_code and (no := own_code_refusal(row)):
-        raise no
+    if proof.by_code and (error := own_code_refusal(row)):
+        raise error
     return closing(row, closed(row["open"], now, proof.way, None), now)
 
 
 def closing(row: Document, interval: dict[str, Any], now: datetime, *marks: str) -> Exit:
-    """The write that closes a row's open interval, with its event."""
+    """Build the write that closes a sign-up's open interval, including its event."""
     data = attendance_data(row, interval) | traces_of(row["open"])
     return Exit(row, interval, fact(AttendanceRecorded, row["_id"], data, at=now), marks)
 
 
 def answer(row: Document, interval: Any) -> dict[str, Any]:
-    """An interval as its owner and its organiser are told it."""
-    told = (
+    """Serialise a closed interval for the volunteer or organiser."""
+    fields = (
         "attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "void",
         "revision",
     )  # fmt: skip
-    whose = {"sign_up_id": row["_id"], "shift_id": row["shift_id"]}
-    return whose | {field: interval[field] for field in told}
+    ids = {"sign_up_id": row["_id"], "shift_id": row["shift_id"]}
+    return ids | {field: interval[field] for field in fields}

@@ -1,4 +1,4 @@
-"""Find out which of her shifts a volunteer means who types six digits and nothing else."""
+"""Match a six-digit check-in code to one of the volunteer's current shifts."""
 
 from dataclasses import dataclass
 
@@ -10,12 +10,12 @@ from shared.refusal import Conflict
 
 
 class NoShiftNow(Conflict):
-    """Raised when she has no accepted place in a shift that takes check-ins or check-outs now."""
+    """Raised when none of the volunteer's shifts is open for check-in or check-out."""
 
-    zh = "您现在没有可以签到的班次。若已到现场，请先报名，或请负责人登记。"
+    zh = "您现在没有可以签到的场次。若已到现场，请先报名，或请负责人登记。"
     en = (
-        "You have no shift now that takes check-ins. If you are on site, "
-        "sign up first or ask the organiser."
+        "None of your shifts is open for check-in. If you are on site, sign up first or "
+        "ask the organiser."
     )
 
 
@@ -26,24 +26,25 @@ class ChooseShift:
 
 
 def choose_shift(message: ChooseShift, *, context: Context) -> str:
-    """The id of the shift of hers whose code these digits are now; where they are none's, of the
-    one she is in or that began first, which will count the wrong try.
+    """Return the id of the shift whose current code matches the digits.
 
-    As long as one of the shifts is barred for guessing, all are: else each more place would be as
-    many more guesses. Raises NoShiftNow, TooManyTries.
+    If none matches, return the checked-in or earliest shift, against which the failed attempt is
+    counted. A lockout on one shift applies to all, so more sign-ups do not give more guesses.
+
+    Raises NoShiftNow, TooManyTries.
     """
     now = context.clock()
     rows = context.store.mine.present(message.volunteer_id, now)
     if not rows:
         raise NoShiftNow()
     for row in rows:
-        if no := tries_refusal(row, now, rules_of(context.settings)):
-            raise no
+        if error := tries_refusal(row, now, rules_of(context.settings)):
+            raise error
     codes = codes_of(context.settings)
     for row in rows:
         try:
             return codes.read_digits(row["shift_id"], message.digits, now).shift_id
         except WrongDigits:
             continue
-    found: str = rows[0]["shift_id"]
-    return found
+    shift_id: str = rows[0]["shift_id"]
+    return shift_id

@@ -1,20 +1,20 @@
-"""Close what volunteers forgot to close: at the shift's end, by the system, with a mark."""
+"""Automatically check out and flag volunteers who forgot to check out."""
 
 from services.activities.context import Context
 from services.activities.domain.attendance import FORGOTTEN, closed_by_itself
 from services.activities.operations.presence.check_out import closing
 
 BATCH = 200
-_ROUNDS = 50  # a job gives its lease back after 10,000 rows; the rest is the next turn's
+_ROUNDS = 50  # at most 10,000 rows per run, so that the job releases its lease
 
 
 def close_forgotten(*, context: Context, batch: int = BATCH) -> int:
-    """Close every interval whose check-out is over; returns how many.
+    """Close every interval whose check-out window has passed and return the count.
 
-    Each row is closed by a write that names its open interval, so that a repeat, a second worker
-    or a late check-out beside it changes nothing twice.
+    Each write is conditional on the open interval, so retries, other workers and concurrent
+    check-outs cannot close it twice.
     """
-    now, closed = context.clock(), 0
+    now, closed_count = context.clock(), 0
     for _ in range(_ROUNDS):
         rows = context.store.attendance.forgotten(now, batch)
         if not rows:
@@ -22,5 +22,5 @@ def close_forgotten(*, context: Context, batch: int = BATCH) -> int:
         context.store.attendance.write(
             [closing(row, closed_by_itself(row), now, FORGOTTEN) for row in rows]
         )
-        closed += len(rows)
-    return closed
+        closed_count += len(rows)
+    return closed_count

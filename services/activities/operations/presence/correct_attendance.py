@@ -1,4 +1,4 @@
-"""Correct a recorded interval, or take it back: by somebody else, with a reason."""
+"""Let an organiser correct or void a volunteer's attendance, giving a reason."""
 
 from typing import Any
 
@@ -18,9 +18,10 @@ from shared.storage.repeats import is_repeat
 def correct_attendance(
     attendance_id: str, correction: Correction, identity: Identity, *, context: Context
 ) -> dict[str, Any]:
-    """The interval as it stands now; the same correction again changes nothing.
+    """Apply a correction and return the interval. Repeating it changes nothing.
 
-    Raises NoSuchAttendance, OutOfScope, OwnAttendance, Changed, and what ``corrected`` raises.
+    Raises NoSuchAttendance, OutOfScope, OwnAttendance, Changed and the errors in
+    ``domain.corrections``.
     """
     now = context.clock()
     row = context.store.attendance.of_attendance(attendance_id)
@@ -31,10 +32,10 @@ def correct_attendance(
     if is_repeat(row):
         return answer(row, find(row, attendance_id))
     by = identity.volunteer_id
-    new = corrected(row, attendance_id, correction, by=by, now=now, zone=context.zone)
-    if new is None:
+    interval = corrected(row, attendance_id, correction, by=by, now=now, zone=context.zone)
+    if interval is None:
         return answer(row, find(row, attendance_id))
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, new), at=now)
-    if not context.store.attendance.correct(row, new, event):
+    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+    if not context.store.attendance.correct(row, interval, event):
         raise Changed()
-    return answer(row, new)
+    return answer(row, interval)

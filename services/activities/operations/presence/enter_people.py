@@ -1,7 +1,7 @@
-"""An organiser enters people, before the shift or on site: several at once, each with an outcome.
+"""Let an organiser add a list of people to a shift, in advance or on site.
 
-Somebody we know is found by name, phone or volunteer number. Who has neither phone nor papers with
-her is entered by her name; the office completes who she is, and her hours wait for that.
+Existing volunteers are matched by name, phone or volunteer number. Others are registered by name,
+and their hours are held until staff confirm their identity.
 """
 
 from collections.abc import Sequence
@@ -21,7 +21,10 @@ from shared.storage.repeats import is_repeat
 
 @dataclass(frozen=True, slots=True)
 class EnterPeople:
-    """``word``: how she agreed, as in "by phone". ``here``: she is there and is checked in."""
+    """A request to add people to a shift.
+
+    ``word`` records how they confirmed, such as "by phone". ``here`` also checks them in.
+    """
 
     shift_id: str
     people: Sequence[Person]
@@ -52,7 +55,7 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[Entered]:
 
 
 def _sign_up(person: Document, message: EnterPeople, admission: Admission, context: Context) -> str:
-    """Give the person a place, and check her in if she is there."""
+    """Sign the person up, and check them in if they are on site."""
     must_not_be_own(message.by.volunteer_id, person["_id"])
     request = SignUp(
         shift_id=message.shift_id,

@@ -1,4 +1,4 @@
-"""Find somebody who stands before the organiser and has not signed up, and note the look."""
+"""Search for a volunteer to add as a walk-in, recording the search in the access log."""
 
 from typing import Any
 
@@ -16,31 +16,31 @@ _SHORTEST = 2
 
 
 class TooShort(Invalid):
-    """Raised when so little is typed that half of the county would be shown."""
+    """Raised when the query is too short to narrow the results."""
 
     zh = "请至少输入{letters}个字符：姓名、拼音、完整手机号或志愿者编号。"
-    en = "Type at least {letters} characters: a name, a whole phone number or a volunteer number."
+    en = "Enter at least {letters} characters: a name, a full phone number or a volunteer number."
 
 
 def find_walk_in(
     text: str, shift_id: str, identity: Identity, *, context: Context
 ) -> list[dict[str, Any]]:
-    """Up to MOST_FOUND of {volunteer_id, name, number, phone, status, there}: ``status`` of her
-    sign-up for the shift, None without one; ``phone`` masked.
+    """Return matching volunteers, with masked phones and their sign-up status for the shift.
 
-    A whole volunteer number finds everybody, as in a roll call: she shows it. Names and phones are
-    looked for among those the organiser has anyway: below her own organisations, or the activity's.
+    A full volunteer number matches in any organisation. Names and phones match only within the
+    caller's organisations, or the activity's if the caller has none.
+
     Raises NoSuchShift, OutOfScope, TooShort.
     """
     activity = overseen(shift_id, identity, context.store)
-    words = " ".join(text.split())
-    if len(words) < _SHORTEST:
+    query = " ".join(text.split())
+    if len(query) < _SHORTEST:
         raise TooShort(field="q", letters=_SHORTEST)
     scopes = identity.paths("organiser") or [activity["organisation_path"]]
-    people = context.store.on_site.known(words, _phones(words), scopes, MOST_FOUND)
+    people = context.store.on_site.known(query, _phones(query), scopes, MOST_FOUND)
     ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
     rows = context.store.attendance.of_shift(shift_id, ids.values())
-    log_search(shift_id, words, len(people), activity, identity, context)
+    log_search(shift_id, query, len(people), activity, identity, context)
     return [_found(person, rows.get(ids[person["_id"]])) for person in people]
 
 
@@ -56,9 +56,14 @@ def _found(person: Document, row: Document | None) -> dict[str, Any]:
 
 
 def log_search(
-    shift_id: str, words: str, people: int, activity: Document, identity: Identity, context: Context
+    shift_id: str,
+    query: str,
+    result_count: int,
+    activity: Document,
+    identity: Identity,
+    context: Context,
 ) -> None:
-    """Log the look before its answer goes out."""
+    """Write an access-log entry. Call this before returning the results."""
     context.store.accesses.record(
         {
             "_id": new_id(),
@@ -66,16 +71,16 @@ def log_search(
             "by": identity.volunteer_id,
             "number": identity.number,
             "scope": activity["organisation_path"],
-            "filter": {"shift_id": shift_id, "text": redact(words)},
+            "filter": {"shift_id": shift_id, "text": redact(query)},
             "form": "walk_in",
-            "rows": people,
+            "rows": result_count,
             "whole_phones": 0,
         }
     )
 
 
 def _phones(text: str) -> list[str]:
-    """How a typed phone number may stand in a record; none for anything else."""
+    """Return the possible stored forms of a phone number, or [] if the text is not one."""
     digits = text.replace(" ", "").replace("-", "").removeprefix("+")
     if not (digits.isascii() and digits.isdigit() and 7 <= len(digits) <= 15):
         return []

@@ -1,7 +1,6 @@
-"""Keep beside each presence what the hour bank credits for it, so that the roster says the same.
+"""Replicate credited minutes from the hours service onto the roster.
 
-A back-entry is heard of here first: then somebody was there whom the roster calls absent, or does
-not know at all.
+A back-entry's credit also adds the attendance, and a sign-up if the volunteer had none.
 """
 
 from collections.abc import Iterable, Sequence
@@ -18,10 +17,10 @@ from shared.storage.mongo import Document
 
 
 def keep_credit(events: Sequence[Event], *, context: Context) -> None:
-    """One round trip where all attendances are known here. In any order and however often they
-    come, the last word about each attendance stays: its journals are numbered.
+    """Store each attendance's latest credit by journal id, ignoring duplicates and event order.
 
-    Raises Hold when somebody else writes a row at the same time, or the person is not known yet.
+    Takes one round trip if all attendances exist. Raises Hold on a concurrent write or if the
+    volunteer is not replicated yet.
     """
     latest: dict[str, Credit] = {}
     for credit in map(_credit, events):
@@ -35,17 +34,17 @@ def keep_credit(events: Sequence[Event], *, context: Context) -> None:
 def _credit(event: Event) -> Credit:
     data = event["data"]
     names = ("attendance_id", "journal_id", "shift_id", "activity_id", "volunteer_id", "minutes")
-    taken_back = event["type"] == HoursCorrected.type and data["minutes"] == 0
+    is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
     return Credit(
         **{name: data[name] for name in names},
         check_in_at=datetime.fromisoformat(data["check_in_at"]),
         check_out_at=datetime.fromisoformat(data["check_out_at"]),
-        stands=not taken_back,
+        stands=not is_reversed,
     )
 
 
 def _enter(credit: Credit, context: Context) -> None:
-    """Write a back-entry into the person's row, or make her one."""
+    """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
     row = context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
     if row is None:
         row = _new_row(credit, context)
@@ -53,14 +52,16 @@ def _enter(credit: Credit, context: Context) -> None:
         return
     changes = with_back_entry(row, credit)
     if changes and not context.store.credits.enter(row, changes):
-        raise Hold(f"the row of {credit.attendance_id} is being written")
+        raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
 
 
 def _new_row(credit: Credit, context: Context) -> Document | None:
-    """A row for somebody who had not signed up; None: the activity is none of ours."""
+    """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
     activity = context.store.activities.get(credit.activity_id)
     shifts: Iterable[Document] = activity["shifts"] if activity else ()
-    shift = next((one for one in shifts if one["shift_id"] == credit.shift_id), None)
+    shift = next(
+        (candidate for candidate in shifts if candidate["shift_id"] == credit.shift_id), None
+    )
     if activity is None or shift is None:
         return None
     person = context.store.people.get(credit.volunteer_id)

@@ -1,4 +1,4 @@
-"""Mark those who were accepted and never came, once check-out for their shift has closed."""
+"""Mark accepted volunteers who never checked in as no-shows, once check-out has closed."""
 
 from datetime import datetime
 
@@ -10,11 +10,11 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 BATCH = 200
-_ROUNDS = 50  # as in close_forgotten
+_ROUNDS = 50  # at most 10,000 rows per run, so that the job releases its lease
 
 
 def mark_no_shows(*, context: Context, batch: int = BATCH) -> int:
-    """Give every absentee the status no_show, with its event; returns how many."""
+    """Mark the no-shows, publish an event for each and return the count."""
     now, marked = context.clock(), 0
     for _ in range(_ROUNDS):
         rows = context.store.attendance.never_came(now, batch)

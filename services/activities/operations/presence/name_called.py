@@ -1,4 +1,4 @@
-"""Name those a roll calls by their sign-ups; enter the walk-ins who have no place yet."""
+"""Resolve roll-call entries to sign-up ids, signing up walk-ins where needed."""
 
 from collections.abc import Sequence
 
@@ -17,35 +17,35 @@ _ENTERED = ("accepted", "no_show", "cancelled")
 def name_called(
     shift_id: str, calls: Sequence[Call], by: Identity, *, context: Context
 ) -> list[str | Refusal]:
-    """For each call the sign-up's id, or why there is none."""
+    """Return a sign-up id or an error for each entry."""
     numbers = [call.number for call in calls if call.number]
-    people = context.store.attendance.volunteers_of(numbers) if numbers else {}
-    named: list[str | Refusal] = []
+    ids_by_number = context.store.attendance.volunteers_of(numbers) if numbers else {}
+    resolved: list[str | Refusal] = []
     for call in calls:
-        volunteer_id = call.volunteer_id or people.get(call.number or "")
+        volunteer_id = call.volunteer_id or ids_by_number.get(call.number or "")
         if call.sign_up_id:
-            named.append(call.sign_up_id)
+            resolved.append(call.sign_up_id)
         elif volunteer_id:
-            named.append(id_from(shift_id, volunteer_id))
+            resolved.append(id_from(shift_id, volunteer_id))
         else:
-            named.append(NoSuchVolunteer(field="number", number=call.number))
-    walk_ins = [at for at, call in enumerate(calls) if call.walk_in and call.action == "in"]
+            resolved.append(NoSuchVolunteer(field="number", number=call.number))
+    walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
     rows = (
-        context.store.attendance.of_shift(shift_id, (str(named[at]) for at in walk_ins))
+        context.store.attendance.of_shift(shift_id, (str(resolved[index]) for index in walk_ins))
         if walk_ins
         else {}
     )
-    for at in walk_ins:
-        row = rows.get(str(named[at]))
-        volunteer_id = calls[at].volunteer_id or people.get(calls[at].number or "")
+    for index in walk_ins:
+        row = rows.get(str(resolved[index]))
+        volunteer_id = calls[index].volunteer_id or ids_by_number.get(calls[index].number or "")
         if volunteer_id and (row is None or row["status"] not in _ENTERED):
             try:
-                _enter(shift_id, calls[at], volunteer_id, by, context)
-            except placing.AlreadySignedUp:  # she moved up, or another organiser was quicker
+                _enter(shift_id, calls[index], volunteer_id, by, context)
+            except placing.AlreadySignedUp:  # promoted or added by a concurrent request
                 continue
-            except Refusal as no:
-                named[at] = no
-    return named
+            except Refusal as error:
+                resolved[index] = error
+    return resolved
 
 
 def _enter(shift_id: str, call: Call, volunteer_id: str, by: Identity, context: Context) -> None:

@@ -1,4 +1,4 @@
-"""Name the sign-up a kept tap is about; enter a walk-in who has no place yet."""
+"""Resolve an offline check-in or check-out (a tap) to a sign-up, creating one for a walk-in."""
 
 from datetime import datetime
 
@@ -17,42 +17,42 @@ from shared.ids import id_from
 from shared.refusal import Refusal
 
 
-def name_tapped(tap: Tap, at: datetime, desk: Desk, by: Identity, *, context: Context) -> str:
-    """The sign-up's id. ``at``: when the tap counts; a personal code must be of that day.
+def name_tapped(tap: Tap, at: datetime, sync: Desk, by: Identity, *, context: Context) -> str:
+    """Return the tap's sign-up id. A personal code must be valid at the server time ``at``.
 
     Raises PersonalCodeNotOurs, PersonalCodeOver, NotSignedUp, NoSuchVolunteer and, for a walk-in,
-    the refusals of sign_up.
+    the errors of sign_up.
     """
     volunteer_id = _shown(tap.code, at, context.settings) if tap.code else tap.volunteer_id
-    sign_up_id = id_from(desk.shift_id, volunteer_id) if volunteer_id else tap.sign_up_id
+    sign_up_id = id_from(sync.shift_id, volunteer_id) if volunteer_id else tap.sign_up_id
     if tap.sign_up_id and tap.sign_up_id != sign_up_id:
-        raise PersonalCodeNotOurs(field="code")  # a good code, but of somebody else
+        raise PersonalCodeNotOurs(field="code")  # valid, but another volunteer's
     if sign_up_id and not tap.walk_in:
         return sign_up_id
     if tap.sign_up_id and volunteer_id is None:
-        volunteer_id = _whose(tap.sign_up_id, desk)
+        volunteer_id = _whose(tap.sign_up_id, sync)
     call = _call(tap, volunteer_id, at)
-    token = command_key.set(id_from("walk_in", command_of(tap, desk)))
+    token = command_key.set(id_from("walk_in", command_of(tap, sync)))
     try:
-        named = name_called(desk.shift_id, [call], by, context=context)[0]
+        resolved = name_called(sync.shift_id, [call], by, context=context)[0]
     finally:
         command_key.reset(token)
-    if isinstance(named, Refusal):
-        raise named
-    return named
+    if isinstance(resolved, Refusal):
+        raise resolved
+    return resolved
 
 
 def _shown(code: str, at: datetime, settings: ActivitySettings) -> str:
-    """Raises PersonalCodeNotOurs, PersonalCodeOver."""
+    """Return the code's volunteer id. Raises PersonalCodeNotOurs, PersonalCodeOver."""
     return read_under(
         settings.code_keys, lambda key: PersonalCodes(key, settings.zone).read(code, at)
     )
 
 
-def _whose(sign_up_id: str, desk: Desk) -> str:
+def _whose(sign_up_id: str, sync: Desk) -> str:
     """Raises NotSignedUp."""
-    row = desk.store.sign_ups.get(sign_up_id)
-    if row is None or row["shift_id"] != desk.shift_id:
+    row = sync.store.sign_ups.get(sign_up_id)
+    if row is None or row["shift_id"] != sync.shift_id:
         raise NotSignedUp()
     return str(row["volunteer_id"])
 

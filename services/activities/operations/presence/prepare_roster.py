@@ -1,4 +1,4 @@
-"""Let an organiser's phone take a shift's roster along, for where there is no network."""
+"""Build the roster that an organiser's phone downloads for offline roll call."""
 
 from typing import Any
 
@@ -20,11 +20,10 @@ _STATUSES = ("accepted", "waitlisted", "applied", "no_show")
 
 
 def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
-    """{prepared, at, shift_id, title, address, start, end, opens_at, until, people}: ``prepared``
-    is the sealed note the phone brings back, ``until`` when its taps are no longer taken.
+    """Return the offline roster and log the access.
 
-    Of a person: name, number, the phone's last digits, role, status, marks of her personal code,
-    whether she is in. No secret and no whole phone number. The look is noted.
+    ``prepared`` is the signed token to send back at sync, and ``until`` is the sync deadline. The
+    roster holds only hashes of personal codes and the last digits of phone numbers.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
@@ -33,14 +32,14 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> di
     check_status(activity, "published", "ended")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    sight = see_roster(criteria, identity, store=context.store)
+    access = see_roster(criteria, identity, store=context.store)
     rows = context.store.on_site.taken_along(shift_id, _STATUSES, MOST_PEOPLE)
-    note_look(criteria, sight, identity, "offline", len(rows), 0, context)
-    note = Preparation(shift_id, identity.volunteer_id, now)
+    note_look(criteria, access, identity, "offline", len(rows), 0, context)
+    download = Preparation(shift_id, identity.volunteer_id, now)
     codes = personal_codes(context.settings)
     opens, closes = context.settings.window_of(shift)
     return {
-        "prepared": note_of(note, context.settings.code_keys[0]),
+        "prepared": note_of(download, context.settings.code_keys[0]),
         "at": now,
         "shift_id": shift_id,
         "title": activity["title"],
@@ -55,11 +54,11 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> di
 
 
 def personal_codes(settings: ActivitySettings) -> PersonalCodes:
-    """The office's personal codes."""
+    """Return the personal code generator for the newest key."""
     return PersonalCodes(settings.code_keys[0], settings.zone)
 
 
-def _person(row: Document, marks: list[str]) -> dict[str, Any]:
+def _person(row: Document, code_hashes: list[str]) -> dict[str, Any]:
     return {
         "id": row["_id"],
         "name": row["name"],
@@ -68,7 +67,7 @@ def _person(row: Document, marks: list[str]) -> dict[str, Any]:
         "tail": (row["phone"] or "")[-VISIBLE_TAIL:],
         "role": row["role"],
         "status": row["status"],
-        "marks": marks,
+        "marks": code_hashes,
         "unmet": row.get("unmet", []),
         "in": row["open"] is not None,
         "out": row["open"] is None and bool(row["intervals"]),

@@ -1,4 +1,4 @@
-"""Judge a volunteer's proof of being on site: a scanned token, six digits, or her location."""
+"""Verify that a volunteer is on site, by QR token, six-digit code or location."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -22,9 +22,11 @@ from shared.ids import id_from
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """What a volunteer shows: ``token``; or ``shift_id`` with ``digits`` or with ``phone``, where
-    her phone says it is, right to ``accuracy`` metres. ``device``: the mark her phone keeps.
-    ``by``: who she is, with her roles."""
+    """A volunteer's evidence of being on site.
+
+    It is either ``token``, or ``shift_id`` with ``digits`` or ``phone`` (the phone's position, to
+    ``accuracy`` metres). ``device`` is the device id and ``by`` is the caller.
+    """
 
     volunteer_id: str
     token: str | None = None
@@ -38,8 +40,11 @@ class Claim:
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """``way`` is one of CHECK_WAYS; ``shared_day`` as in domain/codes.py; ``distance``: metres from
-    the place, by location."""
+    """A verified claim.
+
+    ``way`` is the method (CHECK_WAYS), ``shared_day`` is as in domain/codes.py, and ``distance`` is
+    in metres, for check-in by location.
+    """
 
     shift_id: str
     way: str
@@ -52,7 +57,7 @@ class Proof:
 
 
 def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
-    """The proof, or a refusal. A good token or good digits need no read and no write.
+    """Verify a claim. A valid token or code needs no database access.
 
     Raises CodeNotOurs, CodeExpired, NotSignedUp, WrongDigits, TooManyTries, NoSuchShift,
     OwnAttendance, LocationNotAllowed, LocationTooVague, TooFarAway.
@@ -67,7 +72,7 @@ def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
             code = codes.read_digits(shift_id, claim.digits, now)
         except WrongDigits:
             if context.store.sign_ups.of_command(claim.volunteer_id):
-                raise  # a repeat guesses nothing: the digits were right when it came first
+                raise  # a retry of a successful request does not count as a guess
             _count_try(id_from(shift_id, claim.volunteer_id), now, context)
             raise
         return Proof(shift_id, "code", code.shared_day)
@@ -75,13 +80,13 @@ def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
 
 
 def _count_try(sign_up_id: str, now: datetime, context: Context) -> None:
-    """Remember the guess in the row it could have opened: the good path then needs no look-up."""
+    """Count a wrong code on the sign-up itself, so that check-in needs no extra read."""
     rules = rules_of(context.settings)
     row = context.store.attendance.count_try(sign_up_id, now, rules.tries_window)
-    if row is None:  # as for the right ones: nobody finds them out without a row that counts
+    if row is None:  # same error as for a correct code, so that uncounted guesses reveal nothing
         raise NotSignedUp()
-    if no := tries_refusal(row, now, rules):
-        raise no
+    if error := tries_refusal(row, now, rules):
+        raise error
 
 
 def _by_location(claim: Claim, shift_id: str, context: Context) -> Proof:
@@ -89,7 +94,7 @@ def _by_location(claim: Claim, shift_id: str, context: Context) -> Proof:
     if activity is None:
         raise NoSuchShift()
     if claim.by is not None and oversees(claim.by, activity):
-        raise OwnAttendance()  # who may say where it takes place does not vouch for herself by it
+        raise OwnAttendance()  # managers can edit the location, so it proves nothing for them
     if not activity["check_in"]["location"] or claim.phone is None:
         raise LocationNotAllowed(field="shift_id")
     longitude, latitude = activity["point"]["coordinates"]
@@ -101,17 +106,15 @@ def _by_location(claim: Claim, shift_id: str, context: Context) -> Proof:
         vaguest=context.settings.location_accuracy_metres,
     )
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
-    shared = shares_a_day(shift_id, activity["shifts"], early, rules_of(context.settings))
-    return Proof(shift_id, "location", shared, round(distance))
+    shared_day = shares_a_day(shift_id, activity["shifts"], early, rules_of(context.settings))
+    return Proof(shift_id, "location", shared_day, round(distance))
 
 
 def codes_of(settings: ActivitySettings) -> Codes:
-    """The office's codes."""
     return Codes(settings.code_secret.encode(), settings.code_seconds)
 
 
 def rules_of(settings: ActivitySettings) -> CheckInRules:
-    """The office's rules of check-in."""
     return CheckInRules(
         zone=settings.zone,
         pairs_a_day=settings.pairs_a_day,

@@ -1,4 +1,4 @@
-"""Settle one going that a phone kept; and what every settling needs."""
+"""Apply a check-out recorded offline; shared helpers for offline sync."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -31,13 +31,15 @@ _REASON = "离线点名签退 · checked out by a tap kept without network"
 
 
 class RowChanged(Exception):
-    """Raised when a row was not as it was read."""
+    """Raised when a sign-up changed between reading and writing it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Desk:
-    """Where taps are settled: whose they are, of which shift, and when. ``shared``: the day's pairs
-    are counted over several shifts."""
+    """The shift, organiser and time of an offline sync.
+
+    ``shared`` means that the daily check-in limit spans several shifts.
+    """
 
     store: Store
     rules: CheckInRules
@@ -48,67 +50,71 @@ class Desk:
     shared: bool
 
 
-def command_of(tap: Tap, desk: Desk) -> str:
-    """The name a tap leaves in the row it writes."""
-    return id_from("tap", desk.shift_id, desk.recorder, tap.tap_id)
+def command_of(tap: Tap, sync: Desk) -> str:
+    """Return the idempotency key that a tap stores on its sign-up."""
+    return id_from("tap", sync.shift_id, sync.recorder, tap.tap_id)
 
 
 def settle_check_out(
     tap: Tap,
     at: datetime,
     row: Document,
-    desk: Desk,
-    late: Refusal | None,
+    sync: Desk,
+    deadline_error: Refusal | None,
     session: ClientSession | None,
 ) -> Outcome:
-    """What came of it. Raises RowChanged, LaterRecord, ``late`` and what check-out raises."""
-    if told := stands(tap, row, desk):
-        return told
-    must_not_be_own(desk.recorder, row["volunteer_id"])
-    if late:
-        raise late
+    """Apply an offline check-out and return the outcome.
+
+    Raises RowChanged, LaterRecord, the check-out errors, and ``deadline_error`` if given.
+    """
+    if outcome := stands(tap, row, sync):
+        return outcome
+    must_not_be_own(sync.recorder, row["volunteer_id"])
+    if deadline_error:
+        raise deadline_error
     last = row["intervals"][-1] if row["intervals"] else None
     if row["open"] and at < row["open"]["at"]:
         raise LaterRecord()
     if not row["open"] and last and last["checked_out_by"] == "system":
-        return _corrected(tap, at, row, last, desk, session)
+        return _corrected(tap, at, row, last, sync, session)
     if not may_check_out(row, at):
         return Outcome("repeated", answer(row, last))
-    interval = closed(row["open"], at, OFFLINE, desk.recorder)
-    write(closing(row, interval, desk.now, OFFLINE), tap, desk, session)
+    interval = closed(row["open"], at, OFFLINE, sync.recorder)
+    write(closing(row, interval, sync.now, OFFLINE), tap, sync, session)
     return Outcome("done", answer(row, interval))
 
 
 def _corrected(
-    tap: Tap, at: datetime, row: Document, last: Any, desk: Desk, session: ClientSession | None
+    tap: Tap, at: datetime, row: Document, last: Any, sync: Desk, session: ClientSession | None
 ) -> Outcome:
-    """Her check-out had been forgotten, as it seemed: the tap says when she went. Raises what a
-    correction raises: a time outside of the shift's window is none."""
-    wanted = Correction(_REASON, check_out_at=at)
-    whose = last["attendance_id"]
-    told = corrected(row, whose, wanted, by=desk.recorder, now=desk.now, zone=desk.rules.zone)
-    if told is None:
+    """Replace an automatic check-out with the tap's time. Raises the errors of a correction."""
+    correction = Correction(_REASON, check_out_at=at)
+    attendance_id = last["attendance_id"]
+    interval = corrected(
+        row, attendance_id, correction, by=sync.recorder, now=sync.now, zone=sync.rules.zone
+    )
+    if interval is None:
         return Outcome("repeated", answer(row, last))
-    told["checked_out_by"] = OFFLINE
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, told), at=desk.now)
-    token = command_key.set(command_of(tap, desk))
+    interval["checked_out_by"] = OFFLINE
+    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now)
+    token = command_key.set(command_of(tap, sync))
     try:
-        if not desk.store.attendance.correct(row, told, event, session):
+        if not sync.store.attendance.correct(row, interval, event, session):
             raise RowChanged
     finally:
         command_key.reset(token)
-    return Outcome("done", answer(row, told))
+    return Outcome("done", answer(row, interval))
 
 
-def stands(tap: Tap, row: Document, desk: Desk) -> Outcome | None:
-    """What this very tap has written before, if it has."""
-    command = command_of(tap, desk)
+def stands(tap: Tap, row: Document, sync: Desk) -> Outcome | None:
+    """Return the outcome of a tap that has already been applied, or None."""
+    command = command_of(tap, sync)
     if command not in row.get(COMMANDS, ()):
         return None
     if tap.action == "in":
-        for one in row["intervals"]:
-            if one["attendance_id"] == command:
-                return Outcome("done", answer(row, one))
+        for interval in row["intervals"]:
+            if interval["attendance_id"] == command:
+                return Outcome("done", answer(row, interval))
     return Outcome("done", _as_it_is(row))
 
 
@@ -118,11 +124,11 @@ def _as_it_is(row: Document) -> dict[str, Any]:
     return answer(row, row["intervals"][-1]) if row["intervals"] else {}
 
 
-def write(move: Any, tap: Tap, desk: Desk, session: ClientSession | None) -> None:
-    """Raises RowChanged."""
-    token = command_key.set(command_of(tap, desk))
+def write(update: Any, tap: Tap, sync: Desk, session: ClientSession | None) -> None:
+    """Save a write under the tap's idempotency key. Raises RowChanged."""
+    token = command_key.set(command_of(tap, sync))
     try:
-        if not desk.store.attendance.write([move], session):
+        if not sync.store.attendance.write([update], session):
             raise RowChanged
     finally:
         command_key.reset(token)

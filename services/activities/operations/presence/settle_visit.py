@@ -1,4 +1,4 @@
-"""Settle one visit that a phone kept: write it, or say what stands there instead."""
+"""Apply a visit recorded offline: a check-in, a check-out or both."""
 
 from datetime import datetime
 
@@ -34,70 +34,88 @@ Both = tuple[Outcome, Outcome | None]
 
 
 def settle_visit(
-    visit: Visit, row: Document, desk: Desk, late: Refusal | None, session: ClientSession | None
+    visit: Visit,
+    row: Document,
+    sync: Desk,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
 ) -> Both | None:
-    """What came of its taps; None: the row changed meanwhile, read it again. ``late``: why nothing
-    new is taken any more, if so."""
+    """Return the outcomes of the visit's taps, or None if the sign-up changed and must be reread.
+
+    ``deadline_error`` is set after the sync deadline, when new records are refused.
+    """
     try:
         if visit.tap.action == "out":
-            return settle_check_out(visit.tap, visit.at, row, desk, late, session), None
-        return _check_in(visit, row, desk, late, session)
+            return settle_check_out(visit.tap, visit.at, row, sync, deadline_error, session), None
+        return _check_in(visit, row, sync, deadline_error, session)
     except RowChanged:
         return None
-    except Refusal as no:
-        return refused(no), refused(no) if visit.out else None
+    except Refusal as error:
+        return refused(error), refused(error) if visit.out else None
 
 
 def _check_in(
-    visit: Visit, row: Document, desk: Desk, late: Refusal | None, session: ClientSession | None
+    visit: Visit,
+    row: Document,
+    sync: Desk,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
 ) -> Both:
-    was_there = stands(visit.tap, row, desk) or _is_in(visit, row)
-    if was_there is None:
-        _may_come(visit.at, row, desk, late, session)
-        entry = _entry(visit, row, desk)
+    existing = stands(visit.tap, row, sync) or _is_in(visit, row)
+    if existing is None:
+        _may_come(visit.at, row, sync, deadline_error, session)
+        entry = _entry(visit, row, sync)
         if visit.out is None:
-            write(entry, visit.tap, desk, session)
+            write(entry, visit.tap, sync, session)
             return Outcome("done", presence(row, entry.opened)), None
-        assert visit.left_at is not None  # noqa: S101 (a visit that was left has its time)
+        assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
         may_check_out({**row, "open": entry.opened}, visit.left_at)
-        interval = closed(entry.opened, visit.left_at, OFFLINE, desk.recorder)
-        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=desk.now)
-        write(Stay(entry, interval, event, command_of(visit.out, desk)), visit.tap, desk, session)
-        told = Outcome("done", answer(row, interval))
-        return told, told
+        interval = closed(entry.opened, visit.left_at, OFFLINE, sync.recorder)
+        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now)
+        write(Stay(entry, interval, event, command_of(visit.out, sync)), visit.tap, sync, session)
+        outcome = Outcome("done", answer(row, interval))
+        return outcome, outcome
     if visit.out is None or visit.left_at is None:
-        return was_there, None
+        return existing, None
     try:
-        return was_there, settle_check_out(visit.out, visit.left_at, row, desk, late, session)
-    except Refusal as no:
-        return was_there, refused(no)
+        return existing, settle_check_out(
+            visit.out, visit.left_at, row, sync, deadline_error, session
+        )
+    except Refusal as error:
+        return existing, refused(error)
 
 
 def _may_come(
-    at: datetime, row: Document, desk: Desk, late: Refusal | None, session: ClientSession | None
+    at: datetime,
+    row: Document,
+    sync: Desk,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
 ) -> None:
-    """Raises what a roll call at ``at`` would raise, and LaterRecord."""
-    must_not_be_own(desk.recorder, row["volunteer_id"])
-    if late:
-        raise late
-    if any(one["check_out_at"] > at for one in row["intervals"]):
+    """Validate as for a roll call at ``at``. Also raises LaterRecord."""
+    must_not_be_own(sync.recorder, row["volunteer_id"])
+    if deadline_error:
+        raise deadline_error
+    if any(interval["check_out_at"] > at for interval in row["intervals"]):
         raise LaterRecord()
-    pairs, day = None, desk.rules.day(at)
+    check_in_count, day = None, sync.rules.day(at)
     if session:
-        who = [row["volunteer_id"]]
-        pairs = desk.store.attendance.pairs_on(desk.activity_id, who, day, session)[who[0]]
-    called = {**row, "status": "accepted"} if row["status"] == "no_show" else row
-    if no := check_in_refusal(called, at, desk.rules, pairs=pairs):
-        raise no
+        volunteer_ids = [row["volunteer_id"]]
+        check_in_count = sync.store.attendance.pairs_on(
+            sync.activity_id, volunteer_ids, day, session
+        )[volunteer_ids[0]]
+    effective_row = {**row, "status": "accepted"} if row["status"] == "no_show" else row
+    if error := check_in_refusal(effective_row, at, sync.rules, pairs=check_in_count):
+        raise error
 
 
-def _entry(visit: Visit, row: Document, desk: Desk) -> Entry:
-    command = command_of(visit.tap, desk)
+def _entry(visit: Visit, row: Document, sync: Desk) -> Entry:
+    command = command_of(visit.tap, sync)
     return Entry(
         sign_up_id=row["_id"],
-        opened=opening(command, visit.at, OFFLINE, desk.recorder),
-        day=desk.rules.day(visit.at),
-        pairs_a_day=desk.rules.pairs_a_day,
+        opened=opening(command, visit.at, OFFLINE, sync.recorder),
+        day=sync.rules.day(visit.at),
+        pairs_a_day=sync.rules.pairs_a_day,
         marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
         command=command,
         kept=True,
@@ -105,5 +123,5 @@ def _entry(visit: Visit, row: Document, desk: Desk) -> Entry:
 
 
 def _is_in(visit: Visit, row: Document) -> Outcome | None:
-    """She is in already, by her own check-in or by another organiser's call."""
+    """Return a "repeated" outcome if the volunteer is already checked in."""
     return Outcome("repeated", presence(row, row["open"])) if row["open"] else None

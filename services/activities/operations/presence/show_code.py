@@ -1,4 +1,4 @@
-"""Show a shift's check-in code of this moment to those who run the activity."""
+"""Generate a shift's current check-in code for the organiser to display."""
 
 from datetime import timedelta
 from typing import Any
@@ -13,7 +13,7 @@ from shared.ids import id_from
 
 
 def show_code(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
-    """{url, digits, at, next_at, valid_until}. Whoever shows it can no longer use it herself.
+    """Return the current code and bar the caller from using this shift's codes themselves.
 
     Raises NoSuchShift, OutOfScope, WrongStatus, ShiftCancelled.
     """

@@ -1,8 +1,7 @@
-"""Take in what an organiser's phone has kept while it had no network.
+"""Sync the check-ins and check-outs ("taps") that an organiser's phone recorded offline.
 
-Each tap is a call of the roll at the time it counts, with an outcome of its own. A tap leaves its
-name in the row it writes, in the same write: arriving twice it is told what stands there, and
-nothing is written.
+Each tap is applied as a roll-call entry at its corrected time and has its own outcome. Its
+idempotency key is saved in the same write, so resending it changes nothing.
 """
 
 from collections.abc import Sequence
@@ -33,7 +32,7 @@ _ATTEMPTS = 3
 
 @dataclass(frozen=True, slots=True)
 class Batch:
-    """``prepared``: the note of the roster; ``phone_…``: what the phone's clock showed."""
+    """An upload of taps, with the roster token (``prepared``) and the phone's clock readings."""
 
     shift_id: str
     prepared: str
@@ -45,7 +44,7 @@ class Batch:
 
 @dataclass(frozen=True, slots=True)
 class Settled:
-    """What came of one tap; ``at``: the time it counts, None where it cannot count at all."""
+    """A tap's outcome. ``at`` is its server time, or None if its time was rejected."""
 
     tap_id: str
     outcome: Outcome
@@ -54,7 +53,7 @@ class Settled:
 
 @dataclass(frozen=True, slots=True)
 class Synced:
-    """``ahead``: of the phone's clock; ``steady``: nobody set it since the roster was prepared."""
+    """The tap results, with the phone's clock offset (``ahead``) and stability (``steady``)."""
 
     settled: list[Settled]
     ahead: timedelta
@@ -62,66 +61,74 @@ class Synced:
 
 
 def sync_taps(batch: Batch, *, context: Context) -> Synced:
-    """One outcome for each tap, in their order.
+    """Apply a batch and return one result per tap, in order.
 
     Raises NoSuchShift, OutOfScope, NoPreparation, PreparedByAnother, Busy.
     """
     now = context.clock()
     activity = overseen(batch.shift_id, batch.by, context.store)
-    note = read_under(context.settings.code_keys, lambda key: read_note(batch.prepared, key))
-    note.must_be(batch.shift_id, batch.by.volunteer_id)
-    clocks = Clocks(note.at, batch.phone_prepared_at, now, batch.phone_sent_at)
+    download = read_under(context.settings.code_keys, lambda key: read_note(batch.prepared, key))
+    download.must_be(batch.shift_id, batch.by.volunteer_id)
+    clocks = Clocks(download.at, batch.phone_prepared_at, now, batch.phone_sent_at)
     early, rules = (
         timedelta(minutes=context.settings.check_in_opens_minutes),
         rules_of(context.settings),
     )
-    shared = shares_a_day(batch.shift_id, activity["shifts"], early, rules)
-    desk = Desk(
-        context.store, rules, batch.shift_id, activity["_id"], batch.by.volunteer_id, now, shared
+    shared_day = shares_a_day(batch.shift_id, activity["shifts"], early, rules)
+    sync = Desk(
+        context.store,
+        rules,
+        batch.shift_id,
+        activity["_id"],
+        batch.by.volunteer_id,
+        now,
+        shared_day,
     )
-    until = context.settings.kept_until(find_shift(activity, batch.shift_id))
-    late = SentTooLate(hours=context.settings.offline_hours) if now > until else None
+    deadline = context.settings.kept_until(find_shift(activity, batch.shift_id))
+    deadline_error = SentTooLate(hours=context.settings.offline_hours) if now > deadline else None
     outcomes: dict[str, Settled] = {}
-    hers: dict[str, list[tuple[Tap, datetime]]] = {}
-    for tap in {one.tap_id: one for one in batch.taps}.values():
+    taps_by_sign_up: dict[str, list[tuple[Tap, datetime]]] = {}
+    for tap in {tap.tap_id: tap for tap in batch.taps}.values():
         at = None
         try:
             at = clocks.counted(tap)
-            if late and tap.walk_in:
-                raise late
-            name = name_tapped(tap, at, desk, batch.by, context=context)
-        except Refusal as no:
-            outcomes[tap.tap_id] = Settled(tap.tap_id, refused(no), at)
+            if deadline_error and tap.walk_in:
+                raise deadline_error
+            resolved_id = name_tapped(tap, at, sync, batch.by, context=context)
+        except Refusal as error:
+            outcomes[tap.tap_id] = Settled(tap.tap_id, refused(error), at)
         else:
-            hers.setdefault(name, []).append((tap, at))
-    for sign_up_id, taps in hers.items():
+            taps_by_sign_up.setdefault(resolved_id, []).append((tap, at))
+    for sign_up_id, taps in taps_by_sign_up.items():
         for visit in visits(taps):
-            outcomes |= _settled(sign_up_id, visit, desk, late)
-    found = [outcomes[tap.tap_id] for tap in batch.taps]
-    return Synced(found, clocks.ahead, clocks.steady)
+            outcomes |= _settled(sign_up_id, visit, sync, deadline_error)
+    results = [outcomes[tap.tap_id] for tap in batch.taps]
+    return Synced(results, clocks.ahead, clocks.steady)
 
 
-def _settled(sign_up_id: str, visit: Visit, desk: Desk, late: Refusal | None) -> dict[str, Settled]:
-    """The outcomes of a visit's one or two taps."""
-    first, second = _outcomes(sign_up_id, visit, desk, late)
-    found = {visit.tap.tap_id: Settled(visit.tap.tap_id, first, visit.at)}
+def _settled(
+    sign_up_id: str, visit: Visit, sync: Desk, deadline_error: Refusal | None
+) -> dict[str, Settled]:
+    """Apply a visit and return its results by tap id."""
+    first, second = _outcomes(sign_up_id, visit, sync, deadline_error)
+    results = {visit.tap.tap_id: Settled(visit.tap.tap_id, first, visit.at)}
     if visit.out and second:
-        found[visit.out.tap_id] = Settled(visit.out.tap_id, second, visit.left_at)
-    return found
+        results[visit.out.tap_id] = Settled(visit.out.tap_id, second, visit.left_at)
+    return results
 
 
 def _outcomes(
-    sign_up_id: str, visit: Visit, desk: Desk, late: Refusal | None
+    sign_up_id: str, visit: Visit, sync: Desk, deadline_error: Refusal | None
 ) -> tuple[Outcome, Outcome | None]:
     def work(session: ClientSession | None) -> tuple[Outcome, Outcome | None] | None:
-        row = desk.store.sign_ups.get(sign_up_id, session)
-        if row is None or row["shift_id"] != desk.shift_id:
-            no = refused(NotSignedUp())
-            return no, no
-        return settle_visit(visit, row, desk, late, session)
+        row = sync.store.sign_ups.get(sign_up_id, session)
+        if row is None or row["shift_id"] != sync.shift_id:
+            outcome = refused(NotSignedUp())
+            return outcome, outcome
+        return settle_visit(visit, row, sync, deadline_error, session)
 
     for _ in range(_ATTEMPTS):
-        found = desk.store.transaction(work) if desk.shared else work(None)
-        if found is not None:
-            return found
+        outcomes = sync.store.transaction(work) if sync.shared else work(None)
+        if outcomes is not None:
+            return outcomes
     raise Busy(seconds=1)

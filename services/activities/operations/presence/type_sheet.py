@@ -1,7 +1,7 @@
-"""Type back what was signed on a printed sheet.
+"""Record attendance from a paper sign-in sheet.
 
-Whoever printed the roster saw who was expected; what she writes down until a day after the shift
-counts as the taps of a phone that had no network do, between the printing and now.
+Lines are processed like offline check-ins: their times must fall between the sheet's first printing
+and now, and they must be entered before the offline sync deadline.
 """
 
 from collections.abc import Sequence
@@ -30,18 +30,18 @@ MOST_ROWS = 100
 
 
 class NotPrinted(Conflict):
-    """Raised when no sheet of the shift was ever printed: nothing says who was expected."""
+    """Raised when no sign-in sheet has been printed for the shift."""
 
     zh = "这个场次没有打印过签到表。请先打印；活动已结束的，请用补录并附上证明。"
     en = (
-        "No sheet of this shift has been printed. Print it first; when the shift is over, file "
-        "back-entries with their proof."
+        "No sign-in sheet has been printed for this shift. Print one first or, if the "
+        "shift has ended, submit back-entries with evidence."
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Signed:
-    """One line of the sheet: ``sign_up_id`` of who is listed, or ``person`` written below them."""
+    """A sheet line: ``sign_up_id`` for a printed name, or ``person`` for a handwritten one."""
 
     came_at: datetime
     left_at: datetime | None = None
@@ -59,16 +59,16 @@ class TypeSheet:
 
 
 def type_sheet(message: TypeSheet, *, context: Context) -> list[Entered]:
-    """One outcome for each row, in their order.
+    """Record the sheet and return one outcome per line, in order.
 
     Raises NoSuchShift, OutOfScope, NotPrinted, Busy.
     """
     activity = overseen(message.shift_id, message.by, context.store)
-    printed = context.store.accesses.first(PAPER, message.shift_id)
-    if printed is None:
+    printed_at = context.store.accesses.first(PAPER, message.shift_id)
+    if printed_at is None:
         raise NotPrinted()
     now = context.clock()
-    clocks = Clocks(printed, printed, now, now)
+    clocks = Clocks(printed_at, printed_at, now, now)
     admission = Admission(activity, message.by, context, dry_run=message.dry_run)
 
     def admit(row: Signed, person: Document) -> str:
@@ -93,18 +93,20 @@ def type_sheet(message: TypeSheet, *, context: Context) -> list[Entered]:
         _taps(row, entry.person) if entry.word == "done" else []
         for row, entry in zip(message.rows, entries, strict=True)
     ]
-    note = Preparation(message.shift_id, message.by.volunteer_id, printed)
+    download = Preparation(message.shift_id, message.by.volunteer_id, printed_at)
     batch = Batch(
         shift_id=message.shift_id,
-        prepared=note_of(note, context.settings.code_keys[0]),
-        phone_prepared_at=printed,
+        prepared=note_of(download, context.settings.code_keys[0]),
+        phone_prepared_at=printed_at,
         phone_sent_at=now,
-        taps=[tap for two in taps for tap in two],
+        taps=[tap for pair in taps for tap in pair],
         by=message.by,
     )
-    settled = {one.tap_id: one.outcome for one in sync_taps(batch, context=context).settled}
+    outcomes = {
+        result.tap_id: result.outcome for result in sync_taps(batch, context=context).settled
+    }
     return [
-        _outcome([settled[tap.tap_id] for tap in pair], entry) if pair else entry
+        _outcome([outcomes[tap.tap_id] for tap in pair], entry) if pair else entry
         for entry, pair in zip(entries, taps, strict=True)
     ]
 
@@ -138,26 +140,26 @@ def _check_listed(row: Signed, clocks: Clocks) -> Entered:
     return Entered("done")
 
 
-def _taps(row: Signed, who: Document | None) -> list[Tap]:
-    """Coming, and going where that was written; the same line typed twice is the same taps."""
-    whose: dict[str, Any] = {"sign_up_id": row.sign_up_id}
-    if who:
-        # They were there, whether there was a place or not: the roster says so.
-        whose = {"volunteer_id": who["_id"], "role_id": row.role_id}
-        whose |= {"walk_in": True, "over_places": True}
-    key = row.sign_up_id or (who or {})["_id"]
+def _taps(row: Signed, person: Document | None) -> list[Tap]:
+    """Build a line's check-in and optional check-out, with ids that make re-entry idempotent."""
+    identifiers: dict[str, Any] = {"sign_up_id": row.sign_up_id}
+    if person:
+        # The person attended, so record them even if the role was full.
+        identifiers = {"volunteer_id": person["_id"], "role_id": row.role_id}
+        identifiers |= {"walk_in": True, "over_places": True}
+    key = row.sign_up_id or (person or {})["_id"]
     times = {"in": row.came_at, "out": row.left_at}
     return [
-        Tap(id_from("sheet", key, action, at.isoformat()), action, at, **whose)
+        Tap(id_from("sheet", key, action, at.isoformat()), action, at, **identifiers)
         for action, at in times.items()
         if at is not None
     ]
 
 
 def _outcome(outcomes: Sequence[Outcome], entry: Entered) -> Entered:
-    """The first refusal of a line, else what became of it."""
-    refused = next((one for one in outcomes if one.refusal), None)
+    """Combine the outcomes of a line's taps; the first refusal takes precedence."""
+    refused = next((outcome for outcome in outcomes if outcome.refusal), None)
     if refused:
         return replace(entry, word="refused", refusal=refused.refusal)
-    word = "done" if any(one.word == "done" for one in outcomes) else "repeated"
-    return replace(entry, word=word)
+    status = "done" if any(outcome.word == "done" for outcome in outcomes) else "repeated"
+    return replace(entry, word=status)

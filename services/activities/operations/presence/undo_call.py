@@ -1,9 +1,8 @@
-"""Take an organiser's last call back.
+"""Undo the last check-in or check-out that an organiser recorded.
 
-A check-in has not been told to anybody yet, so it goes as if it had not been. A check-out has: its
-interval is taken back by a revision, and the check-in stands open again at its old time. Should the
-check-out then be forgotten, it ends where the one that was taken back stood: an undo gives nobody
-minutes.
+A check-in has published no event, so it is simply removed. For a check-out, the interval is voided
+and the check-in reopened at its original time. A later automatic check-out is capped at the undone
+one's time, so undoing never adds minutes.
 """
 
 from dataclasses import dataclass
@@ -32,7 +31,7 @@ class UndoCall:
 
 
 def undo_call(message: UndoCall, *, context: Context) -> Document:
-    """The row as it was read: what stood there before it was taken back.
+    """Undo the last action and return the sign-up as it was before the undo.
 
     Raises NotSignedUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
     """
@@ -45,24 +44,24 @@ def undo_call(message: UndoCall, *, context: Context) -> Document:
     must_not_be_own(recorder, row["volunteer_id"])
     if is_repeat(row):
         return row
-    word = undoable(row, now, context.settings.undo_minutes)
-    if word is None:
+    action = undoable(row, now, context.settings.undo_minutes)
+    if action is None:
         raise NothingToUndo(minutes=context.settings.undo_minutes)
-    day = rules_of(context.settings).day(row["open"]["at"]) if word == "in" else ""
-    done = (
+    day = rules_of(context.settings).day(row["open"]["at"]) if action == "in" else ""
+    saved = (
         context.store.on_site.take_back(row, day)
         if day
         else _reopen(row, recorder, now, context.store)
     )
-    if not done:
+    if not saved:
         raise Changed()
     return row
 
 
 def _reopen(row: Document, recorder: str, now: datetime, store: Store) -> bool:
     last = row["intervals"][-1]
-    void = taken_back(last, recorder, now)
+    voided = taken_back(last, recorder, now)
     opened = opening(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
     opened["until"] = last["check_out_at"]
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, void), at=now)
-    return store.on_site.reopen(row, void, opened, event)
+    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
+    return store.on_site.reopen(row, voided, opened, event)

@@ -1,0 +1,1 @@
+"""Operations on activities: draft, publish, edit, repeat, cancel, close and import."""

@@ -1,4 +1,4 @@
-"""Hold a course for more weeks: the lessons of its first week again, as further lessons of it."""
+"""Extend a course by repeating its first week's lessons in later weeks."""
 
 from services.activities.context import Context
 from services.activities.domain import weeks
@@ -16,23 +16,27 @@ from shared.storage.repeats import is_repeat
 class LessonsThere(Conflict):
     """Raised when the course has all these lessons already."""
 
-    zh = "这些周的课时已经有了。要再往后加，请增加周数。"
-    en = "The course has lessons in these weeks already. For later ones, ask for more weeks."
+    zh = "这些周已有课次。如需继续添加，请增加周数。"
+    en = "The course already has lessons in these weeks. Increase the number of weeks to add more."
 
 
 def add_lessons(message: RepeatWeekly, *, context: Context) -> Document:
-    """The course with them; its learners are in them by the event. Raises LessonsThere, and what
-    change_activity raises."""
+    """Add the lessons and return the course. An event handler then enrols the learners.
+
+    Raises LessonsThere and the errors of change_activity.
+    """
     old = in_scope(message.activity_id, message.by, context.store)
-    shifts = [one for one in old["shifts"] if one["cancelled"] is None]
-    mondays = [weeks.monday_of(one["start"], context.zone) for one in shifts]
-    first = [one for one, monday in zip(shifts, mondays, strict=True) if monday == mondays[0]]
-    known = {one["start"] for one in shifts}
+    shifts = [shift for shift in old["shifts"] if shift["cancelled"] is None]
+    mondays = [weeks.monday_of(shift["start"], context.zone) for shift in shifts]
+    first_week = [
+        shift for shift, monday in zip(shifts, mondays, strict=True) if monday == mondays[0]
+    ]
+    existing_starts = {shift["start"] for shift in shifts}
     added = [
         lesson
         for number in message.only or range(1, message.times + 1)
-        for lesson in weeks.shifts_later(first, number, context.zone)
-        if lesson["start"] not in known
+        for lesson in weeks.shifts_later(first_week, number, context.zone)
+        if lesson["start"] not in existing_starts
     ]
     if not added and not is_repeat(old):
         raise LessonsThere()

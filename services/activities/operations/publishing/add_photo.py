@@ -1,4 +1,4 @@
-"""Put a photo into the file of an activity, made small and without what the phone noted in it."""
+"""Add a photo to an activity's archive, resized and stripped of metadata."""
 
 import hashlib
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ _ATTEMPTS = 5
 
 @dataclass(frozen=True, slots=True)
 class AddPhoto:
-    """``data``: the file as it came; ``about``: what can be seen in it, or nothing."""
+    """A photo upload: ``data`` is the file and ``about`` is an optional caption."""
 
     activity_id: str
     data: bytes
@@ -28,7 +28,7 @@ class AddPhoto:
 
 
 def add_photo(message: AddPhoto, *, context: Context) -> Document:
-    """The photo without its picture; the same file again finds the first.
+    """Store the photo and return its record without the image. Duplicates return the original.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, NoPhoto, NotAPhoto, PhotoTooLarge,
     PhotosFull.
@@ -36,30 +36,32 @@ def add_photo(message: AddPhoto, *, context: Context) -> Document:
     now = context.clock()
     file_of(message.activity_id, message.by, now, store=context.store)
     digest = hashlib.sha256(message.data).hexdigest()
-    if found := context.store.photos.same(message.activity_id, digest):
-        return found
+    if existing := context.store.photos.same(message.activity_id, digest):
+        return existing
     data, (width, height) = small_photo(message.data, photos.LONGEST_SIDE)
     picture = {"digest": digest, "data": data, "width": width, "height": height}
     for _ in range(_ATTEMPTS):
         photo = _record(message, picture, now, context)
         if context.store.photos.insert(photo):
             return {name: value for name, value in photo.items() if name != "data"}
-        if found := context.store.photos.same(message.activity_id, digest):
-            return found
+        if existing := context.store.photos.same(message.activity_id, digest):
+            return existing
     raise Changed()
 
 
 def _record(
     message: AddPhoto, picture: dict[str, Any], now: datetime, context: Context
 ) -> Document:
-    taken = {one["place"] for one in context.store.photos.of_activity(message.activity_id)}
-    free = next((place for place in range(context.settings.photos) if place not in taken), None)
-    if free is None:
+    used_slots = {photo["place"] for photo in context.store.photos.of_activity(message.activity_id)}
+    free_slot = next(
+        (slot for slot in range(context.settings.photos) if slot not in used_slots), None
+    )
+    if free_slot is None:
         raise photos.PhotosFull(most=context.settings.photos)
     return {
-        "_id": id_from(command_id(), picture["digest"]),  # one form brings several
+        "_id": id_from(command_id(), picture["digest"]),  # one request can upload several
         "activity_id": message.activity_id,
-        "place": free,
+        "place": free_slot,
         "about": message.about,
         "added_by": message.by.volunteer_id,
         "added_at": now,

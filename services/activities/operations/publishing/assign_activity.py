@@ -1,4 +1,4 @@
-"""Say what an activity belongs to, also after it was held: figures of the plan count it then."""
+"""Link an activity, even a past one, to the plan items and projects it counts towards."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from shared.storage.repeats import is_repeat
 
 @dataclass(frozen=True, slots=True)
 class AssignActivity:
-    """``belongs_to``: items of the plan and projects, instead of those it has."""
+    """A request to replace an activity's plan items and projects with ``belongs_to``."""
 
     activity_id: str
     belongs_to: Sequence[str]
@@ -27,7 +27,7 @@ class AssignActivity:
 
 @again
 def assign_activity(message: AssignActivity, *, context: Context) -> Document:
-    """The activity as it is now. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
+    """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
     old = in_scope(message.activity_id, message.by, context.store)
     if is_repeat(old):
         return old

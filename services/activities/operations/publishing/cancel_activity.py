@@ -1,4 +1,4 @@
-"""Cancel a published activity or one of its shifts; whoever signed up is told by the event."""
+"""Cancel a published activity or one of its shifts. Event handlers notify the volunteers."""
 
 from dataclasses import dataclass
 
@@ -60,7 +60,7 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
 
 
 def cancel_shift(message: CancelShift, *, context: Context) -> Document:
-    """The activity without that shift; with its last shift the whole activity is cancelled.
+    """Cancel a shift and return the activity. Cancelling the last shift cancels the activity.
 
     Raises NoSuchShift, OutOfScope, WrongStatus, AlreadyOver.
     """
@@ -87,9 +87,9 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Document:
         context.store.places.set_places(changed, changed["revision"], session)
         return changed
 
-    found = context.store.transaction(work)
-    if found is not None:
-        return found
+    updated = context.store.transaction(work)
+    if updated is not None:
+        return updated
     activity = context.store.activities.of_shift(message.shift_id) or {}
-    whole = CancelActivity(activity["_id"], message.reason, message.by)
-    return cancel_activity(whole, context=context)
+    command = CancelActivity(activity["_id"], message.reason, message.by)
+    return cancel_activity(command, context=context)

@@ -1,4 +1,4 @@
-"""Change a draft freely, a published activity within what people have signed up for."""
+"""Edit an activity. Once it is published, edits must respect existing sign-ups."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -40,7 +40,7 @@ NOTHING: list[Document] = []
 
 @dataclass(frozen=True, slots=True)
 class ChangeActivity:
-    """``fields`` are those to change; ``revision`` is the one the caller has seen."""
+    """An edit: the ``fields`` to change and the expected ``revision``, for optimistic locking."""
 
     activity_id: str
     revision: int
@@ -49,9 +49,9 @@ class ChangeActivity:
 
 
 def change_activity(message: ChangeActivity, *, context: Context) -> Document:
-    """The activity as it is now. Sign-ups follow by the event.
+    """Save the edit and return the activity. An event handler then updates the sign-ups.
 
-    Raises Changed, NoSuchActivity, OutOfScope, WrongStatus and the refusals of changing.
+    Raises Changed, NoSuchActivity, OutOfScope, WrongStatus and validation errors.
     """
     return context.store.transaction(lambda session: apply_change(message, context, session))
 
@@ -96,7 +96,7 @@ def checked_change(old: Document, message: ChangeActivity, context: Context) -> 
 
 
 def merged(old: Document, message: ChangeActivity, store: Store) -> Document:
-    """``old`` with the change, as it would be saved. Raises the refusals of its fields."""
+    """Return ``old`` with the edit applied, checking any records that it refers to."""
     fields = at_place(message.fields, old, store)
     if "point" in fields:
         fields["point"] = as_point(fields["point"])
@@ -117,7 +117,7 @@ def merged(old: Document, message: ChangeActivity, store: Store) -> Document:
 def _public_change(
     old: Document, new: Document, store: Store, now: datetime, session: ClientSession
 ) -> tuple[Document, list[Document]]:
-    """What to write and tell of a published activity; its place counters are written too."""
+    """Update a published activity's capacity counters; return the changes and events to save."""
     counters = store.places.of_activity(old["_id"], session)
     names = changing.check_change(old, new, counters, now)
     changes = _difference(old, new)

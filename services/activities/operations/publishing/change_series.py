@@ -1,4 +1,4 @@
-"""Change or cancel an activity and all that follow it in its series: each has its own outcome."""
+"""Edit or cancel an activity together with the later weeks of its series."""
 
 from collections.abc import Callable
 
@@ -53,10 +53,12 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[Repeated
 
 
 def cancel_series(message: CancelActivity, *, context: Context) -> list[Repeated]:
-    """The activity and the later weeks that are published, cancelled. Raises what cancel_activity
-    raises for the first."""
+    """Cancel the activity and its later published weeks; return an outcome for each.
+
+    Raises the errors of cancel_activity for the first only.
+    """
     old = in_scope(message.activity_id, message.by, context.store)
-    later = [one for one in following(old, context.store) if one["status"] != "draft"]
+    later = [week for week in following(old, context.store) if week["status"] != "draft"]
     first = cancel_activity(message, context=context)
 
     def cancel(other: Document) -> Document:
@@ -68,20 +70,20 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[Repeated
 
 
 def following(activity: Document, store: Store) -> list[Document]:
-    """The later weeks of its series that can still change, or were changed by this command."""
+    """Return the series' later weeks that are editable or were already changed by this command."""
     if activity["starts_at"] is None:
         return []
     weeks = store.series.of(store.series.first(activity), activity["starts_at"])
-    others = [one for one in weeks if one["_id"] != activity["_id"]]
-    return [one for one in others if one["status"] in _AHEAD or is_repeat(one)]
+    others = [week for week in weeks if week["_id"] != activity["_id"]]
+    return [week for week in others if week["status"] in _AHEAD or is_repeat(week)]
 
 
 def _each(weeks: list[Document], work: Callable[[Document], Document]) -> list[Repeated]:
-    found = []
-    for one in weeks:
+    outcomes = []
+    for week in weeks:
         try:
-            now = work(one)
-            found.append(Repeated(now["starts_at"], "done", now))
-        except Refusal as no:
-            found.append(Repeated(one["starts_at"], "refused", one, no))
-    return found
+            updated = work(week)
+            outcomes.append(Repeated(updated["starts_at"], "done", updated))
+        except Refusal as error:
+            outcomes.append(Repeated(week["starts_at"], "refused", week, error))
+    return outcomes

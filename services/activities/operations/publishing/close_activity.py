@@ -1,4 +1,4 @@
-"""Close an activity that is over: its file is complete. Reopen it to correct the file."""
+"""Close a finished activity, locking its archive, or reopen it for corrections."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,7 +21,10 @@ from shared.storage.repeats import is_repeat
 
 @dataclass(frozen=True, slots=True)
 class CloseActivity:
-    """``results``, ``summary``: as far as they are said now; ``seen`` as ``written`` has it."""
+    """A request to close an activity, optionally saving its results and summary.
+
+    ``seen`` is the revision that the caller last read.
+    """
 
     activity_id: str
     by: Identity
@@ -32,13 +35,16 @@ class CloseActivity:
 
 @again
 def close_activity(message: CloseActivity, *, context: Context) -> Document:
-    """The closed activity. Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed."""
+    """Close and return the activity.
+
+    Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed.
+    """
     activity, now = in_scope(message.activity_id, message.by, context.store), context.clock()
     if is_repeat(activity):
         return activity
     lifecycle.check_closable(activity, now)
-    said = news(activity, message.results, message.summary, message.seen)
-    closed = _close(activity, context.store, now, said)
+    archive_fields = news(activity, message.results, message.summary, message.seen)
+    closed = _close(activity, context.store, now, archive_fields)
     if closed is None:
         raise Changed()
     return closed
@@ -65,9 +71,9 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Docu
 
 
 def close_old(*, context: Context) -> None:
-    """Close what ended so many days ago that nobody will add to it.
+    """Close activities that ended more than ``close_after_days`` ago.
 
-    The record is due within 10 working days after the activity (Measures, article 11).
+    The record is due within 10 working days of the activity (Measures, article 11).
     """
     now = context.clock()
     for activity in context.store.activities.ended_before(
@@ -77,10 +83,10 @@ def close_old(*, context: Context) -> None:
 
 
 def _close(
-    activity: Document, store: Store, now: datetime, said: Document | None = None
+    activity: Document, store: Store, now: datetime, archive_fields: Document | None = None
 ) -> Document | None:
     ended_at = activity["ended_at"] or activity["ends_at"]
-    changes = {"status": "closed", "ended_at": ended_at, **(said or {})}
+    changes = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
     closed = {**activity, **changes, "revision": activity["revision"] + 1}
     event = fact(ActivityClosed, activity["_id"], facts.activity_data(closed), at=now)
     return closed if store.activities.save(activity, changes, [event]) else None

@@ -1,4 +1,4 @@
-"""Throw a draft away. Nobody but its organisers has seen it, so nobody is told."""
+"""Delete a draft activity. Only organisers can see drafts, so nobody is notified."""
 
 from dataclasses import dataclass
 
@@ -16,8 +16,10 @@ class DiscardDraft:
 
 
 def discard_draft(message: DiscardDraft, *, store: Store) -> str:
-    """Its title. Raises NoSuchActivity, OutOfScope, WrongStatus; Changed: somebody wrote it or
-    published it meanwhile."""
+    """Delete the draft and return its title.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, and Changed after a concurrent edit.
+    """
     draft = in_scope(message.activity_id, message.by, store)
     lifecycle.check_status(draft, "draft")
     if not store.activities.discard(draft):

@@ -1,4 +1,4 @@
-"""Draft an activity, afresh or as a copy of another; nobody but organisers sees it yet."""
+"""Create a draft activity, from scratch or as a copy. Only organisers can see drafts."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -20,34 +20,34 @@ from shared.storage.mongo import Document
 
 
 class OrganisationNotYet(NotYet):
-    """Raised when an organisation the caller works for has not arrived here yet."""
+    """Raised when the caller's organisation has not been replicated to this service yet."""
 
     zh = "组织信息正在同步，请稍后重试。"
-    en = "The organisation is on its way here. Please try again in a moment."
+    en = "The organisation is still being set up. Try again in a moment."
 
 
 class UnknownOrganisation(Invalid):
     zh = "没有这个组织，或该组织已撤销。"
-    en = "There is no such organisation, or it is closed."
+    en = "This organisation does not exist or is closed."
 
 
 class UnknownPerson(Invalid):
     zh = "您管理的组织中没有这位志愿者。"
-    en = "There is no such volunteer in the organisations you work for."
+    en = "This volunteer is not in any organisation you manage."
 
 
 class UnknownTeam(Invalid):
     zh = "没有这支志愿服务队，或已解散。"
-    en = "There is no such team, or it is dissolved."
+    en = "This team does not exist or has been dissolved."
 
 
 @dataclass(frozen=True, slots=True)
 class DraftActivity:
-    """``fields``: title, kind, organisation_id and what else of the record's fields is known.
+    """A request to create a draft. ``fields`` needs at least title, kind and organisation_id.
 
-    ``point`` is {latitude, longitude}, or as the record has it in what was ``copied``; shifts are
-    [{start, end, roles: [{name, places}]}]. ``key`` is the draft's id where it is known beforehand;
-    ``series``: whose week it is.
+    ``point`` is {latitude, longitude}, or GeoJSON if taken from the ``copied`` activity. Shifts are
+    [{start, end, roles: [{name, places}]}]. ``key`` presets the draft's id, and ``series`` is the
+    id of its weekly series.
     """
 
     fields: Mapping[str, Any]
@@ -64,15 +64,15 @@ class CopyActivity:
 
 
 def draft_activity(message: DraftActivity, *, context: Context) -> Document:
-    """The new draft. A repeated command finds the draft of the first.
+    """Create and return a draft. A retry returns the original.
 
-    Raises OutOfScope, EndBeforeStart and the other refusals of drafting, Unknown….
+    Raises OutOfScope, the validation errors in ``domain.drafting`` and the Unknown… errors.
     """
     return _insert(completed(message, context), context=context)
 
 
 def completed(message: DraftActivity, context: Context) -> DraftActivity:
-    """With what is usual of fields that are not said, and what its place says."""
+    """Fill in default values and the venue's address and coordinates."""
     fields = whole(
         {
             "person_in_charge_id": message.by.volunteer_id,
@@ -87,7 +87,7 @@ def completed(message: DraftActivity, context: Context) -> DraftActivity:
 
 
 def copy_activity(message: CopyActivity, *, context: Context) -> Document:
-    """A new draft that says the same. Raises NoSuchActivity, OutOfScope."""
+    """Duplicate an activity as a new draft. Raises NoSuchActivity, OutOfScope."""
     old = context.store.activities.get(message.activity_id)
     if old is None:
         raise NoSuchActivity()
@@ -97,7 +97,7 @@ def copy_activity(message: CopyActivity, *, context: Context) -> Document:
 
 
 def composed(message: DraftActivity, context: Context) -> Document:
-    """The record of a draft, all fields being known. Raises the refusals of draft_activity."""
+    """Validate complete fields and build the record. Raises the errors of draft_activity."""
     fields, by, copied = message.fields, message.by, message.copied
     path = organisation_path(fields["organisation_id"], by, context.store)
     by.must_reach("organiser", path)
@@ -134,63 +134,72 @@ def _insert(message: DraftActivity, *, context: Context) -> Document:
 
 
 def at_place(fields: Mapping[str, Any], before: Document, store: Store) -> dict[str, Any]:
-    """The fields with what the place says that they name and ``before`` did not."""
+    """Return the fields with the venue's details applied, if the venue has changed."""
     place_id: str | None = fields.get("place_id")
-    anew = place_id != before.get("place_id")
-    place = store.copies.case(place_id) if place_id and anew else None
-    return belonging.held_at(place, fields, before) if place else dict(fields)
+    has_changed = place_id != before.get("place_id")
+    venue = store.copies.case(place_id) if place_id and has_changed else None
+    return belonging.held_at(venue, fields, before) if venue else dict(fields)
 
 
-def as_point(given: Mapping[str, float] | None) -> Document | None:
-    """GeoJSON from latitude and longitude."""
-    if given is None:
+def as_point(coordinates: Mapping[str, float] | None) -> Document | None:
+    """Convert latitude and longitude to a GeoJSON point."""
+    if coordinates is None:
         return None
-    return {"type": "Point", "coordinates": [given["longitude"], given["latitude"]]}
+    return {"type": "Point", "coordinates": [coordinates["longitude"], coordinates["latitude"]]}
 
 
 def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
-    """Where the organisation stands in the tree. Raises OrganisationNotYet, UnknownOrganisation."""
-    found = store.copies.organisation(organisation_id)
-    if found is None and any(f"/{organisation_id}/" in path for path in by.paths("organiser")):
+    """Return an active organisation's path. Raises OrganisationNotYet, UnknownOrganisation."""
+    organisation = store.copies.organisation(organisation_id)
+    if organisation is None and any(
+        f"/{organisation_id}/" in path for path in by.paths("organiser")
+    ):
         raise OrganisationNotYet()
-    if found is None or found["status"] != "active":
+    if organisation is None or organisation["status"] != "active":
         raise UnknownOrganisation(field="organisation_id")
-    path: str = found["path"]
+    path: str = organisation["path"]
     return path
 
 
 def check_known(
     fields: Mapping[str, Any], by: Identity, store: Store, *, before: Document | None
 ) -> None:
-    """The person in charge, the teams, and what it belongs to must be known here. Raises Unknown….
+    """Validate the person in charge, teams, plan items, projects and venue.
 
-    The person in charge is the caller, somebody of her scope, or who it was ``before``: the name
-    and phone of whoever is in charge are shown to people who sign up.
+    The person in charge must be the caller, within the caller's scope, or unchanged, because their
+    name and phone are shown to volunteers.
+
+    Raises UnknownPerson, UnknownTeam, UnknownCase.
     """
-    person = fields["person_in_charge_id"]
-    if person not in (by.volunteer_id, before and before["person_in_charge_id"]):
-        found = store.people.get(person)
+    person_id = fields["person_in_charge_id"]
+    if person_id not in (by.volunteer_id, before and before["person_in_charge_id"]):
+        volunteer = store.people.get(person_id)
         if (
-            found is None
-            or found["status"] != "active"
-            or not by.reaches("organiser", found["organisation_path"])
+            volunteer is None
+            or volunteer["status"] != "active"
+            or not by.reaches("organiser", volunteer["organisation_path"])
         ):
             raise UnknownPerson(field="person_in_charge_id")
     teams = store.copies.teams(fields["team_ids"])
-    for place, team_id in enumerate(fields["team_ids"]):
+    for index, team_id in enumerate(fields["team_ids"]):
         if team_id not in teams or teams[team_id]["status"] != "active":
-            raise UnknownTeam(field=f"team_ids.{place}")
+            raise UnknownTeam(field=f"team_ids.{index}")
     _check_cases(fields, by, store, before or {})
 
 
 def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Document) -> None:
-    """Those it had ``before`` may stay, also when they are closed. Raises UnknownCase."""
-    named = {f"belongs_to.{at}": one for at, one in enumerate(fields.get("belongs_to") or ())}
+    """Validate new links only; existing ones may point to closed cases. Raises UnknownCase."""
+    ids_by_field = {
+        f"belongs_to.{index}": case_id
+        for index, case_id in enumerate(fields.get("belongs_to") or ())
+    }
     if fields.get("place_id"):
-        named["place_id"] = fields["place_id"]
-    had = {*before.get("belongs_to", ()), before.get("place_id")}
-    found = store.copies.cases(one for one in named.values() if one not in had)
-    for at, one in named.items():
-        kinds = [belonging.PLACE] if at == "place_id" else [belonging.TASK, belonging.PROJECT]
-        if one not in had:
-            belonging.check_case(found.get(one), kinds, by.paths("organiser"), at)
+        ids_by_field["place_id"] = fields["place_id"]
+    existing_ids = {*before.get("belongs_to", ()), before.get("place_id")}
+    cases = store.copies.cases(
+        case_id for case_id in ids_by_field.values() if case_id not in existing_ids
+    )
+    for field, case_id in ids_by_field.items():
+        kinds = [belonging.PLACE] if field == "place_id" else [belonging.TASK, belonging.PROJECT]
+        if case_id not in existing_ids:
+            belonging.check_case(cases.get(case_id), kinds, by.paths("organiser"), field)

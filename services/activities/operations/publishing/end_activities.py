@@ -1,4 +1,4 @@
-"""End the activities whose last shift is over; of courses it is found out who has passed."""
+"""Mark activities as ended after their last shift, and record course results."""
 
 from services.activities.context import Context
 from services.activities.domain.taking_back import is_over
@@ -6,7 +6,7 @@ from services.activities.operations.courses.settle_course import settle
 
 
 def end_activities(*, context: Context) -> None:
-    """Published → ended. A change that comes in between wins; the job comes again."""
+    """End every finished activity. One edited concurrently is left for the next run."""
     now = context.clock()
     for activity in context.store.activities.over(now):
         if is_over(activity, now):

@@ -21,9 +21,13 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
     """Bring the activities of these organisations, or of all, in line with their status."""
     store = context.store
     activities = store.activities.unfinished(context.clock(), organisation_ids)
-    units = store.copies.organisations({activity["organisation_id"] for activity in activities})
+    organisations = store.copies.organisations(
+        {activity["organisation_id"] for activity in activities}
+    )
     for activity in activities:
-        if _is_closed(units.get(activity["organisation_id"])) != bool(activity.get("by_closure")):
+        if _is_closed(organisations.get(activity["organisation_id"])) != bool(
+            activity.get("by_closure")
+        ):
             store.transaction(partial(_follow, activity["_id"], context))
 
 

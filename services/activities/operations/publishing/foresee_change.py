@@ -1,4 +1,4 @@
-"""Whom a change would touch: seen before it is saved."""
+"""Preview which volunteers an edit to an activity would affect."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -48,7 +48,8 @@ def foresee_change(
 ) -> Effects:
     """Return who would be notified, become ineligible or be double-booked.
 
-    Nothing is written. Raises what change_activity raises, but for what the people in it forbid.
+    Nothing is written. Raises the errors of change_activity, except those specific to published
+    activities.
     """
     old = in_scope(message.activity_id, message.by, context.store)
     if is_repeat(old):
@@ -94,9 +95,14 @@ def _effects_on(
 
 
 def _target(row: Document, new: Document, settings: ActivitySettings) -> Document:
-    """The row's fields as they would be; those of a role that goes stay as they are."""
-    shifts = [one for one in new["shifts"] if one["shift_id"] == row["shift_id"]]
-    roles = [role for one in shifts for role in one["roles"] if role["role_id"] == row["role_id"]]
+    """Return the sign-up's fields after the edit, unchanged if its role is removed."""
+    shifts = [candidate for candidate in new["shifts"] if candidate["shift_id"] == row["shift_id"]]
+    roles = [
+        role
+        for candidate in shifts
+        for role in candidate["roles"]
+        if role["role_id"] == row["role_id"]
+    ]
     if not roles:
         return {"withdrawal_minutes": 0, **row}
     shift = lifecycle.find_shift(new, row["shift_id"])
@@ -113,5 +119,5 @@ def _overlap(
     other = placing.clash(busy, {**row, **target})
     if other is None or placing.clash(person["busy"], row):
         return None
-    told = {"sign_up_id": row["_id"], "name": row["name"], "activity_title": other["title"]}
-    return told | {"start": other["start"], "end": other["end"]}
+    overlap = {"sign_up_id": row["_id"], "name": row["name"], "activity_title": other["title"]}
+    return overlap | {"start": other["start"], "end": other["end"]}

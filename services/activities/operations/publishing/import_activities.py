@@ -1,7 +1,7 @@
-"""Import activities from a list: future ones as drafts, past ones as closed records.
+"""Import activities from a spreadsheet: future ones as drafts, past ones as closed records.
 
-An imported activity's id comes from the organisation the list is imported for, the list's source
-and the activity's id there; so a second import meets what the first one wrote.
+An activity's id derives from the importing organisation, the source system and the external id, so
+importing a file again creates no duplicates.
 """
 
 from collections.abc import Sequence
@@ -27,7 +27,7 @@ from shared.storage.outbox import Fact, fact
 
 
 def import_activities(*, context: Context) -> None:
-    """The worker's job: bring in every list that waits."""
+    """Run all pending activity import jobs."""
     while True:
         importer = ImportActivities(context)
         if not run_next(importer, database=context.store.database, clock=context.clock):
@@ -35,7 +35,7 @@ def import_activities(*, context: Context) -> None:
 
 
 class ImportActivities:
-    """See shared.imports.importer.Importer; one for each job. No list here holds secrets."""
+    """The shared.imports.importer.Importer for one job. Activity lists need no encryption."""
 
     name = "activities"
     columns = COLUMNS
@@ -46,26 +46,26 @@ class ImportActivities:
         self._units: dict[str, Document] = {}
 
     def look_up(self, rows: Sequence[Given]) -> None:
-        """Nothing: organisations are few and remembered."""
+        """Prefetch nothing: organisations are few and are cached on first use."""
 
     def entry(self, rows: Sequence[Given], job: Document) -> Entry:
-        """One activity. Raises the refusals of drafting and of ``domain/imported.py``."""
-        values, own, now = [row.values for row in rows], self._settings, self._clock()
-        fields = activity_of(values, own.zone, now)
+        """Build one activity from its rows. Raises parsing and validation errors."""
+        values, settings, now = [row.values for row in rows], self._settings, self._clock()
+        fields = activity_of(values, settings.zone, now)
         system = fields.pop("map", None)
         if point := fields.get("point"):
             point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
-        unit = self._unit(values[0]["organisation"] or "", job)
+        organisation = self._unit(values[0]["organisation"] or "", job)
         activity = self._composed(whole(fields))
-        listed_as = values[0]["external_id"]
-        key = listed_as or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
+        external_id = values[0]["external_id"]
+        key = external_id or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
         source = values[0]["source"] or ""
         activity |= {
             "_id": id_from("imported activity", job["organisation_id"], source, key),
-            "organisation_id": unit["_id"],
-            "organisation_path": unit["path"],
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
             "person_in_charge_id": job["by"],
-            "withdrawal_minutes": own.withdrawal_minutes,
+            "withdrawal_minutes": settings.withdrawal_minutes,
             "search": searchable(activity["title"]),
             "reason": None,
             "copied_from": None,
@@ -73,17 +73,17 @@ class ImportActivities:
             "created_at": now,
             "published_at": None,
             "ended_at": activity.get("ended_at"),
-            "imported": {"source": source, "id": listed_as, "job_id": job["_id"]},
+            "imported": {"source": source, "id": external_id, "job_id": job["_id"]},
             "revision": 1,
         }
         return Entry([activity["_id"]], activity, rows=len(rows))
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """The ids that stand here already."""
+        """Return the ids that already exist."""
         return self._store.activities.existing(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        """All activities; an archived one tells the record that it is closed."""
+        """Insert the activities, with an ActivityClosed event for each archived one."""
         now = self._clock()
         self._store.activities.insert_all(
             [{**record, "outbox": _events(record, now)} for record in records], session
@@ -96,15 +96,15 @@ class ImportActivities:
         return data
 
     def _composed(self, fields: Document) -> Document:
-        """The consistent record; what is wrong with a shift is said of the row's times."""
-        known = {name: fields[name] for name in ("starts_at", "ends_at") if name in fields}
-        own = self._settings
-        activity = drafting.compose({**fields, "point": as_point(fields["point"])}, new_id) | known
+        """Normalise and validate an activity, attributing shift errors to spreadsheet columns."""
+        span = {name: fields[name] for name in ("starts_at", "ends_at") if name in fields}
+        settings = self._settings
+        activity = drafting.compose({**fields, "point": as_point(fields["point"])}, new_id) | span
         try:
-            drafting.check(activity, own.longest_shift_hours, own.location_people)
-        except Invalid as no:
-            column = "role" if (no.field or "").endswith("name") else "times"
-            no.field = column if (no.field or "").startswith("shifts") else no.field
+            drafting.check(activity, settings.longest_shift_hours, settings.location_people)
+        except Invalid as error:
+            column = "role" if (error.field or "").endswith("name") else "times"
+            error.field = column if (error.field or "").startswith("shifts") else error.field
             raise
         return activity
 
@@ -114,12 +114,18 @@ class ImportActivities:
         return self._units[text]
 
     def _find(self, text: str, job: Document) -> Document:
-        """The unit a row names, within the job's scope. Raises UnknownOrganisation."""
-        copies, scope = self._store.copies, job["organisation_path"]
-        found = (
-            copies.called(text, scope) if text else [copies.organisation(job["organisation_id"])]
+        """Find the named organisation within the job's scope. Raises UnknownOrganisation."""
+        replicas, scope = self._store.copies, job["organisation_path"]
+        matches = (
+            replicas.called(text, scope)
+            if text
+            else [replicas.organisation(job["organisation_id"])]
         )
-        active = [unit for unit in found if unit and unit["status"] == "active"]
+        active = [
+            organisation
+            for organisation in matches
+            if organisation and organisation["status"] == "active"
+        ]
         if len(active) != 1:
             raise UnknownOrganisation(field="organisation")
         return active[0]

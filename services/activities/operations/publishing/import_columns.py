@@ -1,4 +1,4 @@
-"""The columns of an activity list, as the template offers them."""
+"""Column definitions and cell parsers for the activity import template."""
 
 import re
 from collections.abc import Sequence
@@ -23,15 +23,17 @@ _DAY_FIRST = re.compile(r"\d{2,4} ?年|\d{4} ?[-/.] ?\d\d? ?[-/.]|\d\d?[-/.]\d\d
 
 
 def a_timezone(text: str, _formats: Sequence[str] = ()) -> ZoneInfo:
-    """Where the list's times belong. Raises CellUnreadable."""
+    """Parse an IANA time zone name. Raises CellUnreadable."""
     try:
         return ZoneInfo(text)
     except (ValueError, OSError, ZoneInfoNotFoundError):
-        raise CellUnreadable(zh="时区，如 Europe/London", en="a zone as Europe/London") from None
+        raise CellUnreadable(
+            zh="时区，如 Europe/London", en="a time zone such as Europe/London"
+        ) from None
 
 
 def a_day(text: str, formats: Sequence[str] = ()) -> Moment:
-    """A day, and the clock times that may stand behind it as they are written."""
+    """Parse a date, returning it with any trailing time text."""
     days, rest = days_of(text, formats)
     clock = "" if MIDNIGHT.fullmatch(rest) else rest.removeprefix("t").strip(" ,")
     if clock and _WITH_OFFSET.fullmatch(rest):
@@ -42,7 +44,7 @@ def a_day(text: str, formats: Sequence[str] = ()) -> Moment:
 
 
 def a_time(text: str, formats: Sequence[str] = ()) -> Moment:
-    """Clock times, and the day that may stand before them."""
+    """Validate time text, returning it with any leading date."""
     if _DAY_FIRST.match(folded(text)) or fits_format(text, formats):
         return a_day(text, formats)
     if not is_clock(text):
@@ -51,13 +53,13 @@ def a_time(text: str, formats: Sequence[str] = ()) -> Moment:
 
 
 def a_length(text: str, _formats: Sequence[str] = ()) -> float:
-    """Hours: 2.5, 2:30, 2小时30分, 90 min. Raises CellUnreadable."""
+    """Parse 2.5, 2:30, 2小时30分 or 90 min into hours. Raises CellUnreadable."""
     if clock := re.fullmatch(r"(\d{1,3})[:：]([0-5]\d)(?::00)?", text):
         return int(clock[1]) + int(clock[2]) / 60
     if "," not in text and (hours := number_in(text, HOURS)) is not None:
         return float(hours)
     try:
-        return a_number(text)  # a spreadsheet's 2,5
+        return a_number(text)  # decimal comma, as in 2,5
     except CellUnreadable:
         raise CellUnreadable(zh="时长，如 2.5", en="a duration such as 2.5") from None
 
@@ -66,77 +68,77 @@ COLUMNS = (
     Column(
         "external_id", "编号", "Id",
         "您的清单里该活动的编号；编号相同的各行是同一活动的不同场次或岗位。",
-        "The activity's id in your list; rows with the same one are its shifts and roles.",
+        "Your ID for the activity. Rows with the same ID are its shifts and roles.",
         parse=a_code, example="2026-017", also=("活动编号", "项目编号"),
     ),
     Column(
-        "title", "活动名称", "Title", "志愿者看到的名称。", "What volunteers read.",
+        "title", "活动名称", "Title", "志愿者看到的名称。", "The name shown to volunteers.",
         required=True, parse=up_to(100), example="春季义诊",
         also=("名称", "活动主题", "主题", "活动标题", "标题", "活动", "项目名称"),
     ),
-    Column("kind", "活动类别", "Kind", "如 健康、助老。", "As health, the elderly.",
+    Column("kind", "活动类别", "Kind", "如 健康、助老。", "For example, health or elder care.",
            required=True, parse=up_to(50), example="健康", keeps_none=True,
            also=("类别", "活动类型", "类型", "服务类别", "服务类型")),
-    Column("description", "活动内容", "Description", "发布前必填。", "Needed before publication.",
+    Column("description", "活动内容", "Description", "发布前必填。", "Required to publish.",
            parse=up_to(5000), keeps_none=True,
            also=("内容", "活动简介", "活动介绍", "简介", "服务内容")),
     Column("risks", "风险提示", "Risks", "发布前必填；没有风险也请写明。",
-           "Needed before publication; say so when there are none.", parse=up_to(2000),
+           "Required to publish. If there are no risks, say so.", parse=up_to(2000),
            also=("风险", "安全提示", "注意事项"), keeps_none=True),
-    Column("address", "活动地点", "Address", "发布前必填。", "Needed before publication.",
+    Column("address", "活动地点", "Address", "发布前必填。", "Required to publish.",
            example="幸福村文化广场", also=("地点", "地址", "活动地址", "服务地点")),
     Column("latitude", "纬度", "Latitude",
            "十进制度数（GPS）。取自高德或百度时，请加一列“坐标来源”。",
            "Decimal degrees (GPS). If they are from Amap or Baidu, add a column Coordinate source.",
            parse=a_number, example="31.2304"),
-    Column("longitude", "经度", "Longitude", "十进制度数。", "Degrees, decimal.", parse=a_number,
+    Column("longitude", "经度", "Longitude", "十进制度数。", "Decimal degrees.", parse=a_number,
            example="121.4737"),
     Column("organisation", "组织单位", "Organisation",
            "名称、区划代码或编号，须在所选组织之内；空白为所选组织。",
-           "Name, area code or id, within the chosen organisation; else that one.",
+           "Name, area code or ID within the selected organisation, which is the default.",
            parse=a_code, also=("主办单位", "所属组织", "所属单位")),
-    Column("contact", "联系电话", "Contact", "公开的咨询电话。", "The phone people may call.",
+    Column("contact", "联系电话", "Contact", "公开的咨询电话。", "A public phone number.",
            parse=up_to(50), also=("咨询电话", "电话", "联系方式")),
     Column("date", "日期", "Date", "场次开始的日期。", "The day the shift starts.",
            required=True, parse=a_day, example="2027-03-01", unless=("times", "starts"),
            also=("活动日期", "开始日期", "服务日期", "Start date")),
     Column("end_date", "结束日期", "End date", "同一天或次日结束可不填。",
-           "Leave empty when it ends on the same day or in the night.", parse=a_day),
+           "Leave blank if it ends on the same or next day.", parse=a_day),
     Column("times", "起止时间", "Times", "24小时制；只填开始时间则须填时长。",
-           "Start and end; or the start, and the length in hours.", parse=a_time,
+           "Start and end time. If you give only the start, fill in Hours.", parse=a_time,
            example="09:00-12:00", also=("活动时间", "时间", "服务时间", "Time")),
-    Column("hours", "时长", "Hours", "小时数，可带小数。", "Hours, decimal.", parse=a_length,
+    Column("hours", "时长", "Hours", "小时数，可带小数。", "Decimals allowed.", parse=a_length,
            example="2.5", also=("服务时长", "活动时长", "时长（小时）", "Duration")),
-    Column("starts", "开始时间", "Start", "代替“日期”和“起止时间”。", "In place of date and times.",
+    Column("starts", "开始时间", "Start", "代替“日期”和“起止时间”。", "Replaces Date and Times.",
            parse=a_time, listed=False, also=("Start time",)),
-    Column("ends", "结束时间", "End", "代替“日期”和“起止时间”。", "In place of date and times.",
+    Column("ends", "结束时间", "End", "代替“日期”和“起止时间”。", "Replaces Date and Times.",
            parse=a_time, listed=False, also=("End time",)),
-    Column("role", "岗位", "Role", "空白为“志愿者”。", "Empty for plain volunteers.",
+    Column("role", "岗位", "Role", "空白为“志愿者”。", "Leave blank for general volunteers.",
            parse=up_to(50), example="引导员", also=("志愿岗位", "岗位名称")),
-    Column("places", "人数", "Places", "该岗位需要的人数。", "People this role needs.",
+    Column("places", "人数", "Places", "该岗位需要的人数。", "Number of people needed.",
            parse=a_count, example="12",
            also=("招募人数", "需要人数", "需求人数", "计划人数", "志愿者人数", "名额")),
-    Column("gives", "所得", "Gives", "服务计入爱心时长；培训和不计的没有时长。空白为服务。",
-           "Only service earns hours; training and nothing do not. Empty for service.",
+    Column("gives", "所得", "Gives", "服务计入服务时长；培训和不计的没有时长。空白为服务。",
+           "Only “service” (the default) earns hours; “training” and “nothing” do not.",
            example="服务", keeps_none=True, also=("岗位性质", "性质"),
            choices={
                "service": ("服务", "service", "服务时长"),
                "training": ("培训", "training", "学习"),
                "nothing": ("不计", "nothing", "不计时长"),
            }),
-    Column("map", "坐标来源", "Coordinate source", "空白为 GPS。", "Empty for GPS.", listed=False,
+    Column("map", "坐标来源", "Coordinate source", "空白为 GPS。", "Default: GPS.", listed=False,
            also=("坐标系",),
            choices={
                "gcj02": ("高德", "Amap", "高德地图", "腾讯", "腾讯地图", "Tencent", "GCJ-02"),
                "bd09": ("百度", "Baidu", "百度地图", "BD-09"),
                "wgs84": ("手机定位", "GPS", "天地图", "Tianditu", "WGS 84"),
            }),
-    Column("source", "来源", "Source", "清单出自哪个系统。", "The system the list is from.",
+    Column("source", "来源", "Source", "清单出自哪个系统。", "The system the list came from.",
            parse=up_to(60), listed=False),
     Column("timezone", "时区", "Time zone", "IANA 名称；空白为本机构的时区。",
-           "IANA name; empty for the office's own.", parse=a_timezone, listed=False,
+           "IANA name. Defaults to this site's time zone.", parse=a_timezone, listed=False,
            example="Europe/London"),
     Column("past", "已结束的活动", "What is over", "拒绝，或作为档案导入。",
-           "Refuse it, or take it as an archive.", listed=False,
+           "Whether to refuse or archive past activities.", listed=False,
            choices={"refuse": ("拒绝", "refuse"), ARCHIVE: ("归档", "archive")}),
 )  # fmt: skip

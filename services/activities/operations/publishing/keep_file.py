@@ -1,4 +1,4 @@
-"""The file of an activity: its summary, its results, and who may add to it when."""
+"""Edit an activity's archive: its summary, results and photos."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ from shared.storage.repeats import is_repeat
 
 @dataclass(frozen=True, slots=True)
 class KeepFile:
-    """``summary``: what was done, for the archive; ``seen`` as ``written`` has it."""
+    """A request to save the summary. ``seen`` is the revision that the caller last read."""
 
     activity_id: str
     summary: str
@@ -31,7 +31,7 @@ class KeepFile:
 
 @again
 def keep_file(message: KeepFile, *, context: Context) -> Document:
-    """The activity with its summary. The same summary again writes nothing.
+    """Save the summary, if changed, and return the activity.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
@@ -55,9 +55,11 @@ def keep_results(
     summary: str | None = None,
     context: Context,
 ) -> Document:
-    """The activity with what it came to: {guests, goods: {name: number}, fen}. The others hear of
-    it when it is closed, and again where a closed one is put right. ``seen`` as ``written`` has it;
-    ``summary``: where that is said too.
+    """Save the results, and optionally the summary, and return the activity.
+
+    ``results`` is {guests: people reached, goods: {name: quantity}, fen: amount in fen}. They are
+    published when the activity closes, and again if corrected later. ``seen`` is the revision that
+    the caller last read.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
@@ -65,39 +67,44 @@ def keep_results(
     changes = {} if is_repeat(activity) else news(activity, results, summary, seen)
     if not changes:
         return activity
-    closed = activity["status"] == "closed"
-    if not closed or "summary" in changes:
+    is_closed = activity["status"] == "closed"
+    if not is_closed or "summary" in changes:
         lifecycle.check_file_open(activity, now)
-    kept = {**activity, **changes, "revision": activity["revision"] + 1}
-    told = [fact(ActivityClosed, activity_id, facts.activity_data(kept), at=now)] if closed else []
-    if not context.store.activities.save(activity, changes, told):
+    updated = {**activity, **changes, "revision": activity["revision"] + 1}
+    events = (
+        [fact(ActivityClosed, activity_id, facts.activity_data(updated), at=now)]
+        if is_closed
+        else []
+    )
+    if not context.store.activities.save(activity, changes, events):
         raise Changed()
-    return kept
+    return updated
 
 
 def news(
     activity: Document, results: Mapping[str, Any] | None, summary: str | None, seen: int | None
 ) -> Document:
-    """The changes by which both are written, as far as they are said and differ. Raises Changed."""
-    found: Document = {}
+    """Return the updates for the results and summary, where given and changed. Raises Changed."""
+    changes: Document = {}
     if results is not None and results != activity.get("results"):
-        found |= written(activity, "results", dict(results), seen)
+        changes |= written(activity, "results", dict(results), seen)
     if summary is not None and summary != activity.get("summary", ""):
-        found |= written(activity, "summary", summary, seen)
-    return found
+        changes |= written(activity, "summary", summary, seen)
+    return changes
 
 
 def written(activity: Document, name: str, value: Any, seen: int | None) -> Document:
-    """The changes by which the summary or the results are written. ``seen``: the activity's
-    revision as the writer has read it, if she says so. Raises Changed where somebody has written
-    the same since."""
+    """Return the update for one field, with optimistic locking on that field alone.
+
+    Raises Changed if the field was written after the revision ``seen``.
+    """
     if seen is not None and seen < activity.get(f"{name}_revision", 0):
         raise Changed()
     return {name: value, f"{name}_revision": activity["revision"] + 1}
 
 
 def file_of(activity_id: str, by: Identity, now: datetime, *, store: Store) -> Document:
-    """The activity, where its file is open for this person: from its start until it is closed.
+    """Return the activity if the caller may edit its archive now.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun.
     """
@@ -117,13 +124,13 @@ def _overseen(activity_id: str, by: Identity, store: Store) -> Document:
 def describe_photo(
     activity_id: str, photo_id: str, about: str, by: Identity, *, context: Context
 ) -> None:
-    """Say what can be seen in a photo. Raises as ``file_of`` does, and NoSuchPhoto."""
+    """Set a photo's caption. Raises NoSuchPhoto and the archive access errors."""
     file_of(activity_id, by, context.clock(), store=context.store)
     if not context.store.photos.describe(activity_id, photo_id, about):
         raise photos.NoSuchPhoto()
 
 
 def remove_photo(activity_id: str, photo_id: str, by: Identity, *, context: Context) -> None:
-    """Take a photo out; one that is gone stays gone. Raises as ``file_of`` does."""
+    """Delete a photo if it exists. Raises the archive access errors."""
     file_of(activity_id, by, context.clock(), store=context.store)
     context.store.photos.remove(activity_id, photo_id)

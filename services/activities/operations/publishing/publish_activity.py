@@ -1,4 +1,4 @@
-"""Publish a draft: from now on people see it and sign up."""
+"""Publish a draft activity so that volunteers can see it and sign up."""
 
 from dataclasses import dataclass
 
@@ -24,7 +24,7 @@ class PublishActivity:
 
 
 def publish_activity(message: PublishActivity, *, context: Context) -> Document:
-    """The published activity, with a counter for the places of each role.
+    """Publish the activity, create each role's capacity counter and return the activity.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotComplete, NoShifts, InThePast, Changed.
     """
@@ -53,7 +53,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
 def in_scope(
     activity_id: str, by: Identity, store: Store, session: ClientSession | None = None
 ) -> Document:
-    """The activity, for one of its organisers. Raises NoSuchActivity, OutOfScope."""
+    """Return the activity if the caller is its organiser. Raises NoSuchActivity, OutOfScope."""
     activity = store.activities.get(activity_id, session)
     if activity is None:
         raise NoSuchActivity()

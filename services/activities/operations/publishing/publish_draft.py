@@ -1,7 +1,6 @@
-"""Write an activity down and publish it, in one command of a person.
+"""Save a draft and publish it in one command.
 
-What forbids publication is found before anything is written, so that a form that is sent again,
-mended, does not leave a draft behind each time.
+The publication rules are checked before saving, so a rejected form leaves no stray draft.
 """
 
 from collections.abc import Mapping
@@ -29,8 +28,11 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True)
 class PublishDraft:
-    """``fields`` as of DraftActivity or ChangeActivity; ``activity_id`` and ``revision`` of the
-    draft that was changed, None for one not yet written; ``copied``: what it was copied from."""
+    """A request to save and publish an activity.
+
+    ``fields`` is as in DraftActivity or ChangeActivity. ``activity_id`` and ``revision`` identify
+    an existing draft. ``copied`` is the activity it was copied from, if any.
+    """
 
     fields: Mapping[str, Any]
     by: Identity
@@ -40,11 +42,7 @@ class PublishDraft:
 
 
 def publish_draft(message: PublishDraft, *, context: Context) -> Document:
-    """The published activity.
-
-    Raises what drafting, changing and publishing raise; of what publication forbids nothing is
-    written first.
-    """
+    """Return the published activity. Raises the errors of drafting, editing and publishing."""
     if message.activity_id is None:
         draft = drafting.compose(whole(message.fields), new_id)
         lifecycle.check_publishable(draft | {"status": "draft"}, context.clock())
@@ -62,7 +60,7 @@ def publish_draft(message: PublishDraft, *, context: Context) -> Document:
 
 
 def _published(draft: Document, message: PublishDraft, context: Context) -> Document:
-    """A step of its own within the command: the change before it bears the command's name."""
+    """Publish under a derived idempotency key, because the save has used the command's own."""
     key = command_key.get()
     token = command_key.set(id_from(key, "publish") if key else "")
     try:

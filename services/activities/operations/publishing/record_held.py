@@ -1,5 +1,4 @@
-"""Record an activity that was held without having been published, as a talk in the village: it
-counts in registers and reports at once."""
+"""Log a past activity that was never published, so that it counts in registers and reports."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,16 +24,18 @@ _ROLES = [{"name": "志愿者", "places": 0}]
 
 
 class NotHeldYet(Invalid):
-    """Raised for what is not over."""
+    """Raised when the end time is in the future."""
 
     zh = "活动还没有结束。将来的活动请用“发布活动”。"
-    en = "It is not over yet. To announce an activity, publish it."
+    en = "This activity has not ended yet. Publish it instead."
 
 
 @dataclass(frozen=True, slots=True)
 class RecordHeld:
-    """``fields`` of the record; ``results``: {guests, goods, fen}; ``closed``: nothing comes after,
-    as photos."""
+    """A past activity to log.
+
+    ``results`` is {guests, goods, fen}. Set ``closed`` to False to allow adding photos later.
+    """
 
     fields: Mapping[str, Any]
     start: datetime
@@ -46,9 +47,9 @@ class RecordHeld:
 
 
 def record_held(message: RecordHeld, *, context: Context) -> Document:
-    """The record. A repeated command finds that of the first.
+    """Store and return the activity. A retry returns the original.
 
-    Raises NotHeldYet and the refusals of draft_activity.
+    Raises NotHeldYet and the errors of draft_activity.
     """
     now = context.clock()
     if message.end > now:

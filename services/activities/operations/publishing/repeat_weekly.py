@@ -1,4 +1,4 @@
-"""Repeat an activity in the weeks to come: a draft for each, or published at once."""
+"""Repeat an activity weekly, creating a draft or published copy for each week."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ from shared.storage.mongo import Document
 
 @dataclass(frozen=True, slots=True)
 class RepeatWeekly:
-    """``times``: how many weeks after the activity's own, 1 to 26; ``only``: these of them."""
+    """A request to repeat for ``times`` weeks (1 to 26), or for ``only`` these week numbers."""
 
     activity_id: str
     times: int
@@ -34,9 +34,11 @@ class RepeatWeekly:
 
 @dataclass(frozen=True, slots=True)
 class Repeated:
-    """What became of one week. ``status``: done | repeated (it stands there already) | refused;
-    ``activity`` is None where not even a draft was made; ``kept`` names the fields in which a
-    series edit left the week's exception alone."""
+    """The outcome for one week: "done", "repeated" (already exists) or "refused".
+
+    ``activity`` is None if no draft was created. ``kept`` names the fields in which a series edit
+    left the week's exception alone.
+    """
 
     starts_at: Any
     status: str
@@ -47,8 +49,10 @@ class Repeated:
 
 @dataclass(frozen=True, slots=True)
 class Week:
-    """A week to come. ``held``: what stands in it already of the series, ``cancelled``: what did.
-    ``key``: the id of what would be made."""
+    """A later week of a series.
+
+    ``held`` and ``cancelled`` are its existing activities. ``key`` is the id for a new one.
+    """
 
     number: int
     starts_at: datetime
@@ -58,62 +62,71 @@ class Week:
 
 
 def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[Repeated]:
-    """One outcome for each week, in their order. A series has one activity a week, whichever of its
-    weeks is repeated, and however often; one that was cancelled is held again.
+    """Create the weekly copies and return one outcome per week, in order.
+
+    Weeks that already have an activity in the series get no second one, unless it was cancelled.
 
     Raises NoSuchActivity, OutOfScope, NothingToRepeat.
     """
     old = in_scope(message.activity_id, message.by, context.store)
-    wanted = range(1, message.times + 1) if message.only is None else message.only
-    ahead = weeks_ahead(old, message.times, context=context)
-    return [_repeated(old, week, message, context) for week in ahead if week.number in wanted]
+    week_numbers = range(1, message.times + 1) if message.only is None else message.only
+    later_weeks = weeks_ahead(old, message.times, context=context)
+    return [
+        _repeated(old, week, message, context)
+        for week in later_weeks
+        if week.number in week_numbers
+    ]
 
 
 def weeks_ahead(activity: Document, times: int, *, context: Context) -> list[Week]:
-    """The weeks after the activity's own, and what stands there. Raises NothingToRepeat."""
+    """List the following weeks with their existing activities. Raises NothingToRepeat."""
     if activity["starts_at"] is None:
         raise weeks.NothingToRepeat()
     series = context.store.series.first(activity)
-    standing: dict[Any, list[Document]] = {}
-    for one in context.store.series.of(series):
-        if one["starts_at"] is not None:
-            monday = weeks.monday_of(one["starts_at"], context.zone)
-            standing.setdefault(monday, []).append(one)
-    found = []
+    by_monday: dict[Any, list[Document]] = {}
+    for occurrence in context.store.series.of(series):
+        if occurrence["starts_at"] is not None:
+            monday = weeks.monday_of(occurrence["starts_at"], context.zone)
+            by_monday.setdefault(monday, []).append(occurrence)
+    later_weeks = []
     for number in range(1, times + 1):
         starts_at = weeks.later(activity["starts_at"], number, context.zone)
-        there = standing.get(weeks.monday_of(starts_at, context.zone), [])
-        found.append(_week(number, starts_at, series, there, context.settings))
-    return found
+        occurrences = by_monday.get(weeks.monday_of(starts_at, context.zone), [])
+        later_weeks.append(_week(number, starts_at, series, occurrences, context.settings))
+    return later_weeks
 
 
 def _week(
     number: int,
     starts_at: datetime,
     series: str,
-    there: list[Document],
+    occurrences: list[Document],
     settings: ActivitySettings,
 ) -> Week:
     day = f"{starts_at.astimezone(settings.zone):%Y-%m-%d}"
-    off = [one for one in there if one["status"] == "cancelled"]
-    held = next((one for one in there if one["status"] != "cancelled"), None)
-    key = id_from("weekly", series, day, *([str(len(off))] if off else []))
-    return Week(number, starts_at, key, held, off[-1] if off else None)
+    cancelled = [occurrence for occurrence in occurrences if occurrence["status"] == "cancelled"]
+    active = next(
+        (occurrence for occurrence in occurrences if occurrence["status"] != "cancelled"), None
+    )
+    key = id_from("weekly", series, day, *([str(len(cancelled))] if cancelled else []))
+    return Week(number, starts_at, key, active, cancelled[-1] if cancelled else None)
 
 
 def _repeated(old: Document, week: Week, message: RepeatWeekly, context: Context) -> Any:
-    found = week.held or context.store.activities.get(week.key)
+    existing = week.held or context.store.activities.get(week.key)
     try:
-        made = found or _drafted(old, week, message.by, context)
-    except Refusal as no:
-        return Repeated(week.starts_at, "refused", None, no)
-    if not message.publish or made["status"] != "draft":
-        before = found is not None and found.get("drafted_under") != (command_key.get() or None)
-        return Repeated(week.starts_at, "repeated" if before else "done", made)
+        activity = existing or _drafted(old, week, message.by, context)
+    except Refusal as error:
+        return Repeated(week.starts_at, "refused", None, error)
+    if not message.publish or activity["status"] != "draft":
+        already_existed = existing is not None and existing.get("drafted_under") != (
+            command_key.get() or None
+        )
+        return Repeated(week.starts_at, "repeated" if already_existed else "done", activity)
     try:
-        published = publish_activity(PublishActivity(made["_id"], message.by), context=context)
-    except Refusal as no:
-        return Repeated(week.starts_at, "refused", made, no)
+        published = publish_activity(PublishActivity(activity["_id"], message.by), context=context)
+    except Refusal as error:
+        return Repeated(week.starts_at, "refused", activity, error)
     return Repeated(week.starts_at, "done", published)
 
 

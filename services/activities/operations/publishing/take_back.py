@@ -1,4 +1,4 @@
-"""Take the last change or cancellation of an activity back: everybody has again what she had."""
+"""Undo an activity's last edit or cancellation."""
 
 from dataclasses import dataclass
 
@@ -24,8 +24,9 @@ class TakeBack:
 
 
 def take_back(message: TakeBack, *, context: Context) -> Document:
-    """The activity as it is again. Sign-ups follow by the event; their places are kept for them
-    from this moment on.
+    """Restore and return the activity.
+
+    Places are reserved immediately; an event handler then restores the sign-ups.
 
     Raises NoSuchActivity, OutOfScope, NothingToTakeBack, ShiftInUse, PlacesTaken, Changed.
     """
@@ -37,23 +38,25 @@ def take_back(message: TakeBack, *, context: Context) -> Document:
             return activity
         before = taking_back.fields_before(activity, now, context.settings.take_back_minutes)
         counters = context.store.places.of_activity(activity["_id"], session)
-        taken = {one["shift_id"] for one in counters.values() if placing.in_use(one)}
-        fields = taking_back.without_added(before, activity, taken, now)
+        booked_shift_ids = {
+            counter["shift_id"] for counter in counters.values() if placing.in_use(counter)
+        }
+        fields = taking_back.without_added(before, activity, booked_shift_ids, now)
         changes = {**fields, "before": None}
-        back = {**activity, **changes, "revision": activity["revision"] + 1}
-        check_organisation_open(back, context)
-        changing.check_places(back, counters)
+        restored = {**activity, **changes, "revision": activity["revision"] + 1}
+        check_organisation_open(restored, context)
+        changing.check_places(restored, counters)
         names = [name for name in ("status", *BY_NAME) if name in fields]
         event = fact(
-            ActivityChanged, activity["_id"], facts.activity_data(back, changes=names), at=now
+            ActivityChanged, activity["_id"], facts.activity_data(restored, changes=names), at=now
         )
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
-        context.store.places.set_places(back, back["revision"], session)
-        context.store.places.remove(changing.removed(back, counters), session)
+        context.store.places.set_places(restored, restored["revision"], session)
+        context.store.places.remove(changing.removed(restored, counters), session)
         context.store.places.set_counts(
-            activity["_id"], context.store.followers.counts(back, session), session
+            activity["_id"], context.store.followers.counts(restored, session), session
         )
-        return back
+        return restored
 
     return context.store.transaction(work)

@@ -1,0 +1,1 @@
+"""Operations on rosters: view, print, export and save filters."""

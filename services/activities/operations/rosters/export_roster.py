@@ -1,4 +1,4 @@
-"""Export a roster as a table for Excel, with the same rows, masks and note as the look."""
+"""Export a roster as CSV or Excel, with the same masking and access logging as on screen."""
 
 from collections.abc import Iterator
 
@@ -12,7 +12,7 @@ from shared.tables import write_csv, write_xlsx
 
 
 class RosterTooLong(Conflict):
-    """Raised when an export would have more rows than a table is good for."""
+    """Raised when an export would exceed the row limit."""
 
     zh = "名单超过{most}行，请缩小范围（如按场次、时间段或状态）后再导出。"
     en = "The roster has more than {most} rows. Narrow it by shift, period or status."
@@ -21,36 +21,36 @@ class RosterTooLong(Conflict):
 def export_roster(
     criteria: Criteria, sort: str, form: str, identity: Identity, language: str, *, context: Context
 ) -> bytes:
-    """The table; ``form`` is "csv" or "xlsx". Raises RosterTooLong and what a look raises."""
-    sight = see_roster(criteria, identity, store=context.store)
-    rows = context.store.rosters.count(sight.query, context.settings.export_rows + 1)
-    if rows > context.settings.export_rows:
+    """Return the file; ``form`` is "csv" or "xlsx". Raises RosterTooLong and access errors."""
+    access = see_roster(criteria, identity, store=context.store)
+    row_count = context.store.rosters.count(access.query, context.settings.export_rows + 1)
+    if row_count > context.settings.export_rows:
         raise RosterTooLong(most=context.settings.export_rows)
-    seen = _Seen()
-    columns = [words[0 if language == "zh" else 1] for words in COLUMNS]
-    lines = _lines(sight, sort, language, seen, context)
+    counts = _Seen()
+    columns = [labels[0 if language == "zh" else 1] for labels in COLUMNS]
+    table_rows = _lines(access, sort, language, counts, context)
     if form == "csv":
-        table = write_csv(columns, lines)
+        table = write_csv(columns, table_rows)
     else:
-        table = write_xlsx(columns, lines, "花名册" if language == "zh" else "Roster")
-    note_look(criteria, sight, identity, form, seen.rows, seen.whole_phones, context)
+        table = write_xlsx(columns, table_rows, "花名册" if language == "zh" else "Roster")
+    note_look(criteria, access, identity, form, counts.rows, counts.whole_phones, context)
     return table
 
 
 class _Seen:
-    """What went into the table."""
+    """Counts of exported rows and unmasked phone numbers, for the access log."""
 
     rows = 0
     whole_phones = 0
 
 
 def _lines(
-    sight: Sight, sort: str, language: str, seen: _Seen, context: Context
+    access: Sight, sort: str, language: str, counts: _Seen, context: Context
 ) -> Iterator[list[object]]:
-    teams = context.store.copies.teams(context.store.rosters.team_ids(sight.query))
+    teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
-    for row in context.store.rosters.all(sight.query, sort):
-        whole = sight.whole_phone(row)
-        seen.rows += 1
-        seen.whole_phones += whole
-        yield list(cells(row, whole, names, language, context.zone))
+    for row in context.store.rosters.all(access.query, sort):
+        is_unmasked = access.whole_phone(row)
+        counts.rows += 1
+        counts.whole_phones += is_unmasked
+        yield list(cells(row, is_unmasked, names, language, context.zone))

@@ -1,4 +1,4 @@
-"""Look at a roster, and leave a note that one looked."""
+"""Read a page of a roster and record it in the access log."""
 
 from dataclasses import asdict
 from datetime import datetime
@@ -23,40 +23,43 @@ def look_at_roster(
     counts: bool = True,
     context: Context,
 ) -> dict[str, Any]:
-    """{items, next_cursor, counts, counted_all}; ``counts`` by status come with the first page
-    where they are wanted, and are of the first 10,000 rows when there are more.
+    """Return one page as {items, next_cursor, counts, counted_all}.
+
+    Counts by status come only with the first page and cover at most 10,000 rows.
 
     Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, CursorInvalid.
     """
-    sight = see_roster(criteria, identity, store=context.store)
+    access = see_roster(criteria, identity, store=context.store)
     after = paging.decode(cursor, len(sort_of(sort)[0])) if cursor else None
-    rows, last = context.store.rosters.page(sight.query, sort, after, limit)
-    items = [line(row, sight.whole_phone(row)) for row in rows]
-    wanted = counts and not cursor
-    of_statuses, counted_all = context.store.rosters.counts(sight.query) if wanted else (None, None)
-    whole = sum(map(sight.whole_phone, rows))
-    note_look(criteria, sight, identity, "page", len(rows), whole, context)
+    rows, last = context.store.rosters.page(access.query, sort, after, limit)
+    items = [line(row, access.whole_phone(row)) for row in rows]
+    with_counts = counts and not cursor
+    by_status, counted_all = (
+        context.store.rosters.counts(access.query) if with_counts else (None, None)
+    )
+    unmasked_phones = sum(map(access.whole_phone, rows))
+    note_look(criteria, access, identity, "page", len(rows), unmasked_phones, context)
     return {
         "items": items,
         "next_cursor": last and paging.encode(last),
-        "counts": of_statuses,
+        "counts": by_status,
         "counted_all": counted_all,
     }
 
 
 def note_look(
     criteria: Criteria,
-    sight: Sight,
+    access: Sight,
     identity: Identity,
     form: str,
     rows: int,
     whole_phones: int,
     context: Context,
 ) -> None:
-    """Log a look before its answer goes out."""
-    asked = {
-        word: value.isoformat() if isinstance(value, datetime) else value
-        for word, value in asdict(criteria).items()
+    """Write an access-log entry. Call this before returning the data."""
+    filters = {
+        name: value.isoformat() if isinstance(value, datetime) else value
+        for name, value in asdict(criteria).items()
         if value
     }
     context.store.accesses.record(
@@ -65,8 +68,8 @@ def note_look(
             "at": context.clock(),
             "by": identity.volunteer_id,
             "number": identity.number,
-            "scope": sight.scope,
-            "filter": asked,
+            "scope": access.scope,
+            "filter": filters,
             "form": form,
             "rows": rows,
             "whole_phones": whole_phones,

@@ -1,6 +1,6 @@
-"""The people of a shift as a sheet of paper lists them, to be signed on site; the look is noted.
+"""Build a shift's printable sign-in sheet and log the access.
 
-From then on what was written on it can be typed back in.
+Attendance can be entered from the sheet only after a printing has been logged.
 """
 
 from itertools import groupby
@@ -22,9 +22,10 @@ _STATUSES = ("accepted", "no_show")
 def print_sheet(
     shift_id: str, identity: Identity, *, context: Context, printed: bool = True
 ) -> dict[str, Any]:
-    """{title, address, organisation, start, end, roles}: each role {name, people}, each of these
-    {sign_up_id, at, name, tail, open, came, left}; ``at`` counts through all roles from 1, ``tail``
-    is the end of her phone. ``printed``: it goes on paper now.
+    """Return the shift's details and its volunteers, grouped by role.
+
+    Each volunteer has a row number (``at``) and the last digits of their phone (``tail``).
+    ``printed`` logs the access as a printing rather than a page view.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
@@ -32,15 +33,15 @@ def print_sheet(
     check_status(activity, "published", "ended", "closed")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    sight = see_roster(criteria, identity, store=context.store)
+    access = see_roster(criteria, identity, store=context.store)
     rows = context.store.on_site.on_paper(shift_id, _STATUSES, MOST_PEOPLE)
     form = PAPER if printed else "page"
-    note_look(criteria, sight, identity, form, len(rows), 0, context)
-    people = [_person(row, at) for at, row in enumerate(rows, 1)]
-    unit = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+    note_look(criteria, access, identity, form, len(rows), 0, context)
+    people = [_person(row, row_number) for row_number, row in enumerate(rows, 1)]
+    organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
     return {
         **{name: activity[name] for name in ("title", "address")},
-        "organisation": unit["name"],
+        "organisation": organisation["name"],
         **{name: shift[name] for name in ("shift_id", "start", "end")},
         "roles": [
             {"name": name, "people": [person for person, _ in group]}
@@ -51,14 +52,18 @@ def print_sheet(
     }
 
 
-def _person(row: dict[str, Any], at: int) -> dict[str, Any]:
-    held = [one for one in row["intervals"] if not one["void"]]
+def _person(row: dict[str, Any], row_number: int) -> dict[str, Any]:
+    intervals = [interval for interval in row["intervals"] if not interval["void"]]
     return {
         "sign_up_id": row["_id"],
-        "at": at,
+        "at": row_number,
         "name": row["name"],
         "tail": (row["phone"] or "")[-VISIBLE_TAIL:],
         "open": bool(row["open"]),
-        "came": row["open"]["at"] if row["open"] else held[-1]["check_in_at"] if held else None,
-        "left": None if row["open"] or not held else held[-1]["check_out_at"],
+        "came": row["open"]["at"]
+        if row["open"]
+        else intervals[-1]["check_in_at"]
+        if intervals
+        else None,
+        "left": None if row["open"] or not intervals else intervals[-1]["check_out_at"],
     }

@@ -1,4 +1,4 @@
-"""Give a set of roster filters a name, for oneself."""
+"""Save a set of roster filters as a named personal view."""
 
 from collections.abc import Mapping
 
@@ -10,15 +10,17 @@ MOST_VIEWS = 30
 
 
 class TooManyViews(Conflict):
-    """Raised when a person has as many saved views as she may."""
+    """Raised when the caller has reached the limit of saved views."""
 
     zh = "最多保存{most}个常用查询，请先删除不用的。"
-    en = "You can save {most} views. Delete one you no longer need."
+    en = "You can save up to {most} views. Delete one you no longer need."
 
 
-def save_roster_view(name: str, words: Mapping[str, str], owner: str, *, store: Store) -> Document:
-    """The view; saving under the same name replaces. Raises TooManyViews."""
+def save_roster_view(
+    name: str, filters: Mapping[str, str], owner: str, *, store: Store
+) -> Document:
+    """Save and return the view, replacing any with the same name. Raises TooManyViews."""
     names = {view["name"] for view in store.roster_views.of(owner)}
     if name not in names and len(names) >= MOST_VIEWS:
         raise TooManyViews(field="name", most=MOST_VIEWS)
-    return store.roster_views.save(owner, name, words)
+    return store.roster_views.save(owner, name, filters)

@@ -1,4 +1,4 @@
-"""What of a roster a person may see: by running the activity, leading the team, or by a role."""
+"""Access control for rosters, for people in charge, team leaders and organisers."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
@@ -18,26 +18,26 @@ class NoSuchRoster(NotFound):
     """Raised when there is no such activity, shift, team or organisation."""
 
     zh = "没有这个活动、场次、服务队或组织。"
-    en = "There is no such activity, shift, team or organisation."
+    en = "Activity, shift, team or organisation not found."
 
 
 class ChooseRoster(Invalid):
-    """Raised when nothing says whose roster is wanted."""
+    """Raised when the request does not specify a roster."""
 
     zh = "请选择活动、场次、服务队或组织。"
     en = "Choose an activity, a shift, a team or an organisation."
 
 
 class TailTooLong(Invalid):
-    """Raised when a search would find out the digits that are masked."""
+    """Raised when a phone search is long enough to reveal masked digits."""
 
     zh = "您只能按电话号码的后{digits}位查询。"
-    en = "You can search by the last {digits} digits of a phone number."
+    en = "You can only search by the last {digits} digits of a phone number."
 
 
 @dataclass(frozen=True, slots=True)
 class Criteria:
-    """What is asked for; see RosterQuery. ``organisation_id`` means its whole subtree."""
+    """Roster filters; see RosterQuery. ``organisation_id`` includes its whole subtree."""
 
     activity_id: str | None = None
     shift_id: str | None = None
@@ -53,7 +53,7 @@ class Criteria:
 
 @dataclass(frozen=True, slots=True)
 class Sight:
-    """The rows a person may see, whose they are, and of which she sees the whole phone."""
+    """An authorised query, its organisation path, and a test for showing a row's phone unmasked."""
 
     query: RosterQuery
     scope: str
@@ -61,14 +61,17 @@ class Sight:
 
 
 def see_roster(criteria: Criteria, identity: Identity, *, store: Store) -> Sight:
-    """Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong."""
+    """Turn the filters into a query limited to what the caller may see.
+
+    Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong.
+    """
     activity = _activity(criteria, store)
     organisation_ids: tuple[str, ...] | None = None
-    runs_it = activity is not None and oversees(identity, activity)
+    is_manager = activity is not None and oversees(identity, activity)
     scope = activity["organisation_path"] if activity else ""
     if criteria.team_id:
-        scope = _team_scope(criteria.team_id, identity, store, runs_it)
-    elif activity is not None and not runs_it:
+        scope = _team_scope(criteria.team_id, identity, store, is_manager)
+    elif activity is not None and not is_manager:
         raise OutOfScope
     if criteria.organisation_id:
         organisation_ids, scope = _subtree(criteria.organisation_id, identity, store)
@@ -76,37 +79,39 @@ def see_roster(criteria: Criteria, identity: Identity, *, store: Store) -> Sight
         organisation_ids, scope = _own_subtrees(identity, store)
 
     def whole_phone(row: Mapping[str, Any]) -> bool:
-        return runs_it or identity.reaches("organiser", row["organisation_path"])
+        return is_manager or identity.reaches("organiser", row["organisation_path"])
 
-    if criteria.team_id and not runs_it and len(criteria.phone_tail or "") > VISIBLE_TAIL:
+    if criteria.team_id and not is_manager and len(criteria.phone_tail or "") > VISIBLE_TAIL:
         raise TailTooLong(field="phone_tail", digits=VISIBLE_TAIL)
-    wanted = asdict(criteria)
-    del wanted["organisation_id"]
-    wanted |= {"organisation_ids": organisation_ids}
+    filters = asdict(criteria)
+    del filters["organisation_id"]
+    filters |= {"organisation_ids": organisation_ids}
     if activity is not None:
-        wanted["activity_id"] = activity["_id"]
-    return Sight(RosterQuery(**wanted), scope, whole_phone)
+        filters["activity_id"] = activity["_id"]
+    return Sight(RosterQuery(**filters), scope, whole_phone)
 
 
 def _activity(criteria: Criteria, store: Store) -> Document | None:
     if criteria.shift_id:
-        found = store.activities.of_shift(criteria.shift_id)
+        activity = store.activities.of_shift(criteria.shift_id)
     elif criteria.activity_id:
-        found = store.activities.get(criteria.activity_id)
+        activity = store.activities.get(criteria.activity_id)
     else:
         return None
-    if found is None or criteria.activity_id not in (None, found["_id"]):
+    if activity is None or criteria.activity_id not in (None, activity["_id"]):
         raise NoSuchRoster()
-    return found
+    return activity
 
 
-def _team_scope(team_id: str, identity: Identity, store: Store, runs_it: bool) -> str:
+def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool) -> str:
     team = store.copies.teams([team_id]).get(team_id)
     if team is None:
         raise NoSuchRoster(field="team_id")
     path: str = team["organisation_path"]
-    leads = identity.volunteer_id in team["leader_ids"] or identity.reaches("organiser", path)
-    if not leads and not runs_it:
+    manages_team = identity.volunteer_id in team["leader_ids"] or identity.reaches(
+        "organiser", path
+    )
+    if not manages_team and not is_manager:
         raise OutOfScope
     return path
 
@@ -121,7 +126,7 @@ def _subtree(organisation_id: str, identity: Identity, store: Store) -> tuple[tu
 
 
 def _own_subtrees(identity: Identity, store: Store) -> tuple[tuple[str, ...], str]:
-    """The subtrees of all the person's grants; ``/`` grants need a choice."""
+    """Return the organisations the caller manages. A caller with a grant on ``/`` must choose."""
     paths = identity.paths("organiser")
     ids = tuple(path.strip("/").rsplit("/", 1)[-1] for path in paths)
     if not paths:

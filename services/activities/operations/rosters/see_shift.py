@@ -1,4 +1,4 @@
-"""A shift as those see it who run it on site."""
+"""Load a shift's overview for the organisers on site."""
 
 from typing import Any
 
@@ -9,8 +9,10 @@ from shared.auth import Identity
 
 
 def see_shift(shift_id: str, identity: Identity, *, context: Context) -> dict[str, Any]:
-    """{shift_id, activity_id, title, address, status, start, end, cancelled, roles, opens_at,
-    closes_at, kept_until, counts}. Raises NoSuchShift, OutOfScope."""
+    """Return the shift's details, check-in window, offline sync deadline and attendance counts.
+
+    Raises NoSuchShift, OutOfScope.
+    """
     activity = overseen(shift_id, identity, context.store)
     shift = find_shift(activity, shift_id)
     opens, closes = context.settings.window_of(shift)

@@ -1,0 +1,1 @@
+"""Operations on sign-ups: create, decide, move, withdraw and promote from waitlists."""

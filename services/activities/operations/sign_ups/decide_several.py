@@ -1,4 +1,4 @@
-"""Choose among applicants: several at once, each with an outcome of her own."""
+"""Accept, decline or withdraw several sign-ups at once."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -17,8 +17,11 @@ VERDICTS = ("accept", "decline", "withdraw")
 
 @dataclass(frozen=True, slots=True)
 class DecideSeveral:
-    """``verdict``: one of VERDICTS; withdraw: they told the organiser. ``reason`` is told to those
-    declined, or for whom a place is given back."""
+    """A bulk decision; ``verdict`` is one of VERDICTS.
+
+    "withdraw" cancels on the volunteers' behalf. ``reason`` is shown to those declined or
+    withdrawn.
+    """
 
     activity_id: str
     sign_up_ids: Sequence[str]
@@ -30,16 +33,15 @@ class DecideSeveral:
 def decide_several(
     message: DecideSeveral, *, context: Context
 ) -> tuple[int, list[tuple[str, Refusal]]]:
-    """How many were decided; and for the others the name and why not. Who signed up first comes
-    first, where places are few.
+    """Decide the sign-ups, oldest first; return the success count and (name, error) per failure.
 
-    A refusal of one keeps nobody else from a decision. Raises OutOfScope, NoSuchSignUp for one of
-    another activity: then nothing is decided.
+    One failure does not stop the rest. Raises NoSuchSignUp, before deciding any, if a sign-up is
+    not in this activity.
     """
     rows = [
         _row(key, message.activity_id, context.store) for key in dict.fromkeys(message.sign_up_ids)
     ]
-    refused = []
+    failures = []
     for row in sorted(rows, key=lambda row: (row["signed_up_at"], row["name"])):
         try:
             if message.verdict == "accept":
@@ -48,9 +50,9 @@ def decide_several(
                 withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)
             else:
                 decline(Decline(row["_id"], message.by, message.reason), context=context)
-        except Refusal as no:
-            refused.append((str(row["name"]), no))
-    return len(rows) - len(refused), refused
+        except Refusal as error:
+            failures.append((str(row["name"]), error))
+    return len(rows) - len(failures), failures
 
 
 def _row(sign_up_id: str, activity_id: str, store: Store) -> Document:

@@ -1,4 +1,4 @@
-"""The organiser chooses: accept or decline a sign-up."""
+"""Let an organiser accept or decline a sign-up."""
 
 from dataclasses import dataclass
 from datetime import tzinfo
@@ -35,10 +35,10 @@ class Accept:
 
 @dataclass(frozen=True, slots=True)
 class Decline:
-    """``reason`` is told to the volunteer; None tells none.
+    """A request to decline a sign-up. The optional ``reason`` is shown to the volunteer.
 
-    ``again``: whether she may sign up once more; None: yes for a place that is taken away, no for
-    an application.
+    ``again`` is whether they may sign up again. It defaults to False for a pending application and
+    True otherwise.
     """
 
     sign_up_id: str
@@ -48,102 +48,111 @@ class Decline:
 
 
 def accept(message: Accept, *, context: Context) -> Document:
-    """Give an applicant a place, or take a refusal back. For a course that is a place in every
-    lesson applied for that has one, provided these are enough to pass.
+    """Accept a pending or previously declined sign-up.
 
-    Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull,
-    TimesOverlap, and the refusals of the activity's requirements.
+    For a course, accept every lesson applied for that has room, provided they are enough to pass.
+
+    Raises NoSuchSignUp, OutOfScope, NotAnApplication, NotOpen, ShiftBegun, ShiftFull, TimesOverlap
+    and the eligibility errors.
     """
 
     def work(session: ClientSession) -> Document:
-        means = Means(context.store, context.settings, context.clock(), session)
+        transaction = Means(context.store, context.settings, context.clock(), session)
         row, activity = _in_scope(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "accepted"):
             return row
         placing.check_application(row)
-        lessons = 1 + _accept_other_lessons(row, activity, means, context.zone)
-        return _accept(row, activity, lessons, means, context.zone)
+        lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
+        return _accept(row, activity, lessons, transaction, context.zone)
 
     return context.store.transaction(work)
 
 
-def _accept_other_lessons(row: Document, activity: Document, means: Means, zone: tzinfo) -> int:
+def _accept_other_lessons(
+    row: Document, activity: Document, transaction: Means, zone: tzinfo
+) -> int:
     """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
-    others, refusals = _other_lessons(row, activity, means), []
+    others, refusals = _other_lessons(row, activity, transaction), []
     for other in others:
         try:
-            _accept(other, activity, 0, means, zone)
+            _accept(other, activity, 0, transaction, zone)
         except Changed:
             raise
         except Refusal as refusal:  # this lesson stays an application
             refusals.append(refusal)
     if refusals and (terms := courses.terms_of(activity)):
-        rows = means.store.learners.rows(activity["_id"], [row["volunteer_id"]], means.session)
+        rows = transaction.store.learners.rows(
+            activity["_id"], [row["volunteer_id"]], transaction.session
+        )
         if 1 + courses.places_held(rows) < courses.needed(terms, len(courses.lessons(activity))):
             raise refusals[0]
     return len(others) - len(refusals)
 
 
 def _accept(
-    row: Document, activity: Document, lessons: int, means: Means, zone: tzinfo
+    row: Document, activity: Document, lessons: int, transaction: Means, zone: tzinfo
 ) -> Document:
-    """``lessons``: how many she is told of; 0: that is done with another row."""
-    store, session, now = means.store, means.session, means.now
+    """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
+    store, session, now = transaction.store, transaction.session, transaction.now
     shift = find_shift(activity, row["shift_id"])
     eligibility.check_held(activity, shift)
     eligibility.check_ahead(shift, now)
     person = store.people.require(row["volunteer_id"], session)
-    means.settings.requirements_of(activity).check(person, row)
+    transaction.settings.requirements_of(activity).check(person, row)
     busy = placing.occupy(person["busy"], row, now, zone)
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
-    turn = {"applied": -1} if row["status"] == "applied" else {}
-    if not store.places.take(place_id, session, **turn):
+    decrement = {"applied": -1} if row["status"] == "applied" else {}
+    if not store.places.take(place_id, session, **decrement):
         raise placing.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
     fields = {"status": "accepted", "bound_at": now, "reason": None, "ended": None, "unmet": []}
-    more: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
-    more |= {"lessons": lessons} if lessons > 1 else {}
-    told = told_of_place({**row, **fields}, activity, means.settings, **more)
-    events = [fact(SignUpAccepted, row["_id"], told, at=now)] if lessons else []
+    extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
+    extra |= {"lessons": lessons} if lessons > 1 else {}
+    data = told_of_place({**row, **fields}, activity, transaction.settings, **extra)
+    events = [fact(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
     if not store.sign_ups.save(Change(row, fields, events), session):
         raise Changed()
     return {**row, **fields, "revision": row["revision"] + len(events)}
 
 
 def decline(message: Decline, *, context: Context) -> Document:
-    """Decline an application, that for a course as a whole, or take a place or a turn on the
-    waitlist away again.
+    """Decline an application (for a course, all its lessons), or remove a volunteer from a shift.
 
     Raises NoSuchSignUp, OutOfScope, NotLive, HasAttendance.
     """
 
     def work(session: ClientSession) -> Document:
-        means = Means(context.store, context.settings, context.clock(), session)
+        transaction = Means(context.store, context.settings, context.clock(), session)
         row, activity = _in_scope(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "declined"):
             return row
         placing.check_live(row)
-        again = row["status"] != "applied" if message.again is None else message.again
+        may_reapply = row["status"] != "applied" if message.again is None else message.again
         name = by_organiser(message.by.volunteer_id, context.store).get("done_by_name")
-        ending = Ending("declined", "organiser", message.reason, name, again)
-        return release([row, *_other_lessons(row, activity, means)], ending, means)[0]
+        termination = Ending("declined", "organiser", message.reason, name, may_reapply)
+        return release(
+            [row, *_other_lessons(row, activity, transaction)], termination, transaction
+        )[0]
 
     return context.store.transaction(work)
 
 
 def _is_decided(row: Document, status: str) -> bool:
-    """Whether the decision about another lesson of the course was one about this one too."""
+    """Return whether a decision on another lesson of the course has already covered this one."""
     return row["status"] == status and gives(row) == TRAINING
 
 
-def _other_lessons(row: Document, activity: Document, means: Means) -> list[Document]:
-    """The other applications of a learner for this course."""
+def _other_lessons(row: Document, activity: Document, transaction: Means) -> list[Document]:
+    """Return the learner's other applications for this course."""
     if not _is_application(row) or gives(row) != TRAINING:
         return []
-    keys = [id_from(one, row["volunteer_id"]) for one in courses.ahead(activity, means.now)]
-    found = means.store.sign_ups.those(keys, means.session)
-    alike = (other for other in found if other["status"] == row["status"])
-    return [other for other in alike if _is_application(other) and other["_id"] != row["_id"]]
+    sign_up_ids = [
+        id_from(shift_id, row["volunteer_id"])
+        for shift_id in courses.ahead(activity, transaction.now)
+    ]
+    rows = transaction.store.sign_ups.those(sign_up_ids, transaction.session)
+    same_status = (other for other in rows if other["status"] == row["status"])
+    return [other for other in same_status if _is_application(other) and other["_id"] != row["_id"]]
 
 
 def _is_application(row: Document) -> bool:
@@ -154,7 +163,7 @@ def _is_application(row: Document) -> bool:
 def _in_scope(
     message: Accept | Decline, store: Store, session: ClientSession
 ) -> tuple[Document, Document]:
-    """The row and its activity, for those who run it."""
+    """Return the sign-up and its activity, if the caller manages it."""
     row = store.sign_ups.get(message.sign_up_id, session)
     if row is None:
         raise NoSuchSignUp()

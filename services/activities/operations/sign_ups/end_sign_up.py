@@ -1,4 +1,4 @@
-"""End a live sign-up: who was there goes with it, and each is told who did it and why."""
+"""Build the write that ends an active sign-up, checks the volunteer out and notifies them."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -27,32 +27,34 @@ _EVENTS: dict[str, type[SignUpFact]] = {
 
 def end_sign_up(
     row: Document,
-    ending: Ending,
+    termination: Ending,
     now: datetime,
     *,
     at: datetime | None = None,
     lessons: int = 1,
-    **also: Any,
+    **extra_fields: Any,
 ) -> Change:
-    """The write that ends it. ``at``: when her presence ends, where that was before ``now``;
-    ``lessons``: how many she is told of, 0: that is done with another row; ``also``: other fields
-    of the row."""
-    left = cut_short(row, at or now, ending.reason)
-    fields = {**also, **ended(row, ending)}
+    """Return the change that ends a sign-up.
+
+    ``at`` is the check-out time, if before ``now``. The notification covers ``lessons`` lessons; 0
+    sends none.
+    """
+    interval = cut_short(row, at or now, termination.reason)
+    fields = {**extra_fields, **ended(row, termination)}
     after = {**row, **fields, "revision": row["revision"] + 1}
-    more = told(row, ending, left)
-    if ending.status != "withdrawn" or ending.reason:
-        more["reason"] = ending.reason
+    extra = told(row, termination, interval)
+    if termination.status != "withdrawn" or termination.reason:
+        extra["reason"] = termination.reason
     if lessons > 1:
-        more["lessons"] = lessons
-    told_now = facts.sign_up_data(after, **more)
-    events = [fact(_EVENTS[ending.status], row["_id"], told_now, at=now)] if lessons else []
-    return Change(row, fields, [*events, *presence_ended(after, left, now)], left)
+        extra["lessons"] = lessons
+    data = facts.sign_up_data(after, **extra)
+    events = [fact(_EVENTS[termination.status], row["_id"], data, at=now)] if lessons else []
+    return Change(row, fields, [*events, *presence_ended(after, interval, now)], interval)
 
 
-def presence_ended(row: Document, left: Mapping[str, Any] | None, now: datetime) -> list[Fact]:
-    """The event of an interval that ends without a check-out; none where there is none."""
-    if left is None:
+def presence_ended(row: Document, interval: Mapping[str, Any] | None, now: datetime) -> list[Fact]:
+    """Return the attendance event for an interval closed by the system, if there is one."""
+    if interval is None:
         return []
-    data = attendance_data(row, left) | traces_of(row["open"])
+    data = attendance_data(row, interval) | traces_of(row["open"])
     return [fact(AttendanceRecorded, row["_id"], data, at=now)]

@@ -1,7 +1,7 @@
-"""Give free places to those who wait, the first first.
+"""Promote waitlisted volunteers into free places, in queue order.
 
-A volunteer who is busy then, or does not meet the requirements, is passed over but keeps the
-position; a job checks again. A course is joined for all its remaining lessons or not at all.
+A volunteer who has a clash or is ineligible is skipped but keeps their position; a periodic job
+checks again. A course is joined for all its remaining lessons or not at all.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,24 +21,24 @@ from shared.refusal import Changed
 from shared.storage.mongo import Busy, Document
 from shared.storage.outbox import fact
 
-_MOST_AT_ONCE = 500  # mostly the first can; where a whole waitlist is busy, it is read in few steps
+_MOST_AT_ONCE = 500  # batches grow from 1, as the first candidate usually qualifies
 
 
 def move_up(place_id: str, *, context: Context) -> int:
-    """Fill the free places of one role, a transaction each; how many moved up."""
-    moved = 0
+    """Fill a role's free places, one transaction each; return the number promoted."""
+    promoted = 0
     while context.store.transaction(
         lambda session: fill(
             place_id, Means(context.store, context.settings, context.clock(), session)
         )
     ):
-        moved += 1
-    return moved
+        promoted += 1
+    return promoted
 
 
-def fill(place_id: str, means: Means) -> bool:
+def fill(place_id: str, transaction: Means) -> bool:
     """Promote the first volunteer who can take a free place; return whether there was one."""
-    store, now, session = means.store, means.now, means.session
+    store, now, session = transaction.store, transaction.now, transaction.session
     counter = store.places.get(place_id, session)
     if counter is None or not _is_free(counter):
         return False
@@ -48,16 +48,18 @@ def fill(place_id: str, means: Means) -> bool:
     shift = find_shift(activity, counter["shift_id"])
     if shift["cancelled"] is not None or shift["start"] <= now:
         return False
-    role = next(one for one in shift["roles"] if one["role_id"] == counter["role_id"])
+    role = next(
+        candidate for candidate in shift["roles"] if candidate["role_id"] == counter["role_id"]
+    )
     keys = starmap(placing.counter_id, courses.further(activity, shift["shift_id"], role, now))
     counters = [counter, *filter(None, (store.places.get(key, session) for key in keys))]
     is_free = {lesson["role_id"]: _is_free(lesson) for lesson in counters}
-    requirements = means.settings.requirements_of(activity)
-    for person, rows in _candidates(counter, means):
+    requirements = transaction.settings.requirements_of(activity)
+    for person, rows in _candidates(counter, transaction):
         waiting = [
             row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
         ]
-        possible = [
+        eligible_rows = [
             row
             for row in waiting
             if is_free[row["role_id"]]
@@ -65,21 +67,21 @@ def fill(place_id: str, means: Means) -> bool:
             and not placing.clash(person["busy"], row)
         ]
         held = courses.places_held(rows)  # a learner already in the course may add single lessons
-        takes_this_place = any(row["role_id"] == role["role_id"] for row in possible)
-        if takes_this_place and (held or len(possible) == len(waiting)):
-            _promote(person, possible, held, activity, means)
+        takes_this_place = any(row["role_id"] == role["role_id"] for row in eligible_rows)
+        if takes_this_place and (held or len(eligible_rows) == len(waiting)):
+            _promote(person, eligible_rows, held, activity, transaction)
             return True
     return False
 
 
 def _is_free(counter: Document) -> bool:
-    """Whether somebody waits for a place that is free."""
+    """Return whether the role has both a free place and a waitlist."""
     return bool(counter["waiting"] and counter["taken"] < counter["places"])
 
 
-def _candidates(counter: Document, means: Means) -> Iterator[tuple[Document, list[Document]]]:
+def _candidates(counter: Document, transaction: Means) -> Iterator[tuple[Document, list[Document]]]:
     """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
-    store, session = means.store, means.session
+    store, session = transaction.store, transaction.session
     rows, size = iter(store.sign_ups.waiting(counter["shift_id"], counter["role_id"], session)), 1
     while batch := list(islice(rows, size)):
         by_volunteer: dict[str, list[Document]] = {row["volunteer_id"]: [] for row in batch}
@@ -88,28 +90,37 @@ def _candidates(counter: Document, means: Means) -> Iterator[tuple[Document, lis
         for row in batch:
             by_volunteer[row["volunteer_id"]].append(row)
         people = store.people.those(by_volunteer, session)
-        yield from ((people[key], own) for key, own in by_volunteer.items() if key in people)
+        yield from (
+            (people[key], sign_ups) for key, sign_ups in by_volunteer.items() if key in people
+        )
         size = min(4 * size, _MOST_AT_ONCE)
 
 
 def _promote(
-    person: Document, rows: Sequence[Document], held: int, activity: Document, means: Means
+    person: Document, rows: Sequence[Document], held: int, activity: Document, transaction: Means
 ) -> None:
     """Accept the rows, with one event for the first. ``held``: other places in the course."""
-    store, session, busy = means.store, means.session, person["busy"]
-    fields: Document = {"status": "accepted", "queue": None, "bound_at": means.now, "unmet": []}
-    more: dict[str, Any] = {"lessons": len(rows)} if len(rows) > 1 else {}
+    store, session, busy = transaction.store, transaction.session, person["busy"]
+    fields: Document = {
+        "status": "accepted",
+        "queue": None,
+        "bound_at": transaction.now,
+        "unmet": [],
+    }
+    extra: dict[str, Any] = {"lessons": len(rows)} if len(rows) > 1 else {}
     total, terms = len(courses.lessons(activity)), courses.terms_of(activity)
     if terms and gives(rows[0]) == TRAINING and held + len(rows) < total:
-        more |= {"lessons_held": held + len(rows), "lessons_total": total}
-        more["lessons_needed"] = courses.needed(terms, total)
-    data = told_of_place({**rows[0], **fields}, activity, means.settings, **more)
+        extra |= {"lessons_held": held + len(rows), "lessons_total": total}
+        extra["lessons_needed"] = courses.needed(terms, total)
+    data = told_of_place({**rows[0], **fields}, activity, transaction.settings, **extra)
     for row in rows:
-        events = [fact(SignUpMovedUp, row["_id"], data, at=means.now)] if row is rows[0] else []
+        events = (
+            [fact(SignUpMovedUp, row["_id"], data, at=transaction.now)] if row is rows[0] else []
+        )
         if not store.sign_ups.save(Change(row, fields, events), session):
             raise Changed()
         store.places.take(placing.counter_id(row["shift_id"], row["role_id"]), session, waiting=-1)
-        busy = placing.with_place(busy, row, means.now)
+        busy = placing.with_place(busy, row, transaction.now)
     store.people.set_busy(person["_id"], busy, session)
 
 
@@ -118,20 +129,22 @@ def told_of_place(
     activity: Document,
     settings: ActivitySettings,
     busy: Sequence[Document] = (),
-    **more: Any,
+    **extra: Any,
 ) -> Document:
-    """The data of an event that gives a place, or changes it, with until when she can say no.
-    ``row`` as it will be saved, but for its revision."""
+    """Build the payload of a sign-up event, including the cancellation deadline.
+
+    ``row`` is the sign-up about to be saved, before its revision is incremented.
+    """
     until = placing.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     if until and until > row["bound_at"]:
-        more["withdraw_until"] = facts.instant(until)
-    return facts.sign_up_data({**row, "revision": row["revision"] + 1}, **more)
+        extra["withdraw_until"] = facts.instant(until)
+    return facts.sign_up_data({**row, "revision": row["revision"] + 1}, **extra)
 
 
 def sweep_waitlists(*, context: Context) -> None:
-    """Look through all roles with a free place and somebody who waits."""
+    """Promote volunteers in every role that has a free place and a waitlist."""
     for counter in context.store.places.waited_for():
         try:
             move_up(counter["_id"], context=context)
-        except Busy:  # somebody signs up or withdraws there right now and moves them himself
+        except Busy:  # the concurrent sign-up or withdrawal will promote them
             logger().info("waitlist busy, comes again", place=counter["_id"])

@@ -69,7 +69,7 @@ def _update(
     context: Context,
     session: ClientSession,
 ) -> None:
-    """Correct the rows. The same news about several shifts is sent once, for the first."""
+    """Update the flags. A change that affects several shifts is notified only once."""
     store = context.store
     person = store.people.require(volunteer_id, session)
     activity = store.activities.require(activity_id, session)

@@ -1,4 +1,4 @@
-"""Remind those who have a place, once: with where it is, what to bring and until when to say no."""
+"""Send accepted volunteers a reminder with the location, what to bring and when to cancel by."""
 
 from services.activities.context import Context
 from services.activities.operations.sign_ups.move_up import told_of_place
@@ -7,12 +7,12 @@ from shared.contracts.activities_sign_ups import SignUpReminded
 from shared.storage.outbox import fact
 
 BATCH = 200
-_ROUNDS = 50  # as in close_forgotten
+_ROUNDS = 50  # at most 10,000 rows per run, so that the job releases its lease
 
 
 def remind(*, context: Context, batch: int = BATCH) -> int:
-    """How many were told. Who got her place after the hour for it was told enough."""
-    now, told = context.clock(), 0
+    """Send due reminders and return the count, skipping anyone accepted after theirs was due."""
+    now, sent_count = context.clock(), 0
     for _ in range(_ROUNDS):
         rows = context.store.reminders.due(now, batch)
         activities = context.store.activities.get_many({row["activity_id"] for row in rows})
@@ -33,8 +33,8 @@ def remind(*, context: Context, batch: int = BATCH) -> int:
                 {"bound_at": now, **row}, activity, context.settings, busy, **bring
             )
             changes.append(Change(row, fields, [fact(SignUpReminded, row["_id"], data, at=now)]))
-        done = context.store.sign_ups.save_many(changes)
-        told += sum(bool(one.events) for one in changes)
-        if not done:
+        saved_count = context.store.sign_ups.save_many(changes)
+        sent_count += sum(bool(change.events) for change in changes)
+        if not saved_count:
             break
-    return told
+    return sent_count

@@ -1,4 +1,4 @@
-"""Give a volunteer's calendar feed a new address; whoever has the old one reads nothing more."""
+"""Reset the URL of a volunteer's calendar feed, invalidating the old one."""
 
 from dataclasses import dataclass
 
@@ -12,9 +12,6 @@ class RenewCalendar:
 
 
 def renew_calendar(message: RenewCalendar, *, store: Store) -> None:
-    """A repeat renews once more, and harms nobody: she copies the address that is shown then.
-
-    Raises PersonNotYet.
-    """
+    """Reset the URL. A retry resets it again, which is harmless. Raises PersonNotYet."""
     if not store.people.renew_calendar(message.volunteer_id):
         raise PersonNotYet()

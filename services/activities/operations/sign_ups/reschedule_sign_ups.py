@@ -1,7 +1,7 @@
-"""Let the sign-ups follow their activity, batch by batch: changed, cancelled, or held after all.
+"""Update sign-ups in batches after their activity is edited, cancelled or restored.
 
-Each row is compared with the activity as it is now: its own ``activity_revision`` says how far it
-has followed, so a run that was cut off goes on where it stopped, and a repeat finds nothing.
+Each sign-up stores the ``activity_revision`` it reflects, so an interrupted run resumes and a
+repeated one changes nothing.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -27,23 +27,23 @@ from shared.storage.outbox import Fact, fact
 ROWS_AT_ONCE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
 Rows = Sequence[tuple[Document, Document]]
-"""Rows with their fields as the activity now has them."""
+"""Pairs of a sign-up and its target field values."""
 People = Mapping[str, Document]
 
 
 def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
-    """Bring all rows up to the activity's revision; then fill places that came free.
+    """Update all sign-ups to the activity's revision, then fill free places from the waitlists.
 
-    Raises Hold when the rows keep changing under it.
+    Raises Hold if concurrent writes keep preventing progress.
     """
-    stuck = 0
+    stalled_rounds = 0
     while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":
         rows = context.store.followers.behind(activity, ROWS_AT_ONCE)
         if not rows:
             break
-        done = _follow(rows, activity, context, context.clock())
-        stuck = 0 if done else stuck + 1
-        if stuck > _ROUNDS_WITHOUT_PROGRESS:
+        saved_count = _follow(rows, activity, context, context.clock())
+        stalled_rounds = 0 if saved_count else stalled_rounds + 1
+        if stalled_rounds > _ROUNDS_WITHOUT_PROGRESS:
             raise Hold(f"sign-ups of {activity_id} keep changing")
     if activity is None or activity["status"] == "draft":
         return
@@ -54,7 +54,7 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
 
 
 def recount(activity_id: str, store: Store) -> None:
-    """Set the counters of the activity's places to its rows."""
+    """Recompute the activity's capacity counters from its sign-ups."""
 
     def work(session: ClientSession) -> None:
         activity = store.activities.require(activity_id, session)
@@ -64,26 +64,29 @@ def recount(activity_id: str, store: Store) -> None:
 
 
 def _follow(rows: Sequence[Document], activity: Document, context: Context, now: datetime) -> int:
-    """Take one batch along; how many rows were as they had been read."""
+    """Update one batch and return how many sign-ups were saved without a conflict."""
     people = _move_busy_times(rows, activity, context.store)
-    fates: dict[str, list[tuple[Document, Document]]] = {}
+    by_outcome: dict[str, list[tuple[Document, Document]]] = {}
     for row in rows:
         target = _target(row, activity, context.settings)
-        fate = following.fate(row, activity, target, people.get(row["volunteer_id"]))
-        fates.setdefault(fate, []).append((row, target))
-    cancelled, restored = fates.get(following.CANCELLED, []), fates.get(following.RESTORED, [])
+        outcome = following.fate(row, activity, target, people.get(row["volunteer_id"]))
+        by_outcome.setdefault(outcome, []).append((row, target))
+    cancelled, restored = (
+        by_outcome.get(following.CANCELLED, []),
+        by_outcome.get(following.RESTORED, []),
+    )
     changes = [*_cancelled(cancelled, activity, context.store, now)]
     changes += _restored(restored, activity, context, now)
-    followed = fates.get(following.FOLLOWS, [])
-    alike = courses.told_of(row for row, target in followed if following.of_all(row, target))
-    for row, target in followed:
-        lessons = alike.get(row["_id"], 1)
+    updated = by_outcome.get(following.FOLLOWS, [])
+    lesson_counts = courses.told_of(row for row, target in updated if following.of_all(row, target))
+    for row, target in updated:
+        lessons = lesson_counts.get(row["_id"], 1)
         changes.append(_changed(row, target, lessons, people, activity, now, context.settings))
     return context.store.sign_ups.save_many(changes)
 
 
 def _target(row: Document, activity: Document, settings: ActivitySettings) -> Document:
-    """The row's fields as the activity now has them."""
+    """Return the sign-up's field values according to the current activity."""
     shift = lifecycle.find_shift(activity, row["shift_id"])
     role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
     target = facts.place_of(activity, shift, role, settings.window)
@@ -94,7 +97,7 @@ def _target(row: Document, activity: Document, settings: ActivitySettings) -> Do
 
 
 def _move_busy_times(rows: Sequence[Document], activity: Document, store: Store) -> People:
-    """Move what the persons' busy times hold of this activity; the persons as they then are."""
+    """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
     ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = store.people.those(ids)
     moved = {
@@ -109,44 +112,57 @@ def _move_busy_times(rows: Sequence[Document], activity: Document, store: Store)
 
 
 def _cancelled(rows: Rows, activity: Document, store: Store, now: datetime) -> Iterable[Change]:
-    """End these rows, whoever is there with them; her presence ends when it was cancelled.
+    """Yield changes that cancel the sign-ups and check volunteers out at the cancellation time.
 
-    The person is free before the row says so: cut off in between, the row is found again.
+    Busy times are freed first, so that an interrupted run still finds the sign-ups.
     """
     store.people.free((row["volunteer_id"], row["_id"]) for row, _ in rows)
     lessons = courses.told_of(row for row, _ in rows)
     for row, _ in rows:
         shift = lifecycle.find_shift(activity, row["shift_id"])
         reason, since = following.called_off(activity, shift) or ("", None)
-        seen = {"activity_revision": activity["revision"], "lessons": lessons[row["_id"]]}
-        yield end_sign_up(row, Ending("cancelled", ACTIVITY, reason), now, at=since, **seen)
+        extra = {"activity_revision": activity["revision"], "lessons": lessons[row["_id"]]}
+        yield end_sign_up(row, Ending("cancelled", ACTIVITY, reason), now, at=since, **extra)
 
 
 def _restored(rows: Rows, activity: Document, context: Context, now: datetime) -> Iterable[Change]:
-    """The cancellation was taken back: each has again what she had. What she has taken on since she
-    keeps too, and is asked. Who is no longer active has nothing."""
-    held = [(row, target) for row, target in rows if row["ended"]["was"] == "accepted"]
-    entries = [(row["volunteer_id"], placing.busy_entry({**row, **target})) for row, target in held]
+    """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
+
+    A volunteer who has since taken a clashing shift keeps both and is asked to choose.
+    """
+    accepted = [(row, target) for row, target in rows if row["ended"]["was"] == "accepted"]
+    entries = [
+        (row["volunteer_id"], placing.busy_entry({**row, **target})) for row, target in accepted
+    ]
     context.store.people.occupy(entries)
     people = context.store.people.those({row["volunteer_id"] for row, _ in rows})
-    had = ({**row, "status": row["ended"]["was"]} for row, _ in rows)
-    lessons = courses.told_of(had, apart=True)
+    previous_rows = ({**row, "status": row["ended"]["was"]} for row, _ in rows)
+    lessons = courses.told_of(previous_rows, apart=True)
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
             yield Change(row, {**target, "ended": {**row["ended"], "by": "leaving"}})
             continue
-        was = row["ended"]["was"]
-        fields = {**target, "status": was, "queue": row["ended"]["queue"], "reason": None}
+        previous_status = row["ended"]["was"]
+        fields = {
+            **target,
+            "status": previous_status,
+            "queue": row["ended"]["queue"],
+            "reason": None,
+        }
         fields |= {"ended": None, "bound_at": now}
         after = {**row, **fields}
-        more: dict[str, Any] = {"restored": True, **following.overlapping(after, target, person)}
-        if was == "waitlisted":
-            more["position"] = context.store.followers.position(after)
-        number = lessons[row["_id"]]
-        more |= {"lessons": number} if number > 1 else {}
-        told = told_of_place(after, activity, context.settings, person["busy"], **more)
-        yield Change(row, fields, [fact(EVENTS[was], row["_id"], told, at=now)] * bool(number))
+        extra: dict[str, Any] = {"restored": True, **following.overlapping(after, target, person)}
+        if previous_status == "waitlisted":
+            extra["position"] = context.store.followers.position(after)
+        lesson_count = lessons[row["_id"]]
+        extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
+        data = told_of_place(after, activity, context.settings, person["busy"], **extra)
+        yield Change(
+            row,
+            fields,
+            [fact(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
+        )
 
 
 def _changed(
@@ -158,24 +174,26 @@ def _changed(
     now: datetime,
     settings: ActivitySettings,
 ) -> Change:
-    """The row with what changed, and its event where that is about her. Who has checked in follows
-    the times whatever they are; only a shift that is put off lets her go. ``lessons``: how many she
-    is told of; 0: that is done with another row."""
+    """Build a sign-up's update, with an event if the edit affects the volunteer.
+
+    A volunteer stays checked in unless the shift is postponed. The notification covers ``lessons``
+    lessons; 0 sends none.
+    """
     names = following.changes(row, target)
-    left = None
+    interval = None
     if following.put_off(row, target, now):
-        left = cut_short(row, now, following.PUT_OFF)
-    fields = {**target, **({} if left else following.presence(row, target))}
+        interval = cut_short(row, now, following.PUT_OFF)
+    fields = {**target, **({} if interval else following.presence(row, target))}
     if names:
         fields["bound_at"] = now
     events: list[Fact] = []
     if names and lessons:
         person = people.get(row["volunteer_id"])
-        more: dict[str, Any] = following.overlapping(row, target, person)
-        more |= {"lessons": lessons} if lessons > 1 else {}
-        after = {**row, **fields, **({"open": None} if left else {})}
+        extra: dict[str, Any] = following.overlapping(row, target, person)
+        extra |= {"lessons": lessons} if lessons > 1 else {}
+        after = {**row, **fields, **({"open": None} if interval else {})}
         busy = person["busy"] if person else ()
-        told = told_of_place(after, activity, settings, busy, changes=names, **more)
-        events.append(fact(SignUpRescheduled, row["_id"], told, at=now))
-    events += presence_ended({**row, **target}, left, now)
-    return Change(row, fields, events, left)
+        data = told_of_place(after, activity, settings, busy, changes=names, **extra)
+        events.append(fact(SignUpRescheduled, row["_id"], data, at=now))
+    events += presence_ended({**row, **target}, interval, now)
+    return Change(row, fields, events, interval)

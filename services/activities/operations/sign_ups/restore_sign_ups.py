@@ -1,4 +1,4 @@
-"""Give somebody the place again that a suspension took from her; or, if it is gone, a turn."""
+"""Restore sign-ups when a suspension is lifted, waitlisting the volunteer if the role is full."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -15,38 +15,44 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 
-def restore_sign_ups(sign_up_ids: Iterable[str], cause: str, means: Means) -> None:
-    """Those of somebody in one activity; of a course she is told once. Nothing happens where the
-    shift is no longer ahead, or she has another place then."""
-    rows = means.store.sign_ups.those(sign_up_ids, means.session)
+def restore_sign_ups(sign_up_ids: Iterable[str], cause: str, transaction: Means) -> None:
+    """Restore a volunteer's sign-ups for one activity, notifying once per course.
+
+    Shifts that have started or now clash are skipped.
+    """
+    rows = transaction.store.sign_ups.those(sign_up_ids, transaction.session)
     lesson_places = [
         placing.counter_id(row["shift_id"], row["role_id"])
         for row in rows
         if gives(row) == TRAINING
     ]
-    course_free = means.store.places.can_claim_all(lesson_places, means.session)
-    found = [
-        (row, placed)
+    course_free = transaction.store.places.can_claim_all(lesson_places, transaction.session)
+    placements = [
+        (row, placement)
         for row in rows
-        if (placed := _restored(row, cause, means, may_take=course_free or gives(row) != TRAINING))
+        if (
+            placement := _restored(
+                row, cause, transaction, may_take=course_free or gives(row) != TRAINING
+            )
+        )
     ]
-    lessons = courses.told_of(({**row, **placed} for row, placed in found), apart=True)
-    for row, placed in found:
-        number, position = lessons[row["_id"]], placed.pop("position", None)
-        more: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
-        more |= {"lessons": number} if number > 1 else {}
-        fields = {**placed, "reason": None, "ended": None, "bound_at": means.now}
-        activity = means.store.activities.require(row["activity_id"], means.session)
-        told = told_of_place({**row, **fields}, activity, means.settings, **more)
-        event = fact(EVENTS[placed["status"]], row["_id"], told, at=means.now)
-        change = Change(row, fields, [event] if number else [])
-        if not means.store.sign_ups.save(change, means.session):
+    lessons = courses.told_of(({**row, **placement} for row, placement in placements), apart=True)
+    for row, placement in placements:
+        lesson_count, position = lessons[row["_id"]], placement.pop("position", None)
+        extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
+        extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
+        fields = {**placement, "reason": None, "ended": None, "bound_at": transaction.now}
+        activity = transaction.store.activities.require(row["activity_id"], transaction.session)
+        data = told_of_place({**row, **fields}, activity, transaction.settings, **extra)
+        event = fact(EVENTS[placement["status"]], row["_id"], data, at=transaction.now)
+        change = Change(row, fields, [event] if lesson_count else [])
+        if not transaction.store.sign_ups.save(change, transaction.session):
             raise Changed()
 
 
-def _restored(row: Document, cause: str, means: Means, *, may_take: bool) -> Document | None:
-    """What she has again, as ``_place`` says; None: nothing."""
-    store, session, now = means.store, means.session, means.now
+def _restored(row: Document, cause: str, transaction: Means, *, may_take: bool) -> Document | None:
+    """Return the sign-up's restored placement, or None if it cannot be restored."""
+    store, session, now = transaction.store, transaction.session, transaction.now
     if (row.get("ended") or {}).get("by") != cause:
         return None
     activity = store.activities.require(row["activity_id"], session)
@@ -60,22 +66,22 @@ def _restored(row: Document, cause: str, means: Means, *, may_take: bool) -> Doc
         return None
     if placing.clash(person["busy"], row):
         return None
-    is_eligible = means.settings.requirements_of(activity).are_met(person, row)
-    placed = _place(row, means, may_take=may_take and is_eligible)
+    is_eligible = transaction.settings.requirements_of(activity).are_met(person, row)
+    placement = _place(row, transaction, may_take=may_take and is_eligible)
     busy = person["busy"]
-    if placed["status"] == "accepted":
+    if placement["status"] == "accepted":
         busy = placing.with_place(busy, row, now)
     store.people.set_busy(person["_id"], busy, session)
-    return placed
+    return placement
 
 
-def _place(row: Document, means: Means, *, may_take: bool) -> Document:
-    """What she had, as far as it is free: {status, queue, position}."""
+def _place(row: Document, transaction: Means, *, may_take: bool) -> Document:
+    """Reclaim a place, waitlist position or application; return {status, queue, position}."""
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
     if row["ended"]["was"] == "applied":
-        means.store.places.count(place_id, means.session, applied=1)
+        transaction.store.places.count(place_id, transaction.session, applied=1)
         return {"status": "applied", "queue": None}
-    counter = means.store.places.claim(place_id, means.session, may_take=may_take)
+    counter = transaction.store.places.claim(place_id, transaction.session, may_take=may_take)
     if counter["claimed"]:
         return {"status": "accepted", "queue": None}
     return {

@@ -1,4 +1,4 @@
-"""The row of a sign-up: what it says when somebody gets a place, and how it is written."""
+"""Build and save a sign-up record."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -26,7 +26,7 @@ def row_of(
     now: datetime,
     settings: ActivitySettings,
 ) -> Document:
-    """The row but for its status; what she did in an earlier one stays."""
+    """Build a sign-up without its status, keeping any attendance from the earlier one."""
     return {
         "_id": id_from(shift["shift_id"], person["_id"]),
         **facts.place_of(activity, shift, role, settings.window),
@@ -52,7 +52,7 @@ def save_row(
     store: Store,
     session: ClientSession,
 ) -> Document:
-    """Write the row with its event, if there is one; a row that has ended is used again."""
+    """Insert the sign-up, or overwrite the earlier one, together with its optional event."""
     events = [event] if event else []
     if old is None:
         store.sign_ups.insert({**row, "revision": len(events)}, events, session)

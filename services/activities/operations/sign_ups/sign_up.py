@@ -1,8 +1,8 @@
-"""Sign a volunteer up for a shift: accepted, waitlisted, or an application to the organiser. For a
-course that is one sign-up for all lessons ahead.
+"""Sign a volunteer up for a shift, or for all upcoming lessons of a course.
 
-One transaction writes the person (her lock), the place counter (the role's lock) and the row with
-its event. Whatever runs beside it, a place is given once and nobody has two at the same time.
+The result is accepted, waitlisted or pending. One transaction writes the volunteer, the role's
+capacity counter and the sign-up with its event. The first two writes act as locks against double
+booking and overbooking.
 """
 
 from collections.abc import Mapping
@@ -43,21 +43,21 @@ EVENTS: dict[str, type[SignUpFact]] = {
 
 
 class PersonNotYet(NotYet):
-    """Raised when the person's registration has not arrived here yet."""
+    """Raised when the volunteer has not been replicated to this service yet."""
 
-    zh = "登记信息正在同步，请稍后重试。"
-    en = "The registration is on its way here. Please try again in a moment."
+    zh = "注册信息正在同步，请稍后重试。"
+    en = "The volunteer account is still being set up. Try again in a moment."
 
 
 @dataclass(frozen=True, slots=True)
 class SignUp:
-    """``signed_up_by`` is the organiser who enters somebody; None for the volunteer herself.
+    """A sign-up request. ``signed_up_by`` is the organiser acting for the volunteer, if any.
 
-    ``walk_in``: somebody on site who has no place. The sign-up window and the teams do not count
-    then, free places do; who waits or has applied gets hers now, and nobody is put on the
-    waitlist. ``over_places``: the organiser lets her in although no place is free; the row is
-    marked. ``came_at``: when she came, where that is told later. ``entered``: how she agreed to be
-    given a place by an organiser, who does so until the shift ends.
+    A ``walk_in`` bypasses the sign-up window, team restriction and waitlist, but needs a free place
+    unless ``over_places`` is set. ``came_at`` is the arrival time when it is recorded later.
+
+    ``entered`` records how a volunteer added by an organiser confirmed, such as "by phone".
+    Organisers may add volunteers until the shift ends.
     """
 
     shift_id: str
@@ -71,9 +71,9 @@ class SignUp:
 
 
 def sign_up(message: SignUp, *, context: Context) -> Document:
-    """The sign-up's row as it is now.
+    """Create and return the sign-up.
 
-    Raises NoSuchShift, PersonNotYet, Busy and the refusals of eligibility and placing.
+    Raises NoSuchShift, PersonNotYet, Busy and the eligibility, capacity and overlap errors.
     """
 
     def work(session: ClientSession) -> Document:
@@ -89,45 +89,50 @@ def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSes
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
     if old and is_repeat(old):
         return old
-    wanted = [message, *_lessons(message, activity, context.store, now, session)]
-    road = _road(activity, wanted, context.store, session)
-    placed = [_place(one, road, activity, context, now, session) for one in wanted]
-    rows = sorted((one.row for one in placed), key=itemgetter("start"))
+    requests = [message, *_lessons(message, activity, context.store, now, session)]
+    mode = _road(activity, requests, context.store, session)
+    unsaved = [_place(request, mode, activity, context, now, session) for request in requests]
+    rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
     lessons = courses.told_of(rows, apart=True)
-    first, *_ = [_save(x, lessons[x.row["_id"]], activity, context, session) for x in placed]
+    first, *_ = [
+        _save(pending, lessons[pending.row["_id"]], activity, context, session)
+        for pending in unsaved
+    ]
     return first
 
 
 def _lessons(
     message: SignUp, activity: Document, store: Store, now: datetime, session: ClientSession
 ) -> list[SignUp]:
-    """Those for the other lessons she signs up for with this one: all that are ahead, unless she is
-    in some already, or only drops in. Raises ChooseRole, UnknownRole."""
+    """Return requests for the course's other upcoming lessons.
+
+    There are none for a walk-in or an enrolled learner. Raises ChooseRole, UnknownRole.
+    """
     shift = find_shift(activity, message.shift_id)
     if message.walk_in or shift not in courses.lessons(activity):
         return []
     role = eligibility.choose_role(shift, message.role_id)
     others = courses.further(activity, message.shift_id, role, now)
-    keys = [id_from(shift_id, message.volunteer_id) for shift_id, _ in others]
-    hers = store.sign_ups.those(keys, session)
-    if any(row["status"] in placing.LIVE for row in hers):
+    sign_up_ids = [id_from(shift_id, message.volunteer_id) for shift_id, _ in others]
+    existing = store.sign_ups.those(sign_up_ids, session)
+    if any(row["status"] in placing.LIVE for row in existing):
         return []
     return [replace(message, shift_id=shift_id, role_id=role_id) for shift_id, role_id in others]
 
 
 def _moved_up(row: Document, context: Context) -> Document:
-    """The row, after places that came free while others waited have been given."""
+    """Fill any free places from the waitlist and return the refreshed sign-up."""
     try:
         place_id = placing.counter_id(row["shift_id"], row["role_id"])
-        moved = move_up(place_id, context=context)
-    except Busy:  # the job comes by in a moment
-        moved = 0
-    return (context.store.sign_ups.get(row["_id"]) or row) if moved else row
+        promoted = move_up(place_id, context=context)
+    except Busy:  # the periodic job will retry
+        promoted = 0
+    return (context.store.sign_ups.get(row["_id"]) or row) if promoted else row
 
 
 @dataclass(frozen=True, slots=True)
 class _Placed:
-    """A row to be saved, as it was before, and what its event says besides."""
+    """An unsaved sign-up, its previous version and extra event data."""
 
     row: Document
     old: Document | None
@@ -136,7 +141,7 @@ class _Placed:
 
 def _place(
     message: SignUp,
-    road: Road,
+    mode: Road,
     activity: Document,
     context: Context,
     now: datetime,
@@ -147,8 +152,8 @@ def _place(
         raise PersonNotYet()
     shift = find_shift(activity, message.shift_id)
     old = context.store.sign_ups.get(id_from(message.shift_id, person["_id"]), session)
-    hers = old["role_id"] if old and old["status"] in placing.LIVE else None
-    role = eligibility.choose_role(shift, message.role_id or hers)
+    current_role_id = old["role_id"] if old and old["status"] in placing.LIVE else None
+    role = eligibility.choose_role(shift, message.role_id or current_role_id)
     _check_time(message, activity, shift, message.came_at or now, context.settings)
     row = row_of(message.signed_up_by, activity, shift, role, person, old, now, context.settings)
     is_admitted = message.walk_in or message.entered is not None
@@ -156,27 +161,31 @@ def _place(
     context.settings.requirements_of(activity).check(person, row)
     placing.check_again(old, walk_in=is_admitted)
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
-    placed = take_place(row, old, road, store=context.store, session=session)
-    held = placed.status == "accepted"
-    busy = placing.occupy(person["busy"], row, now, context.zone) if held else person["busy"]
+    placement = take_place(row, old, mode, store=context.store, session=session)
+    is_accepted = placement.status == "accepted"
+    busy = placing.occupy(person["busy"], row, now, context.zone) if is_accepted else person["busy"]
     context.store.people.set_busy(person["_id"], busy, session)
-    row |= {"status": placed.status, "queue": placed.queue}
+    row |= {"status": placement.status, "queue": placement.queue}
     row |= {"word": message.entered} if message.entered else {}
-    row["marks"] += [mark for mark in placed.marks if not (message.entered and mark == "walk_in")]
-    more: dict[str, Any] = {} if placed.position is None else {"position": placed.position}
-    more |= by_organiser(message.signed_up_by, context.store) if message.signed_up_by else {}
-    return _Placed(row, old, more)
+    row["marks"] += [
+        mark for mark in placement.marks if not (message.entered and mark == "walk_in")
+    ]
+    extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
+    extra |= by_organiser(message.signed_up_by, context.store) if message.signed_up_by else {}
+    return _Placed(row, old, extra)
 
 
 def _save(
-    one: _Placed, lessons: int, activity: Document, context: Context, session: ClientSession
+    pending: _Placed, lessons: int, activity: Document, context: Context, session: ClientSession
 ) -> Document:
-    """``lessons``: of how many she is told with this one; 0: another one's message says it."""
-    row, state = one.row, {"revision": 0, **(one.old or {}), **one.row}
-    more = one.more | ({"lessons": lessons} if lessons > 1 else {})
-    data = told_of_place(state, activity, context.settings, **more)
+    """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
+    row, state = pending.row, {"revision": 0, **(pending.old or {}), **pending.row}
+    extra = pending.more | ({"lessons": lessons} if lessons > 1 else {})
+    data = told_of_place(state, activity, context.settings, **extra)
     event = fact(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
-    return save_row(row, one.old, event if lessons else None, store=context.store, session=session)
+    return save_row(
+        row, pending.old, event if lessons else None, store=context.store, session=session
+    )
 
 
 def _check_time(
@@ -186,7 +195,7 @@ def _check_time(
     now: datetime,
     settings: ActivitySettings,
 ) -> None:
-    """Refuse unless the shift takes this kind of sign-up now."""
+    """Check that the shift currently accepts this kind of sign-up."""
     if message.entered:
         eligibility.check_held(activity, shift)
         eligibility.check_goes_on(shift, now)
@@ -198,24 +207,24 @@ def _check_time(
 
 
 def _activity(shift_id: str, store: Store, session: ClientSession) -> Document:
-    """The published activity. Raises NoSuchShift."""
+    """Return the shift's activity. Raises NoSuchShift if it is unknown or a draft."""
     activity = store.activities.of_shift(shift_id, session)
     if activity is None or activity["status"] == "draft":
         raise NoSuchShift()
     return activity
 
 
-def _road(activity: Document, wanted: list[SignUp], store: Store, session: ClientSession) -> Road:
+def _road(activity: Document, requests: list[SignUp], store: Store, session: ClientSession) -> Road:
     """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
-    message = wanted[0]
+    message = requests[0]
     if message.walk_in or message.entered:
         return "over_places" if message.over_places else "walk_in"
     if activity["mode"] == "organiser_chooses":
         return "organiser_chooses"
-    if len(wanted) == 1:
+    if len(requests) == 1:
         return "first_come"
     place_ids = []
-    for lesson in wanted:
+    for lesson in requests:
         role = eligibility.choose_role(find_shift(activity, lesson.shift_id), lesson.role_id)
         place_ids.append(placing.counter_id(lesson.shift_id, role["role_id"]))
     return "first_come" if store.places.can_claim_all(place_ids, session) else "waitlist"

@@ -1,6 +1,6 @@
-"""Take a place of a role, a number on its waitlist, or hand in an application.
+"""Update a role's capacity counter for a new sign-up and decide its status.
 
-Belongs into the transaction of the sign-up: the counter written here is the role's lock.
+Call this inside the sign-up's transaction: writing the counter locks the role.
 """
 
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ Road = Literal["first_come", "waitlist", "organiser_chooses", "walk_in", "over_p
 
 @dataclass(frozen=True, slots=True)
 class Placed:
-    """``position`` is how many wait, she included; ``queue`` her number in the order."""
+    """A new sign-up's status, with its waitlist sort key (``queue``) and 1-based ``position``."""
 
     status: str
     queue: int | None = None
@@ -26,29 +26,29 @@ class Placed:
 
 
 def take_place(
-    row: Document, old: Document | None, by: Road, *, store: Store, session: ClientSession
+    row: Document, old: Document | None, mode: Road, *, store: Store, session: ClientSession
 ) -> Placed:
-    """What becomes of the sign-up ``row``; ``old`` is the person's row so far.
+    """Allocate a place, waitlist position or application; ``old`` is any earlier sign-up.
 
     Raises ShiftFull for walk-ins.
     """
-    match by:
+    match mode:
         case "walk_in" | "over_places":
-            return _walk_in(row, old, store, session, over_places=by == "over_places")
+            return _walk_in(row, old, store, session, over_places=mode == "over_places")
         case "organiser_chooses":
             return _apply(row, store, session)
         case "first_come" | "waitlist":
-            return _claim(row, store, session, may_take=by == "first_come")
+            return _claim(row, store, session, may_take=mode == "first_come")
 
 
 def _apply(row: Document, store: Store, session: ClientSession) -> Placed:
-    """An application, which the organiser answers."""
+    """Count an application for the organiser to decide."""
     store.places.count(placing.counter_id(row["shift_id"], row["role_id"]), session, applied=1)
     return Placed("applied")
 
 
 def _claim(row: Document, store: Store, session: ClientSession, *, may_take: bool) -> Placed:
-    """A place of the counter, or a number on its waitlist."""
+    """Claim a free place or join the waitlist."""
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
     counter = store.places.claim(place_id, session, may_take=may_take)
     if counter["claimed"]:
@@ -59,13 +59,13 @@ def _claim(row: Document, store: Store, session: ClientSession, *, may_take: boo
 def _walk_in(
     row: Document, old: Document | None, store: Store, session: ClientSession, *, over_places: bool
 ) -> Placed:
-    """A place for somebody on site, whoever waits elsewhere. Raises ShiftFull.
+    """Give a walk-in a place ahead of the waitlist. Raises ShiftFull.
 
-    Where ``old`` waits or applies, that turn ends, and the others keep theirs.
+    Their own waitlist entry or application, if any, is removed from the count.
     """
     if old is not None and old["status"] in ("waitlisted", "applied"):
-        turn = placing.counter_id(old["shift_id"], old["role_id"])
-        store.places.count(turn, session, **{placing.counted(old): -1})
+        old_counter_id = placing.counter_id(old["shift_id"], old["role_id"])
+        store.places.count(old_counter_id, session, **{placing.counted(old): -1})
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
     if store.places.take(place_id, session):
         return Placed("accepted", marks=("walk_in",))

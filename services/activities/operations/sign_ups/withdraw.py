@@ -1,6 +1,6 @@
-"""Take a live sign-up back: by the volunteer, by the organiser, by what happened elsewhere.
+"""Withdraw a volunteer from a shift or course.
 
-The place goes to the first of the waitlist in the same transaction.
+The freed place goes to the waitlist in the same transaction.
 """
 
 from collections.abc import Sequence
@@ -26,15 +26,15 @@ from shared.storage.repeats import is_repeat
 
 
 class NotLearning(Conflict):
-    """Raised when somebody would leave a course of which no lesson is ahead of her."""
+    """Raised when leaving a course without being signed up for any upcoming lesson."""
 
-    zh = "您没有报名这个课程接下来的课。"
-    en = "You are signed up for none of the lessons ahead."
+    zh = "您没有报名该课程的后续课次。"
+    en = "You are not signed up for any upcoming lessons."
 
 
 @dataclass(frozen=True, slots=True)
 class Withdraw:
-    """``reason``: what she told the organiser who gives it back for her."""
+    """A request to cancel a sign-up. ``reason`` is used when an organiser does it."""
 
     sign_up_id: str
     by: Identity
@@ -42,94 +42,98 @@ class Withdraw:
 
 
 def withdraw(message: Withdraw, *, context: Context) -> Document:
-    """The volunteer gives her place back in time (Regulations, article 22); or the organiser does
-    it for her, whom she told, at any time.
+    """Cancel a sign-up, as its volunteer or as an organiser on their behalf.
+
+    Only the volunteer is bound by the cancellation deadline (Regulations, article 22).
 
     Raises NoSuchSignUp, NotLive, HasAttendance, TooLateToWithdraw.
     """
 
     def work(session: ClientSession) -> Document:
-        means = Means(context.store, context.settings, context.clock(), session)
+        transaction = Means(context.store, context.settings, context.clock(), session)
         row = context.store.sign_ups.get(message.sign_up_id, session)
         if row is None:
             raise NoSuchSignUp()
         activity = context.store.activities.require(row["activity_id"], session)
-        own = row["volunteer_id"] == message.by.volunteer_id
-        if not own and not oversees(message.by, activity):
+        is_own = row["volunteer_id"] == message.by.volunteer_id
+        if not is_own and not oversees(message.by, activity):
             raise NoSuchSignUp()
         if is_repeat(row):
             return row
-        if not own:
+        if not is_own:
             placing.check_live(row)
             name = by_organiser(message.by.volunteer_id, context.store).get("done_by_name")
-            [given] = release([row], Ending("withdrawn", "organiser", message.reason, name), means)
-            return given
-        _check_time(row, activity, means, context.zone)
-        [given] = release([row], Ending("withdrawn", "volunteer"), means)
-        return given
+            [withdrawn] = release(
+                [row], Ending("withdrawn", "organiser", message.reason, name), transaction
+            )
+            return withdrawn
+        _check_time(row, activity, transaction, context.zone)
+        [withdrawn] = release([row], Ending("withdrawn", "volunteer"), transaction)
+        return withdrawn
 
     return context.store.transaction(work)
 
 
 def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> list[Document]:
-    """A learner gives back her places in all lessons ahead but those for which it is too late.
+    """Cancel a learner's upcoming lessons, except those past their cancellation deadline.
 
-    Raises NotLearning; TooLateToWithdraw where that is all of them.
+    Raises NotLearning, or TooLateToWithdraw if all are past it.
     """
 
     def work(session: ClientSession) -> list[Document]:
-        means = Means(context.store, context.settings, context.clock(), session)
+        transaction = Means(context.store, context.settings, context.clock(), session)
         activity = context.store.activities.require(activity_id, session)
-        keys = [id_from(one, volunteer_id) for one in courses.ahead(activity, means.now)]
-        rows = context.store.sign_ups.those(keys, session)
-        if again := [row for row in rows if is_repeat(row)]:
-            return again
-        free, late = [], None
+        sign_up_ids = [
+            id_from(shift_id, volunteer_id) for shift_id in courses.ahead(activity, transaction.now)
+        ]
+        rows = context.store.sign_ups.those(sign_up_ids, session)
+        if already_withdrawn := [row for row in rows if is_repeat(row)]:
+            return already_withdrawn
+        cancellable, deadline_error = [], None
         for row in rows:
             if not placing.may_be_released(row):
                 continue
             try:
-                _check_time(row, activity, means, context.zone)
-                free.append(row)
-            except placing.TooLateToWithdraw as refused:
-                late = refused
-        if not free:
-            raise late or NotLearning()
-        return release(free, Ending("withdrawn", "volunteer"), means)
+                _check_time(row, activity, transaction, context.zone)
+                cancellable.append(row)
+            except placing.TooLateToWithdraw as error:
+                deadline_error = error
+        if not cancellable:
+            raise deadline_error or NotLearning()
+        return release(cancellable, Ending("withdrawn", "volunteer"), transaction)
 
     return context.store.transaction(work)
 
 
-def _check_time(row: Document, activity: Document, means: Means, zone: tzinfo) -> None:
-    """Whether she can still say no. Raises NotLive, HasAttendance, TooLateToWithdraw."""
-    store, session = means.store, means.session
+def _check_time(row: Document, activity: Document, transaction: Means, zone: tzinfo) -> None:
+    """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
+    store, session = transaction.store, transaction.session
     in_charge = store.people.to_call([activity])[activity["_id"]]
     if not in_charge["name"]:
-        unit = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
-        in_charge["name"] = unit["name"]
+        organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
+        in_charge["name"] = organisation["name"]
     busy = store.people.require(row["volunteer_id"], session)["busy"]
-    until = placing.withdraw_until(activity, row, means.settings.withdrawal_grace, busy)
-    placing.check_withdrawal(row, until, in_charge, means.now, zone)
+    until = placing.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)
+    placing.check_withdrawal(row, until, in_charge, transaction.now, zone)
 
 
-def release(rows: Sequence[Document], ending: Ending, means: Means) -> list[Document]:
-    """End live rows of somebody in one activity, then move the next ones up. Of a course she is
-    told once, and so are they.
+def release(rows: Sequence[Document], termination: Ending, transaction: Means) -> list[Document]:
+    """End a volunteer's active sign-ups in one activity and promote from the waitlists.
 
-    Raises Changed when a row is no longer as it was read.
+    A course causes one notification per person. Raises Changed on a concurrent write.
     """
     lessons = courses.told_of(sorted(rows, key=itemgetter("start")))
-    done = [_end(row, ending, lessons[row["_id"]], means) for row in rows]
+    ended_rows = [_end(row, termination, lessons[row["_id"]], transaction) for row in rows]
     for row in rows:
         if row["status"] == "accepted":
-            fill(placing.counter_id(row["shift_id"], row["role_id"]), means)
-    return done
+            fill(placing.counter_id(row["shift_id"], row["role_id"]), transaction)
+    return ended_rows
 
 
-def _end(row: Document, ending: Ending, lessons: int, means: Means) -> Document:
-    store, session = means.store, means.session
+def _end(row: Document, termination: Ending, lessons: int, transaction: Means) -> Document:
+    store, session = transaction.store, transaction.session
     place_id = placing.counter_id(row["shift_id"], row["role_id"])
-    change = end_sign_up(row, ending, means.now, lessons=lessons)
+    change = end_sign_up(row, termination, transaction.now, lessons=lessons)
     if not store.sign_ups.save(change, session):
         raise Changed()
     person = store.people.get(row["volunteer_id"], session)
