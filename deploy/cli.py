@@ -31,7 +31,7 @@ class Commands(click.Group):
         """Run the command, reporting an unreachable server in one line."""
         try:
             return super().invoke(context)
-        except _server_troubles() as error:
+        except _connection_errors() as error:
             raise click.ClickException(f"a server is not responding: {_reason(error)}") from None
 
 
@@ -45,7 +45,7 @@ def _reason(error: Exception) -> str:
     return str(error)
 
 
-def _server_troubles() -> tuple[type[Exception], ...]:
+def _connection_errors() -> tuple[type[Exception], ...]:
     """Return the connection error types of the libraries that the command has imported."""
     names = (
         ("kombu.exceptions", "OperationalError"),

@@ -17,37 +17,37 @@ from shared.contracts.catalogue import HEARS
 from shared.messaging import topology
 from shared.messaging.connection import connection_to
 
-PATIENCE_SECONDS = 120
-Found = TypeVar("Found")
+TIMEOUT_SECONDS = 120
+Result = TypeVar("Found")
 
 
-def declare(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> list[str]:
+def declare(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
     """Declare exchanges, queues and bindings, and return the queue names.
 
     Raises OSError if the broker is unreachable for ``patience`` seconds or a certificate is
     rejected.
     """
-    return _with(amqp_uri, patience, topology.declare)
+    return _with_connection(amqp_uri, patience, topology.declare)
 
 
-def missing(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> list[str]:
+def missing_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
     """Return the queues that do not exist yet."""
-    return _with(
-        amqp_uri, patience, lambda bus: [name for name in HEARS if not _is_there(bus, name)]
+    return _with_connection(
+        amqp_uri, patience, lambda bus: [name for name in HEARS if not _queue_exists(bus, name)]
     )
 
 
-def forget(amqp_uri: str, patience: float = PATIENCE_SECONDS) -> None:
+def delete_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> None:
     """Delete every handler's queue and its messages."""
 
     def delete(bus: Connection) -> None:
         for name in HEARS:
             bus.default_channel.queue_delete(name)
 
-    _with(amqp_uri, patience, delete)
+    _with_connection(amqp_uri, patience, delete)
 
 
-def _is_there(connection: Connection, queue: str) -> bool:
+def _queue_exists(connection: Connection, queue: str) -> bool:
     """Check for a queue on a new channel, which the broker closes if the queue is missing."""
     try:
         connection.channel().queue_declare(queue, passive=True)
@@ -56,7 +56,9 @@ def _is_there(connection: Connection, queue: str) -> bool:
     return True
 
 
-def _with(amqp_uri: str, patience: float, work: Callable[[Connection], Found]) -> Found:
+def _with_connection(
+    amqp_uri: str, patience: float, work: Callable[[Connection], Result]
+) -> Result:
     deadline = time.monotonic() + patience
     while True:
         try:

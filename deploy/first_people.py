@@ -14,15 +14,15 @@ from typing import Any, NamedTuple
 
 from services.volunteers import settings as own_settings
 from services.volunteers.context import Context
-from services.volunteers.domain.documents import check_character, read_document
-from services.volunteers.domain.organisations import LEVELS, read_code
+from services.volunteers.domain.documents import check_character, parse_document
+from services.volunteers.domain.organisations import LEVELS, parse_area_code
 from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.organisations.found_first_organisation import (
-    Beginning,
-    FirstPerson,
+from services.volunteers.operations.organisations.bootstrap import (
+    BootstrapPlan,
+    InitialAccount,
+    bootstrap_installation,
     build_first_person,
     first_person_id,
-    found_first_organisation,
 )
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
@@ -77,7 +77,7 @@ ACCOUNTS = (
 )
 
 
-class First(NamedTuple):
+class InitialData(NamedTuple):
     """The initial organisation tree and accounts."""
 
     tree: Mapping[str, Any]
@@ -88,17 +88,19 @@ class BadSetting(ValueError):
     """Raised with one line that names what is wrong in FIRST_OFFICE or FIRST_PASSWORDS."""
 
 
-def first_of(office: str) -> First:
+def parse_first_office(office: str) -> InitialData:
     """Parse FIRST_OFFICE; an empty text stands for the trial tree above."""
     if not office:
-        return First(TREE, ACCOUNTS)
+        return InitialData(TREE, ACCOUNTS)
     values = _parse("FIRST_OFFICE", office, _OFFICE_KEYS)
     if values["level"] not in LEVELS:
         raise BadSetting("FIRST_OFFICE: level must be city, county, town or village")
     federation, identity = values["federation"], values["identity"]
-    born = str(read_document("resident_card", identity).birth_date())
+    born = str(parse_document("resident_card", identity).birth_date())
     account = Account("administrator", values["name"], born, values["phone"], federation, identity)
-    return First({"name": federation, "level": values["level"], "code": values["code"]}, (account,))
+    return InitialData(
+        {"name": federation, "level": values["level"], "code": values["code"]}, (account,)
+    )
 
 
 def _parse(setting: str, text: str, keys: Sequence[str]) -> dict[str, Any]:
@@ -132,25 +134,25 @@ def _refusals_as_bad_settings(office: str) -> Iterator[None]:
 
 def service_context() -> Context:
     general, own = settings.read("volunteers"), own_settings.read()
-    return Context.of(general, Store(connect(general), own), own)
+    return Context.from_settings(general, Store(connect(general), own), own)
 
 
 def check(office: str) -> None:
     """Validate FIRST_OFFICE without contacting the database. Raises BadSetting."""
     with _refusals_as_bad_settings(office):
-        initial, context = first_of(office), service_context()
+        initial, context = parse_first_office(office), service_context()
         name, level = initial.tree["name"], initial.tree["level"]
-        code = read_code(level, initial.tree["code"], is_district)
+        code = parse_area_code(level, initial.tree["code"], is_district)
         root = new_node(new_id(), name, level, code, None, context.clock())
         build_first_person(_person(initial.accounts[0], None, initial), {name: root}, context)
 
 
-def _person(account: Account, password: str | None, initial: First) -> FirstPerson:
+def _person(account: Account, password: str | None, initial: InitialData) -> InitialAccount:
     seventeen = "330603" + account.birth_date.replace("-", "") + "002"
     identity = account.identity or seventeen + check_character(seventeen)
     registration: dict[str, Any] = {
         "name": account.name,
-        "sex": read_document("resident_card", identity).sex(),
+        "sex": parse_document("resident_card", identity).sex(),
         "birth_date": account.birth_date,
         "identity": {"kind": "resident_card", "number": identity},
         "residence_code": initial.tree["code"] if account.identity else "330603",
@@ -158,16 +160,16 @@ def _person(account: Account, password: str | None, initial: First) -> FirstPers
         "password": password,
     }
     roles = () if account.role == "volunteer" else ((account.role, account.organisation),)
-    return FirstPerson(registration, account.organisation, roles)
+    return InitialAccount(registration, account.organisation, roles)
 
 
-def begin(passwords_json: str, office: str = "") -> str:
+def create_initial_accounts(passwords_json: str, office: str = "") -> str:
     """Create the initial accounts unless they exist, and return them as JSON.
 
     Trial accounts are never added beside a real administrator. Raises BadSetting.
     """
     with _refusals_as_bad_settings(office):
-        initial = first_of(office)
+        initial = parse_first_office(office)
         roles = [account.role for account in initial.accounts]
         passwords, context = _parse("FIRST_PASSWORDS", passwords_json, roles), service_context()
         if not office and _has_real_administrator(context):
@@ -176,7 +178,7 @@ def begin(passwords_json: str, office: str = "") -> str:
         people = [
             _person(account, passwords[account.role], initial) for account in initial.accounts
         ]
-        found_first_organisation(Beginning(initial.tree, people), context=context)
+        bootstrap_installation(BootstrapPlan(initial.tree, people), context=context)
     accounts = [
         {**account._asdict(), "password": passwords[account.role]} for account in initial.accounts
     ]
@@ -187,12 +189,16 @@ def begin(passwords_json: str, office: str = "") -> str:
 
 def _has_real_administrator(context: Context) -> bool:
     trial = ACCOUNTS[0]._replace(phone=f"+86{ACCOUNTS[0].phone}")  # whatever PHONE_REGION is
-    trial_id = first_person_id(_person(trial, None, First(TREE, ACCOUNTS)), context)
+    trial_id = first_person_id(_person(trial, None, InitialData(TREE, ACCOUNTS)), context)
     return context.store.people.has_administrator() and not context.store.people.find(trial_id)
 
 
 if __name__ == "__main__":
     try:
-        print(begin(os.environ.get("FIRST_PASSWORDS", ""), os.environ.get("FIRST_OFFICE", "")))
+        print(
+            create_initial_accounts(
+                os.environ.get("FIRST_PASSWORDS", ""), os.environ.get("FIRST_OFFICE", "")
+            )
+        )
     except BadSetting as error:
         sys.exit(f"Error: {error}")

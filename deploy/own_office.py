@@ -5,10 +5,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-from deploy.example import note
+from deploy.example import manifest_file
 from deploy.local.processes import StartFailed
+from deploy.local.service_environment import ROOT
 from deploy.local.stack import Stack
-from deploy.local.surroundings import ROOT
 
 _MARKER = "own-office"
 
@@ -31,13 +31,13 @@ def is_own_office(folder: Path) -> bool:
 
 def holds_data(folder: Path) -> bool:
     """Return whether the folder has data to keep; an unfinished example is discarded anyway."""
-    example = note.read(folder)
+    example = manifest_file.read(folder)
     return example.made if example else (folder / "mongo").exists()
 
 
 def new_setup_link(stack: Stack) -> str | None:
     """Return a link to the set-up page, or None once there is an administrator."""
-    return stack.run_beside("volunteers", "deploy.setup_link").strip() or None
+    return stack.run_module("volunteers", "deploy.setup_link").strip() or None
 
 
 def mark_own_office(folder: Path) -> None:

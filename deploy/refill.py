@@ -7,17 +7,17 @@ from typing import Any
 from kombu import Connection
 
 from shared.contracts.catalogue import HEARS, NEED_THE_PAST, SERVICES
-from shared.contracts.envelope import EVENTS_A_MESSAGE, opened, packed
+from shared.contracts.envelope import EVENTS_PER_MESSAGE, compress_batch, decode_body
 from shared.contracts.hours import StarReached
 from shared.messaging.connection import connection_to
 from shared.messaging.publisher import Publisher
 from shared.storage import kernel, outbox
 from shared.storage.mongo import Db
 from shared.storage.outbox import Message
-from shared.watch import notes
-from shared.watch.states import MANY_WAITING, SILENT_AFTER
+from shared.watch import store
+from shared.watch.states import BACKLOG_THRESHOLD, UNRESPONSIVE_AFTER
 
-_MESSAGES_AT_ONCE = 20
+_BATCH_SIZE = 20
 _DAY = timedelta(days=1)
 _LOST = {"_id": "lost"}
 """The ``bus_seen`` document that lists handlers whose lost queues await a replay."""
@@ -49,10 +49,12 @@ def refill(
         for service in sorted({kind.split(".", 1)[0] for kind in subscribers}):
             event_types = [kind for kind in subscribers if kind.startswith(service + ".")]
             messages: list[tuple[str, str, bytes, dict[str, Any]]] = []
-            for kind, count, body in _full(_past(database_of(service), event_types, since)):
+            for kind, count, body in _rebatch(
+                _read_history(database_of(service), event_types, since)
+            ):
                 messages += [("", queue, body, {"refilled": True}) for queue in subscribers[kind]]
                 sent += count * len(subscribers[kind])
-                if len(messages) >= _MESSAGES_AT_ONCE:
+                if len(messages) >= _BATCH_SIZE:
                     publisher.publish(messages)
                     messages = []
                     progress(sent)
@@ -61,7 +63,7 @@ def refill(
     return sent
 
 
-def without_past(database_of: Callable[[str], Db]) -> list[str]:
+def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
     handlers = [handler for handler in NEED_THE_PAST if not _has_run(handler, database_of)]
     for handler, (collection, field) in _ADDED_FIELDS.items():
@@ -71,14 +73,14 @@ def without_past(database_of: Callable[[str], Db]) -> list[str]:
     return handlers
 
 
-def note_lost(queues: Collection[str], database_of: Callable[[str], Db]) -> None:
+def record_lost_queues(queues: Collection[str], database_of: Callable[[str], Db]) -> None:
     """Record which of the missing ``queues`` existed before and were therefore lost.
 
     Call this before recreating them, so that the loss is still known after an interruption.
     """
     for handler in queues:
         if _has_run(handler, database_of):
-            seen = database_of(handler.partition(".")[0])[kernel.SEEN]
+            seen = database_of(handler.partition(".")[0])[kernel.BUS_STATUS]
             seen.update_one(_LOST, {"$addToSet": {"handlers": handler}}, upsert=True)
 
 
@@ -88,22 +90,24 @@ def restore_lost(amqp_uri: str, database_of: Callable[[str], Db]) -> int:
     The replay starts a day before the workers last checked the queues. Handlers that were lagging
     get the full history.
     """
-    markers = (database_of(service)[kernel.SEEN].find_one(_LOST) for service in SERVICES)
+    markers = (database_of(service)[kernel.BUS_STATUS].find_one(_LOST) for service in SERVICES)
     lost = {handler for marker in markers if marker for handler in marker["handlers"]}
     if not lost:
         return 0
-    at = max(seen["at"] for service in SERVICES if (seen := notes.seen(database_of(service))))
-    late = behind(database_of, at) & lost
+    at = max(
+        seen["at"] for service in SERVICES if (seen := store.load_snapshot(database_of(service)))
+    )
+    late = lagging_handlers(database_of, at) & lost
     sent = sum(
         refill(connection_to(amqp_uri), sorted(handlers), database_of, since=since)
         for handlers, since in ((late, None), (lost - late, at - _DAY))
     )
     for service in SERVICES:
-        database_of(service)[kernel.SEEN].delete_one(_LOST)
+        database_of(service)[kernel.BUS_STATUS].delete_one(_LOST)
     return sent
 
 
-def behind(database_of: Callable[[str], Db], at: datetime) -> set[str]:
+def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]:
     """Return the handlers that may have had dead letters or over a day's backlog at time ``at``.
 
     Uses the workers' last status records, so call it before they restart.
@@ -111,12 +115,14 @@ def behind(database_of: Callable[[str], Db], at: datetime) -> set[str]:
     lagging = set[str]()
     for service in SERVICES:
         database = database_of(service)
-        seen, beats = notes.seen(database), list(database[kernel.BEATS].find())
-        if seen is None or seen["trouble"] or at - seen["at"] > SILENT_AFTER:
+        seen, beats = store.load_snapshot(database), list(database[kernel.HEARTBEATS].find())
+        if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
             lagging |= {handler for handler in HEARS if handler.startswith(f"{service}.")}
             continue
         queues = (
-            queue for queue in seen["queues"] if queue["dead"] or queue["waiting"] >= MANY_WAITING
+            queue
+            for queue in seen["queues"]
+            if queue["dead"] or queue["waiting"] >= BACKLOG_THRESHOLD
         )
         lagging |= {queue["handler"] for queue in queues}
         lagging |= {
@@ -128,34 +134,34 @@ def behind(database_of: Callable[[str], Db], at: datetime) -> set[str]:
 
 
 def _has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
-    seen = notes.seen(database_of(handler.partition(".")[0]))
+    seen = store.load_snapshot(database_of(handler.partition(".")[0]))
     return seen is not None and handler in [queue["handler"] for queue in seen["queues"]]
 
 
-def _past(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:
+def _read_history(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:
     dated = [kind for kind in kinds if since is None or kind not in _UNDATED]
     yield from outbox.kept(database, dated, since)
     yield from outbox.kept(database, [kind for kind in kinds if kind not in dated])
 
 
-def _full(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
+def _rebatch(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
     """Yield (type, count, body), merging small messages of one type into batches."""
     small: dict[str, list[Message]] = {}
     for message in messages:
-        if message["count"] > EVENTS_A_MESSAGE // 2:
+        if message["count"] > EVENTS_PER_MESSAGE // 2:
             yield message["type"], message["count"], message["body"]
             continue
         batch = small.setdefault(message["type"], [])
         batch.append(message)
-        if sum(part["count"] for part in batch) >= EVENTS_A_MESSAGE:
-            yield _joined(small.pop(message["type"]))
-    yield from map(_joined, small.values())
+        if sum(part["count"] for part in batch) >= EVENTS_PER_MESSAGE:
+            yield _merge(small.pop(message["type"]))
+    yield from map(_merge, small.values())
 
 
-def _joined(messages: Sequence[Message]) -> tuple[str, int, bytes]:
-    events = ",".join(opened(message["body"])[1:-1] for message in messages)
+def _merge(messages: Sequence[Message]) -> tuple[str, int, bytes]:
+    events = ",".join(decode_body(message["body"])[1:-1] for message in messages)
     return (
         messages[0]["type"],
         sum(message["count"] for message in messages),
-        packed(f"[{events}]".encode()),
+        compress_batch(f"[{events}]".encode()),
     )

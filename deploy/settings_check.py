@@ -22,7 +22,7 @@ from pymongo.errors import PyMongoError
 from pymongo.uri_parser import parse_uri
 
 from deploy.local import keys
-from deploy.local.surroundings import EXAMPLE
+from deploy.local.service_environment import ENV_EXAMPLE
 from shared import settings
 from shared.contracts.catalogue import SERVICES
 
@@ -31,7 +31,7 @@ _POSITIVE = (
     *("SESSION_DAYS", "PHONE_ACCOUNTS", "CODE_SECONDS", "LONGEST_SHIFT_HOURS"),
 )
 _FREE_TEXT = {"CONSENT_VERSION", "MEMORY_LIMIT"}
-_NUMERIC = {*re.findall(r"(?m)^# ([A-Z_]+)=\d+(?:\.\d+)?$", EXAMPLE.read_text())} - _FREE_TEXT
+_NUMERIC = {*re.findall(r"(?m)^# ([A-Z_]+)=\d+(?:\.\d+)?$", ENV_EXAMPLE.read_text())} - _FREE_TEXT
 _EMPTY_IS_AN_ERROR = ("TIMEZONE", "WEB_WORKERS", "WEB_THREADS", "METRICS_PORT")
 
 
@@ -71,7 +71,7 @@ _RULES: Mapping[str, tuple[Callable[[str], object], str]] = {
     "MONGO_URI": (_is_mongo_uri, "a URI such as mongodb://user:password@host:27017/"),
     "AMQP_URI": (_is_broker_uri, "a URI such as amqp://user:password@host:5672//"),
     "BACKUP_KEYS": (settings.parse_keys, "keys of 32 bytes, written version:base64"),
-    "TOKEN_PRIVATE_KEY": (keys.public_half, "a private key in PEM format"),
+    "TOKEN_PRIVATE_KEY": (keys.derive_public_key, "a private key in PEM format"),
     "TOKEN_PUBLIC_KEY": (
         lambda pem: load_pem_public_key(pem.encode()),
         "a public key in PEM format",

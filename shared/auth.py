@@ -7,7 +7,7 @@ from shared.refusal import Forbidden
 ROLES = ("volunteer", "organiser", "coordinator", "administrator")
 
 
-CALLED = {
+ROLE_NAMES_ZH = {
     "volunteer": "志愿者",
     "organiser": "活动负责人",
     "coordinator": "管理员",
@@ -22,7 +22,7 @@ class RoleMissing(Forbidden):
     en = "You need the {role} role to do this."
 
     def __init__(self, *, role: str) -> None:
-        super().__init__(role=role, called=CALLED[role])
+        super().__init__(role=role, called=ROLE_NAMES_ZH[role])
 
 
 class OutOfScope(Forbidden):

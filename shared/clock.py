@@ -16,7 +16,7 @@ def system_clock() -> datetime:
     return now.replace(microsecond=now.microsecond // 1000 * 1000)
 
 
-def clock_of(settings: Settings) -> Clock:
+def create_clock(settings: Settings) -> Clock:
     """Return the system clock, offset by ``{"offset_seconds": n}`` if a clock file is set.
 
     The file is read on every call, so a simulation can advance time while the services run. The

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Generic, Self, TypeVar
 from zoneinfo import ZoneInfo
 
-from shared.clock import Clock, clock_of
+from shared.clock import Clock, create_clock
 from shared.settings import Settings
 
 request_id: ContextVar[str] = ContextVar("request_id", default="")
@@ -32,12 +32,12 @@ class Context(Generic[Store, OwnSettings]):
     url: str
 
     @classmethod
-    def of(
+    def from_settings(
         cls, general: Settings, store: Store, settings: OwnSettings, clock: Clock | None = None
     ) -> Self:
         """Build the context from the settings. Tests pass their own clock."""
         zone = ZoneInfo(general.timezone)
-        return cls(store, clock or clock_of(general), settings, zone, general.public_url)
+        return cls(store, clock or create_clock(general), settings, zone, general.public_url)
 
     @property
     def today(self) -> date:

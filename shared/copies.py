@@ -23,20 +23,20 @@ from shared.storage.mongo import Db, Document
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
 
-ORGANISATION = ("name", "level", "code", "parent_id", "path", "status")
-MOST_CHOICES = 500
-TEAM = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
+ORGANISATION_FIELDS = ("name", "level", "code", "parent_id", "path", "status")
+MAX_CHOICES = 500
+TEAM_FIELDS = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
 INDEXES = {
     "organisations": [
         IndexModel([("path", ASCENDING)], name="path"),
         IndexModel([("name", ASCENDING)], name="name"),
     ]
 }
-_BEFORE = {"identified": True}
+_LEGACY_DEFAULTS = {"identified": True}
 """Defaults for fields missing from events of the first release."""
 
 
-class Copy:
+class Replica:
     """A replicated collection holding _id, ``fields`` and revision.
 
     The highest revision wins, whatever the order of events. Fields written by the local service are
@@ -59,11 +59,11 @@ class Copy:
 
     def keep(self, states: Iterable[State]) -> None:
         """Store each state unless a newer revision is already stored."""
-        writes = [self._newest({**_BEFORE, **state}) for state in states]
+        writes = [self._upsert_if_newer({**_LEGACY_DEFAULTS, **state}) for state in states]
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
-    def _newest(self, state: State) -> UpdateOne:
+    def _upsert_if_newer(self, state: State) -> UpdateOne:
         """Build the conditional upsert. $literal is needed as a name may begin with "$"."""
         copy = {name: state[name] for name in self._fields if name in state}
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
@@ -79,7 +79,7 @@ class Copy:
     def get(self, key: str, session: ClientSession | None = None) -> Document | None:
         return self.rows.find_one({"_id": key}, session=session)
 
-    def those(
+    def get_many(
         self, keys: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
         """Return the existing records with these ids, keyed by id."""
@@ -99,14 +99,14 @@ class Copies:
         database: Db,
         *,
         people: Sequence[str] = (),
-        organisations: Sequence[str] = ORGANISATION,
+        organisations: Sequence[str] = ORGANISATION_FIELDS,
     ) -> None:
         self.kept = {
-            "organisations": Copy(database, "organisations", "organisation_id", organisations),
-            "teams": Copy(database, "teams", "team_id", TEAM),
+            "organisations": Replica(database, "organisations", "organisation_id", organisations),
+            "teams": Replica(database, "teams", "team_id", TEAM_FIELDS),
         }
         if people:
-            self.kept["people"] = Copy(database, "people", "volunteer_id", people)
+            self.kept["people"] = Replica(database, "people", "volunteer_id", people)
 
     def person(self, volunteer_id: str) -> Document | None:
         return self.kept["people"].get(volunteer_id)
@@ -114,17 +114,17 @@ class Copies:
     def people(
         self, volunteer_ids: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
-        return self.kept["people"].those(volunteer_ids, session)
+        return self.kept["people"].get_many(volunteer_ids, session)
 
     def numbered(self, number: str) -> Document | None:
         """Find a person by volunteer number."""
-        return self.kept["people"].rows.find_one({"number": {"$in": spellings(number)}})
+        return self.kept["people"].rows.find_one({"number": {"$in": number_variants(number)}})
 
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
 
     def organisations(self, organisation_ids: Iterable[str]) -> dict[str, Document]:
-        return self.kept["organisations"].those(organisation_ids)
+        return self.kept["organisations"].get_many(organisation_ids)
 
     def known_organisation(self, organisation_id: str, field: str = "organisation_id") -> Document:
         """Return the organisation, or raise ``missing`` for the input field ``field``."""
@@ -146,11 +146,11 @@ class Copies:
         return self.kept["teams"].get(team_id)
 
     def teams(self, team_ids: Iterable[str]) -> dict[str, Document]:
-        return self.kept["teams"].those(team_ids)
+        return self.kept["teams"].get_many(team_ids)
 
     def within(self, paths: Iterable[str]) -> list[Document]:
         """Return the organisations in the subtrees at ``paths``, in tree order."""
-        if not (conditions := within("path", paths)):
+        if not (conditions := subtree_conditions("path", paths)):
             return []
         rows = self.kept["organisations"].rows
         return list(rows.find({"$or": conditions}).sort("path", ASCENDING))
@@ -158,9 +158,9 @@ class Copies:
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
         """Return (id, indented name) options for these subtrees, limited to the top 500."""
         organisations = self.within(paths)
-        if len(organisations) > MOST_CHOICES:
+        if len(organisations) > MAX_CHOICES:
             organisations = sorted(
-                sorted(organisations, key=_depth)[:MOST_CHOICES], key=itemgetter("path")
+                sorted(organisations, key=_depth)[:MAX_CHOICES], key=itemgetter("path")
             )
         top = min(map(_depth, organisations), default=0)
         return [(row["_id"], "\u3000" * (_depth(row) - top) + row["name"]) for row in organisations]
@@ -170,13 +170,13 @@ def _depth(organisation: State) -> int:
     return int(organisation["path"].count("/"))
 
 
-def spellings(number: str) -> list[str]:
+def number_variants(number: str) -> list[str]:
     """Return lookup variants of a volunteer number, ignoring spaces, hyphens, width and case."""
     normalised = re.sub(r"[\s-]", "", unicodedata.normalize("NFKC", number))
     return [number.strip(), normalised, normalised.upper()]
 
 
-def within(field: str, paths: Iterable[str]) -> list[Document]:
+def subtree_conditions(field: str, paths: Iterable[str]) -> list[Document]:
     """Return query conditions that match these subtrees. Each path must end with a slash."""
     # "0" sorts right after "/", so the range covers every string that starts with the path.
     return [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]

@@ -34,7 +34,7 @@ class JobRunner:
         self._finishing = False
         self._log = logger().bind(job=job.name)
 
-    def stir(self) -> None:
+    def notify_write(self) -> None:
         """Signal that data was written, so the next run uses the short interval."""
         if not self._has_writes:
             self._has_writes = True
@@ -47,20 +47,20 @@ class JobRunner:
     def run(self) -> None:
         """Run the job repeatedly until ``finish`` is called."""
         while not self._finishing:
-            if (pause := self._pause()) > 0:
+            if (pause := self._seconds_until_due()) > 0:
                 self._woken.wait(pause)
                 self._woken.clear()
                 continue
             self._last_start, self._has_writes, self.idle = time.monotonic(), False, False
-            self._turn()
+            self._run_once()
             self.idle = True
 
-    def _pause(self) -> float:
+    def _seconds_until_due(self) -> float:
         """Return the seconds until the next run."""
         seconds = self.job.seconds if self._has_writes else max(self.job.seconds, self.job.rest)
         return self._last_start + seconds - time.monotonic()
 
-    def _turn(self) -> None:
+    def _run_once(self) -> None:
         try:
             if self._leads():
                 self.job.work()

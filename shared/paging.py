@@ -8,7 +8,7 @@ from typing import Any
 
 from shared.refusal import Invalid
 
-_LARGEST = 2**53
+_MAX_INTEGER = 2**53
 
 
 class CursorInvalid(Invalid):
@@ -33,7 +33,7 @@ def decode(cursor: str, length: int | None = None) -> list[Any]:
     """
     try:
         payload = json.loads(base64.urlsafe_b64decode(cursor + "=" * (-len(cursor) % 4)))
-        values = [_value(value) for value in payload]
+        values = [_decode_value(value) for value in payload]
     except (ValueError, TypeError, KeyError, binascii.Error, RecursionError):
         raise CursorInvalid(field="cursor") from None
     if not isinstance(payload, list) or (length is not None and len(values) != length):
@@ -41,7 +41,7 @@ def decode(cursor: str, length: int | None = None) -> list[Any]:
     return values
 
 
-def moment_and_key(cursor: str | None) -> tuple[datetime, str] | None:
+def decode_time_cursor(cursor: str | None) -> tuple[datetime, str] | None:
     """Decode a (timestamp, id) cursor, or return None for the first page. Raises CursorInvalid."""
     if cursor is None:
         return None
@@ -51,7 +51,7 @@ def moment_and_key(cursor: str | None) -> tuple[datetime, str] | None:
     return moment, key
 
 
-def _value(value: Any) -> Any:
+def _decode_value(value: Any) -> Any:
     """Decode one value, rejecting huge integers, lone surrogates and out-of-range years."""
     if isinstance(value, dict):
         moment = datetime.fromisoformat(value["t"])
@@ -60,7 +60,7 @@ def _value(value: Any) -> Any:
         return moment
     if isinstance(value, str):
         value.encode()
-    elif isinstance(value, int) and abs(value) > _LARGEST:
+    elif isinstance(value, int) and abs(value) > _MAX_INTEGER:
         raise ValueError
     elif value is not None and not isinstance(value, int | float | bool):
         raise TypeError

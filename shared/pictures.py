@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from PIL import Image
 
 MEGABYTES = 30
-LARGEST = MEGABYTES * 1024 * 1024
+MAX_BYTES = MEGABYTES * 1024 * 1024
 MEGAPIXELS = {"JPEG": 210, "PNG": 65, "WebP": 65, "HEIC": 65}
 _HEIC_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
 _DECODING = Lock()  # one decoder at a time bounds the memory of a web process
@@ -60,14 +60,14 @@ class DecoderBusy(TooMany):
     en = "Many photos are being processed. Please try again in a moment."
 
 
-def small_photo(data: bytes, longest: int, field: str = "photo") -> tuple[bytes, tuple[int, int]]:
+def resize_photo(data: bytes, longest: int, field: str = "photo") -> tuple[bytes, tuple[int, int]]:
     """Return a JPEG of at most ``longest`` pixels a side, and its dimensions.
 
     Raises NoPhoto, PhotoTooLarge, PhotoTooComplex or NotAPhoto for ``field``, and DecoderBusy.
     """
     from PIL import Image
 
-    image = _opened(data, longest, field)
+    image = _decode_image(data, longest, field)
     flattened = Image.new("RGB", image.size, "white")
     flattened.paste(image, mask=image.getchannel("A"))
     buffer = io.BytesIO()
@@ -75,11 +75,13 @@ def small_photo(data: bytes, longest: int, field: str = "photo") -> tuple[bytes,
     return buffer.getvalue(), flattened.size
 
 
-def small_logo(data: bytes, field: str = "logo") -> bytes:
+def resize_logo(data: bytes, field: str = "logo") -> bytes:
     """Return a PNG of a few kilobytes, keeping transparency. Raises the same errors as photos."""
     from PIL import Image
 
-    quantised = _opened(data, _LOGO_SIDE, field).quantize(_LOGO_COLOURS, Image.Quantize.FASTOCTREE)
+    quantised = _decode_image(data, _LOGO_SIDE, field).quantize(
+        _LOGO_COLOURS, Image.Quantize.FASTOCTREE
+    )
     buffer = io.BytesIO()
     quantised.save(buffer, "PNG", optimize=True)
     return buffer.getvalue()
@@ -96,13 +98,13 @@ def format_of(data: bytes) -> str | None:
     return "HEIC" if data[4:8] == b"ftyp" and data[8:12] in _HEIC_BRANDS else None
 
 
-def _opened(data: bytes, longest: int, field: str) -> "Image.Image":
+def _decode_image(data: bytes, longest: int, field: str) -> "Image.Image":
     from PIL import Image  # imported lazily: it adds 12 MB that most processes never need
 
     if not data:
         raise NoPhoto(field=field)
     kind = format_of(data)
-    if len(data) > LARGEST:
+    if len(data) > MAX_BYTES:
         raise _too_large(kind or "JPEG", field)
     if kind is None:
         raise NotAPhoto(field=field)

@@ -14,17 +14,17 @@ from datetime import datetime
 from kombu import Connection
 
 from shared.clock import system_clock
-from shared.contracts.catalogue import exchange_of, heard
+from shared.contracts.catalogue import exchange_name, has_subscribers
 from shared.logs import logger
 from shared.messaging.publisher import Publisher
 from shared.metrics import PUBLISHED
-from shared.storage import bell, outbox
+from shared.storage import change_stream, outbox
 from shared.storage.mongo import Db
 
-EVENTS_A_ROUND = 2_000
-SELDOM = 10
-_RECORDS_AT_FIRST = 20
-_LONGEST_PAUSE_SECONDS = 5.0
+EVENTS_PER_ROUND = 2_000
+FULL_POLL_INTERVALS = 10
+_INITIAL_BATCH_SIZE = 20
+_MAX_BACKOFF_SECONDS = 5.0
 _AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper than a wake-up
 _ASLEEP_SECONDS = 30.0  # fallback in case the change stream misses a write
 
@@ -58,7 +58,7 @@ class Relay:
         self._idle = idle_seconds
         self._leads = leads
         self._on_write = stirred
-        self._records = dict.fromkeys(collections, _RECORDS_AT_FIRST)
+        self._records = dict.fromkeys(collections, _INITIAL_BATCH_SIZE)
         self._publisher: Publisher | None = None
         self._connection: Connection | None = None
         self._finishing = False
@@ -88,7 +88,7 @@ class Relay:
                 published = self.pump(due) if due and self._leads() else 0
                 pause = self._idle
             except Exception as error:
-                pause = min(max(pause * 2, 0.1), _LONGEST_PAUSE_SECONDS)
+                pause = min(max(pause * 2, 0.1), _MAX_BACKOFF_SECONDS)
                 self._log.warning("relay waits", reason=str(error)[:300], seconds=pause)
                 self._drop_connection()
                 time.sleep(pause)
@@ -104,7 +104,7 @@ class Relay:
         due = False
         while not (due or self._finishing):
             until = time.monotonic() + _ASLEEP_SECONDS
-            with bell.hung(self._database) as wait_for_write:
+            with change_stream.watch_writes(self._database) as wait_for_write:
                 self._on_write()
                 due = any(outbox.pending(self._database, name, 1) for name in self._collections)
                 while not (due or self._finishing or time.monotonic() > until):
@@ -127,7 +127,7 @@ class Relay:
         woken = self._woken.is_set()
         self._woken.clear()
         if now >= self._next_full_poll:
-            self._next_full_poll = now + SELDOM * self._idle
+            self._next_full_poll = now + FULL_POLL_INTERVALS * self._idle
             return self._collections
         return self._collections[:1] if woken or self._urgent else ()
 
@@ -144,19 +144,22 @@ class Relay:
         records = outbox.pending(self._database, collection, self._records[collection])
         if not records:
             return 0
-        messages = outbox.messages(records)
-        if subscribed := [item for item in messages if heard(item["type"])]:
+        messages = outbox.build_messages(records)
+        if subscribed := [item for item in messages if has_subscribers(item["type"])]:
             publish = self._channel().publish
             publish(
-                [(exchange_of(item["type"]), item["type"], item["body"], {}) for item in subscribed]
+                [
+                    (exchange_name(item["type"]), item["type"], item["body"], {})
+                    for item in subscribed
+                ]
             )
-        outbox.remember(self._database, messages)
+        outbox.archive_messages(self._database, messages)
         outbox.clear(self._database, collection, records)
         events = sum(message["count"] for message in messages)
         PUBLISHED.labels(collection).inc(events)
         self.relayed_at = system_clock()
         # A record holds from one to hundreds of events, so size the next read from this one.
-        self._records[collection] = max(1, EVENTS_A_ROUND * len(records) // events)
+        self._records[collection] = max(1, EVENTS_PER_ROUND * len(records) // events)
         return int(events)
 
     def _channel(self) -> Publisher:

@@ -46,7 +46,7 @@ def parse_keys(text: str) -> dict[int, bytes]:
     return keys
 
 
-def keys_in(env: Env, name: str) -> Keys:
+def read_keys(env: Env, name: str) -> Keys:
     """Read the keys in a variable. If they are invalid, return none; ``env.seal()`` reports it."""
     try:
         return parse_keys(env.str(name, validate=parse_keys) or "")

@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.copies import Copy
+from shared.copies import Replica
 from shared.storage.mongo import Db
 
 COLLECTION = ID = "site"
-TOLD = ("name", "name_en", "colour", "welcome", "welcome_en", "contact", "filing")
+TEXT_FIELDS = ("name", "name_en", "colour", "welcome", "welcome_en", "contact", "filing")
 """The text fields of the ``site_changed`` event."""
 
 
@@ -31,20 +31,20 @@ class Site:
     logo: str = ""
 
 
-def copy(database: Db) -> Copy:
+def create_replica(database: Db) -> Replica:
     """Return the service's replica of the site settings."""
-    return Copy(database, COLLECTION, "site_id", (*TOLD, "logo", "logo_version"))
+    return Replica(database, COLLECTION, "site_id", (*TEXT_FIELDS, "logo", "logo_version"))
 
 
-def site_of(database: Db) -> Site:
+def load_site(database: Db) -> Site:
     """Load the current site settings."""
     record = database[COLLECTION].find_one(
-        {"_id": ID}, {**dict.fromkeys(TOLD, 1), "logo_version": 1}
+        {"_id": ID}, {**dict.fromkeys(TEXT_FIELDS, 1), "logo_version": 1}
     )
     return _read(record or {})
 
 
-def logo_of(database: Db) -> bytes | None:
+def load_logo(database: Db) -> bytes | None:
     """Return the logo as PNG, or None if there is none."""
     record = database[COLLECTION].find_one({"_id": ID}, {"logo": 1}) or {}
     return base64.b64decode(record["logo"]) if record.get("logo") else None
@@ -60,11 +60,11 @@ class Letterhead:
 
 def letterhead(database: Db, language: str) -> Letterhead:
     """Return the letterhead in ``language``, falling back to the Chinese name."""
-    site = site_of(database)
+    site = load_site(database)
     name = site.name if language == "zh" else site.name_en or site.name
-    return Letterhead(name, logo_of(database) if site.logo else None)
+    return Letterhead(name, load_logo(database) if site.logo else None)
 
 
 def _read(record: Mapping[str, Any]) -> Site:
-    values = {name: record[name] for name in TOLD if name in record}
+    values = {name: record[name] for name in TEXT_FIELDS if name in record}
     return Site(**values, logo=record.get("logo_version") or "")

@@ -21,7 +21,7 @@ from shared.refusal import Refusal
 ISSUER = "kindhours"
 _PEM = re.compile("-----BEGIN PUBLIC KEY-----.+?-----END PUBLIC KEY-----", re.DOTALL)
 _RAW = -15  # deflated, without zlib's own header
-_LONGEST = 64 * 1024
+_MAX_PAYLOAD_BYTES = 64 * 1024
 _MAX_NAME_LENGTH = 20  # the token must fit a cookie
 _HEADER = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9"  # {"alg":"EdDSA","typ":"JWT"}
 
@@ -56,7 +56,7 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
     return jwt.encode(claims, private_key, algorithm="EdDSA")
 
 
-def short(token: str) -> str:
+def compress_token(token: str) -> str:
     """Compress a token for a cookie. Cookies hold 4,096 bytes, and each grant adds about 150."""
     _, payload, signature = token.split(".")
     packed = zlib.compress(base64url_decode(payload), level=9, wbits=_RAW)
@@ -66,7 +66,7 @@ def short(token: str) -> str:
 def verify(token: str, public_keys: str, at: datetime) -> Identity:
     """Return the identity in a plain or compressed token. Raises NotSignedIn if not valid now."""
     try:
-        identity, expires = _checked(token, public_keys)
+        identity, expires = _decode_token(token, public_keys)
     except (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error):
         raise NotSignedIn from None
     if at.timestamp() >= expires:
@@ -75,9 +75,9 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
 
 
 @lru_cache(maxsize=20_000)
-def _checked(token: str, public_keys: str) -> tuple[Identity, int]:
+def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
     """Verify the signature and return the identity and expiry, which the caller must check."""
-    claims = _claims(_whole(token), _PEM.findall(public_keys))
+    claims = _claims(_expand_token(token), _PEM.findall(public_keys))
     grants = tuple(Grant(str(role), str(path)) for role, path in claims["grants"])
     identity = Identity(
         str(claims["sub"]),
@@ -106,10 +106,10 @@ def _claims(token: str, keys: list[str]) -> dict[str, Any]:
     raise NotSignedIn
 
 
-def _whole(token: str) -> str:
+def _expand_token(token: str) -> str:
     """Expand a compressed token. Any other token is returned unchanged."""
     packed, *others = token.split(".")
     if len(others) != 1:
         return token
-    payload = zlib.decompressobj(_RAW).decompress(base64url_decode(packed), _LONGEST)
+    payload = zlib.decompressobj(_RAW).decompress(base64url_decode(packed), _MAX_PAYLOAD_BYTES)
     return f"{_HEADER}.{base64url_encode(payload).decode()}.{others[0]}"

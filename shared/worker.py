@@ -27,17 +27,17 @@ from prometheus_client import start_http_server  # noqa: E402
 from shared import logs, settings  # noqa: E402
 from shared.jobs import Job, JobRunner  # noqa: E402
 from shared.messaging.batch import Handler  # noqa: E402
-from shared.messaging.batch_handler import Running, Runs, health, hears  # noqa: E402
+from shared.messaging.batch_handler import BackgroundLoop, Runs, consumer_method, health  # noqa: E402
 from shared.messaging.connection import connection_to  # noqa: E402
 from shared.relay import Relay  # noqa: E402
 from shared.settings import Settings  # noqa: E402
 from shared.storage import kernel, leases  # noqa: E402
-from shared.storage.format import Format, fault  # noqa: E402
+from shared.storage.format import Format, find_incompatibility  # noqa: E402
 from shared.storage.mongo import Db, connect  # noqa: E402
-from shared.watch.watching import Watch  # noqa: E402
+from shared.watch.monitor import QueueMonitor  # noqa: E402
 
-BEAT_SECONDS = 7.5
-FIRST_BEAT_SECONDS = 0.2
+HEARTBEAT_SECONDS = 7.5
+FIRST_HEARTBEAT_SECONDS = 0.2
 WATCH_SECONDS = 3.0
 WATCH_REST_SECONDS = 60.0
 FORMAT_SECONDS = 1.0
@@ -49,7 +49,7 @@ def owner() -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Parts:
+class WorkerConfig:
     """The components of a service's worker.
 
     ``outboxes`` are the collections with embedded events, busiest first. Set ``urgent`` if other
@@ -65,7 +65,7 @@ class Parts:
     may_go_on: Callable[[], bool] = lambda: True
 
 
-class Beat:
+class Heartbeat:
     """The heartbeat loop, which also checks whether the process should keep running.
 
     ``leads`` is True if this worker is the leader, which runs the relay and the jobs.
@@ -73,9 +73,9 @@ class Beat:
 
     idle = True
 
-    def __init__(self, parts: Parts, owner: str, required_format: Format) -> None:
+    def __init__(self, parts: WorkerConfig, owner: str, required_format: Format) -> None:
         self._parts, self._owner, self._required_format = parts, owner, required_format
-        self.leads = kernel.leads(parts.database, owner)
+        self.leads = kernel.is_leader(parts.database, owner)
         self.relay: Relay
 
     def finish(self) -> None:
@@ -83,31 +83,35 @@ class Beat:
 
     def run(self) -> None:
         """Send heartbeats, more often at first so that readiness is reported quickly."""
-        pause = FIRST_BEAT_SECONDS
+        pause = FIRST_HEARTBEAT_SECONDS
         while True:
             try:
                 self._beat()
             except Exception as error:
                 logs.logger().warning("no beat", reason=str(error)[:300])
             time.sleep(pause)
-            pause = min(pause * 1.5, BEAT_SECONDS)
+            pause = min(pause * 1.5, HEARTBEAT_SECONDS)
 
     def _beat(self) -> None:
         database = self._parts.database
-        if reason := fault(database, self._required_format):
+        if reason := find_incompatibility(database, self._required_format):
             logs.logger().error("ending: the data changes its format", reason=reason)
             os.kill(os.getpid(), signal.SIGTERM)
             return
         stopped, held, connected = health()
         state = {"broker": connected and self.relay.connected, "stopped": stopped, "held": held}
-        kernel.beat(database, self._owner, state | {"relayed_at": self.relay.relayed_at})
-        self.leads = kernel.leads(database, self._owner)
+        kernel.record_heartbeat(
+            database, self._owner, state | {"relayed_at": self.relay.relayed_at}
+        )
+        self.leads = kernel.is_leader(database, self._owner)
         if not self._parts.may_go_on():
             logs.logger().error("another process has the place of this one")
             os._exit(1)
 
 
-def service_class(config: Settings, parts: Parts, owner: str, required_format: Format) -> type:
+def service_class(
+    config: Settings, parts: WorkerConfig, owner: str, required_format: Format
+) -> type:
     """Build the nameko service class, with one method per handler and per background loop."""
 
     def connect(heartbeat: int = 30) -> Connection:
@@ -116,14 +120,14 @@ def service_class(config: Settings, parts: Parts, owner: str, required_format: F
     def leads() -> bool:
         return heartbeat.leads
 
-    heartbeat = Beat(parts, owner, required_format)
-    watch = Watch(parts.database, tuple(parts.handlers), parts.outboxes, connect)
+    heartbeat = Heartbeat(parts, owner, required_format)
+    watch = QueueMonitor(parts.database, tuple(parts.handlers), parts.outboxes, connect)
     monitor_job = Job("watch_bus", WATCH_SECONDS, watch, rest=WATCH_REST_SECONDS)
     jobs = [JobRunner(job, leads) for job in (*parts.jobs, monitor_job)]
 
     def notify_jobs() -> None:
         for job in jobs:
-            job.stir()
+            job.notify_write()
 
     relay = heartbeat.relay = Relay(
         parts.database,
@@ -135,17 +139,17 @@ def service_class(config: Settings, parts: Parts, owner: str, required_format: F
         leads=leads,
         stirred=notify_jobs,
     )
-    loops: dict[str, Running] = {"relay": relay, "beat": heartbeat}
+    loops: dict[str, BackgroundLoop] = {"relay": relay, "beat": heartbeat}
     loops |= {f"job_{loop.job.name}": loop for loop in jobs}
     body: dict[str, Any] = {"name": config.service}
     body |= {name: Runs.decorator(loop)(lambda _: None) for name, loop in loops.items()}
     for name, handler in parts.handlers.items():
-        method = hears(name, handler, connect, config.batch_events, relay.wake)
+        method = consumer_method(name, handler, connect, config.batch_events, relay.wake)
         body[method.__name__] = method
     return type(config.service.capitalize(), (), body)
 
 
-def _collect_rarely() -> None:
+def _tune_garbage_collector() -> None:
     """Run the cyclic garbage collector less often.
 
     A batch creates tens of thousands of objects without cycles, which reference counting frees.
@@ -156,10 +160,10 @@ def _collect_rarely() -> None:
     gc.set_threshold(20_000, 20, 20)
 
 
-def _wait_for(required_format: Format, config: Settings) -> None:
+def _wait_for_format(required_format: Format, config: Settings) -> None:
     """Block until the database has the required format, logging why. A restart would not help."""
     database, logged = connect(config), None
-    while reason := fault(database, required_format):
+    while reason := find_incompatibility(database, required_format):
         if reason != logged:
             logs.logger().error("waiting for other data", reason=reason)
         logged = reason
@@ -167,7 +171,7 @@ def _wait_for(required_format: Format, config: Settings) -> None:
     database.client.close()
 
 
-def run(service: str, build: Callable[[Settings], Parts], required_format: Format) -> None:
+def run(service: str, build: Callable[[Settings], WorkerConfig], required_format: Format) -> None:
     """Run until SIGTERM or SIGINT, then finish the work in progress and exit.
 
     Processing starts only once the database has the required format.
@@ -177,16 +181,16 @@ def run(service: str, build: Callable[[Settings], Parts], required_format: Forma
     config = settings.read(service)
     if port := int(os.environ.get("METRICS_PORT", "0")):
         start_http_server(port, addr=os.environ.get("METRICS_HOST", "127.0.0.1"))
-    _wait_for(required_format, config)
+    _wait_for_format(required_format, config)
     parts = build(config)
-    kernel.rest(parts.database, owner())  # left over if a predecessor was killed
+    kernel.remove_heartbeat(parts.database, owner())  # left over if a predecessor was killed
     runner = ServiceRunner(config={"max_workers": 32})
     runner.add_service(service_class(config, parts, owner(), required_format))
     signal.signal(signal.SIGTERM, lambda *_: eventlet.spawn_n(runner.stop))
     signal.signal(signal.SIGINT, lambda *_: eventlet.spawn_n(runner.stop))
-    _collect_rarely()
+    _tune_garbage_collector()
     runner.start()
     logs.logger().info("worker ready", handlers=list(parts.handlers))
     runner.wait()
-    kernel.rest(parts.database, owner())
+    kernel.remove_heartbeat(parts.database, owner())
     leases.release_all(parts.database, owner())

@@ -17,7 +17,7 @@ from playwright.sync_api import Browser
 from pymongo import MongoClient
 from rich.console import Console
 
-from deploy.demo.theatre import Theatre, opened
+from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
 from shared.auth import Grant, Identity
 from shared.ids import new_id
@@ -26,13 +26,15 @@ from shared.storage import kernel, mongo
 from shared.storage.indexes import follow
 from shared.storage.mongo import Db
 from shared.tokens import sign
-from shared.web import endings
+from shared.web import revocation_cache
 from tests.answers import Listener
 from tests.chromium import opened_chromium
 from tests.pages import open_browser
 from tests.side_by_side import Pieces, astray, needs_whole, place_of
 
-endings.LOOK_SECONDS = 0.0  # whose access ended is known at the next request, not after seconds
+revocation_cache.RELOAD_SECONDS = (
+    0.0  # whose access ended is known at the next request, not after seconds
+)
 
 
 class SettableClock:
@@ -83,10 +85,10 @@ def whole(request: pytest.FixtureRequest) -> Iterator[ExitStack]:
 
 
 @pytest.fixture(scope="session")
-def theatre(whole: ExitStack) -> Theatre:
+def theatre(whole: ExitStack) -> DemoStack:
     """The whole system, running; for tests/journeys and tests/browser."""
     return whole.enter_context(
-        opened(1, Console(quiet=True), settings={"HOURS_FINDINGS": _WATCHFUL})
+        open_demo_stack(1, Console(quiet=True), settings={"HOURS_FINDINGS": _WATCHFUL})
     )
 
 

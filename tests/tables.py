@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from shared.imports.titles import named
+from shared.imports.headings import unique_column_names
 from shared.tables import read_sheets
 
 
@@ -20,7 +20,7 @@ def read_table(name: str, data: bytes) -> Table:
     """Raises what read_sheets raises."""
     sheet = read_sheets(name, data)[0]
     header, *lines = sheet.lines
-    columns = named(header.cells, sheet)
+    columns = unique_column_names(header.cells, sheet)
     return Table(
         columns,
         [Row(line.number, dict(zip(columns, line.cells, strict=False))) for line in lines],

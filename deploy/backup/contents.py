@@ -15,12 +15,12 @@ import bson
 from bson.codec_options import CodecOptions
 from bson.raw_bson import RawBSONDocument
 
-from deploy.backup.sealing import Unreadable
+from deploy.backup.encryption import Unreadable
 
 Document = dict[str, Any]
-_PLAIN: CodecOptions[Document] = CodecOptions(tz_aware=True)
+_DECODED: CodecOptions[Document] = CodecOptions(tz_aware=True)
 _RAW = CodecOptions(document_class=RawBSONDocument)
-_QUICK = 1
+_COMPRESSION_LEVEL = 1
 _LENGTH_BYTES = 4
 
 
@@ -43,7 +43,7 @@ class Manifest:
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class DocumentBatch:
     """A batch of raw BSON documents from the collection ``of`` (``database.name``)."""
 
     of: str
@@ -53,19 +53,19 @@ class Part:
         return bson.decode_all(self.data, _RAW)
 
 
-def opening(manifest: Manifest) -> bytes:
-    return zlib.compress(bson.encode(asdict(manifest)), _QUICK)
+def encode_manifest(manifest: Manifest) -> bytes:
+    return zlib.compress(bson.encode(asdict(manifest)), _COMPRESSION_LEVEL)
 
 
-def middle(part: Part) -> bytes:
-    return zlib.compress(bson.encode({"of": part.of}) + part.data, _QUICK)
+def encode_batch(part: DocumentBatch) -> bytes:
+    return zlib.compress(bson.encode({"of": part.of}) + part.data, _COMPRESSION_LEVEL)
 
 
-def ending(documents: int) -> bytes:
-    return zlib.compress(bson.encode({"documents": documents}), _QUICK)
+def encode_trailer(documents: int) -> bytes:
+    return zlib.compress(bson.encode({"documents": documents}), _COMPRESSION_LEVEL)
 
 
-def count(data: bytes) -> int:
+def count_documents(data: bytes) -> int:
     """Count the concatenated BSON documents in ``data``."""
     total = offset = 0
     while offset < len(data):
@@ -74,27 +74,27 @@ def count(data: bytes) -> int:
     return total
 
 
-def read(blocks: Iterator[bytes]) -> tuple[Manifest, Iterator[Part]]:
+def read(blocks: Iterator[bytes]) -> tuple[Manifest, Iterator[DocumentBatch]]:
     """Return the manifest and a lazy iterator of batches.
 
     Raises Unreadable, including when documents are missing.
     """
-    manifest = Manifest(**bson.decode(zlib.decompress(next(blocks)), _PLAIN))
-    return manifest, _parts(blocks)
+    manifest = Manifest(**bson.decode(zlib.decompress(next(blocks)), _DECODED))
+    return manifest, _read_batches(blocks)
 
 
-def _parts(blocks: Iterator[bytes]) -> Iterator[Part]:
+def _read_batches(blocks: Iterator[bytes]) -> Iterator[DocumentBatch]:
     document_count = 0
     for block in blocks:
         data = zlib.decompress(block)
         length = int.from_bytes(data[:_LENGTH_BYTES], "little")
-        head = bson.decode(data[:length], _PLAIN)
+        head = bson.decode(data[:length], _DECODED)
         if "documents" in head:
             if head["documents"] != document_count:
                 raise Unreadable(
                     f"this backup has {document_count} of {head['documents']} documents"
                 )
             continue
-        part = Part(head["of"], data[length:])
-        document_count += count(part.data)
+        part = DocumentBatch(head["of"], data[length:])
+        document_count += count_documents(part.data)
         yield part

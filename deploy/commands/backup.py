@@ -8,12 +8,12 @@ from pymongo import MongoClient
 from rich.console import Console
 
 from deploy.backup.contents import Document
-from deploy.backup.moment import MomentLost
-from deploy.backup.showing import phase
-from deploy.backup.writing import appearing, write
-from deploy.endings import interruptible
-from deploy.keys import kept
-from deploy.local.reach import running
+from deploy.backup.progress_bar import phase
+from deploy.backup.snapshot import MomentLost
+from deploy.backup.writer import open_atomic, write
+from deploy.keys import secret_store
+from deploy.local.discovery import get_endpoints
+from deploy.signals import interruptible
 from shared.storage.format import Unfit
 
 
@@ -27,18 +27,20 @@ def command(file: Path) -> None:
     store them separately, or it cannot be read. See docs/operate.md.
     """
     console = Console(stderr=True, highlight=False)
-    secrets = kept.secrets()
-    keys = kept.keys_called("BACKUP_KEYS", secrets)
+    secrets = secret_store.load_secrets()
+    keys = secret_store.get_keys("BACKUP_KEYS", secrets)
     if file.is_dir():
         file /= f"{datetime.now():%Y-%m-%d-%H%M}.kindhours"  # noqa: DTZ005 (the operator's time)
     try:
         with (
             interruptible("interrupted: nothing was written"),
-            MongoClient[Document](running().mongo_uri, appname="backup") as client,
+            MongoClient[Document](get_endpoints().mongo_uri, appname="backup") as client,
             phase(console, "copying") as on_progress,
-            appearing(file) as out,
+            open_atomic(file) as out,
         ):
-            manifest, documents = write(out, client, keys, kept.marks(secrets), on_progress)
+            manifest, documents = write(
+                out, client, keys, secret_store.fingerprints(secrets), on_progress
+            )
     except (MomentLost, Unfit, OSError) as error:
         raise click.ClickException(str(error)) from None
     size = "" if str(file) == "-" else f", {file.stat().st_size / 1e6:,.1f} MB"

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import click
 
-from services.hours.domain.certificates.text import NotSigned
+from services.hours.domain.certificates.signed_text import NotSigned
 from services.hours.views.certificates.offline import Forged, read_key, verify_file, verify_text
 
 

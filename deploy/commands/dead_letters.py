@@ -3,7 +3,7 @@
 import click
 from kombu import Connection
 
-from deploy.local.reach import running
+from deploy.local.discovery import get_endpoints
 from shared.contracts.catalogue import HEARS
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
@@ -43,4 +43,4 @@ def resend(handler: str, event_id: str | None) -> None:
 
 
 def _connection() -> Connection:
-    return connection_to(running().amqp_uri)
+    return connection_to(get_endpoints().amqp_uri)

@@ -7,23 +7,23 @@ from pathlib import Path
 import click
 from environs import Env
 
-from deploy import elsewhere
-from deploy.local.surroundings import EXAMPLE
+from deploy import manifests
+from deploy.local.service_environment import ENV_EXAMPLE
 from deploy.settings_check import find_problems
 
-_NEXT = {
+_NEXT_COMMAND = {
     "kubernetes": "kubectl apply -k {0}",
     "systemd": "cp {0}/kindhours* /etc/systemd/system; cp {0}/nginx/kindhours.conf "
     "/etc/nginx/conf.d; systemctl enable --now kindhours.target; systemctl reload nginx",
 }
-_LOG = {
+_LOG_COMMAND = {
     "kubernetes": "kubectl logs deployment/volunteers-worker",
     "systemd": "journalctl -u kindhours-worker@volunteers",
 }
 
 
 @click.command("deploy")
-@click.argument("kind", type=click.Choice(elsewhere.KINDS))
+@click.argument("kind", type=click.Choice(manifests.KINDS))
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @click.option(
     "--settings",
@@ -37,7 +37,7 @@ def command(kind: str, folder: Path, settings: Path) -> None:
 
     Starts nothing. Run it again after changing the settings.
     """
-    names = re.findall(r"^#? ?([A-Z_]+)=", EXAMPLE.read_text(), re.MULTILINE)
+    names = re.findall(r"^#? ?([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
     for name in names:  # only the file counts, not the environment
         os.environ.pop(name, None)
     env = Env()
@@ -46,8 +46,10 @@ def command(kind: str, folder: Path, settings: Path) -> None:
     if problems := find_problems(values):
         raise click.ClickException(f"{settings}: {'; '.join(problems)}")
     try:
-        elsewhere.write(kind, folder, values)
-    except elsewhere.Unfit as error:
+        manifests.write(kind, folder, values)
+    except manifests.Unfit as error:
         raise click.ClickException(f"{settings}: {error}") from None
-    click.echo(f"{folder} is ready. Next: {_NEXT[kind].format(folder)}")
-    click.echo(f"A new installation then logs its set-up link: {_LOG[kind]} | grep setup_link")
+    click.echo(f"{folder} is ready. Next: {_NEXT_COMMAND[kind].format(folder)}")
+    click.echo(
+        f"A new installation then logs its set-up link: {_LOG_COMMAND[kind]} | grep setup_link"
+    )

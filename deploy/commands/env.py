@@ -4,7 +4,7 @@ import shlex
 
 import click
 
-from deploy.local.reach import running
+from deploy.local.discovery import get_endpoints
 
 
 @click.command("env")
@@ -13,7 +13,7 @@ def command() -> None:
 
     Load them with: eval "$(./kindhours env)"
     """
-    endpoints = running()
+    endpoints = get_endpoints()
     variables = {
         "KINDHOURS_URL": endpoints.url,
         "MONGO_URI": endpoints.mongo_uri,

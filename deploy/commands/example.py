@@ -2,13 +2,13 @@
 
 import click
 
-from deploy.example import kept, note
-from deploy.example.staying import TREE, choose, people_with_hours
-from deploy.local.alone import standing_mongo
+from deploy.example import manifest_file, saved_records
+from deploy.example.user_records import TREE, people_with_hours, select_user_records
+from deploy.local.discovery import STATE
+from deploy.local.mongo_only import run_mongo_only
 from deploy.local.processes import StartFailed
-from deploy.local.reach import STATE
 from deploy.local.run_file import AlreadyRunning
-from deploy.verify.reading import open_databases
+from deploy.verify.readers import open_databases
 
 _HAVE_HOURS = (
     "cannot remove the example: hours are recorded for {} of the people you added, and "
@@ -29,25 +29,25 @@ def remove() -> None:
     Keeps the organisations, people, teams and settings you added. Deletes all activities, sign-ups
     and messages. Fails if people you added have hours.
     """
-    manifest = note.read(STATE)
+    manifest = manifest_file.read(STATE)
     if manifest is None or not manifest.made:
         raise click.ClickException("this installation has no example data")
-    if not kept.waits(STATE):
+    if not saved_records.is_pending(STATE):
         try:
-            kept.keep(STATE, _staying(manifest))
+            saved_records.save(STATE, _collect_user_data(manifest))
         except AlreadyRunning as error:
             raise click.ClickException(f"{error}: stop it first with Ctrl-C") from None
         except (StartFailed, OSError) as error:
             raise click.ClickException(str(error)) from None
-    user_data = kept.read(STATE)
+    user_data = saved_records.read(STATE)
     counts = ", ".join(f"{name} {len(user_data[name])}" for name in TREE)
     click.echo(f"The example will be removed at the next start. Kept: {counts}; your settings.")
 
 
-def _staying(manifest: note.Note) -> kept.Kept:
-    with standing_mongo(STATE) as uri:
+def _collect_user_data(manifest: manifest_file.ExampleManifest) -> saved_records.Records:
+    with run_mongo_only(STATE) as uri:
         databases = open_databases(uri)
         with databases.hours.client:
             if people := people_with_hours(databases, manifest.ids):
                 raise click.ClickException(_HAVE_HOURS.format(people))
-            return choose(databases, manifest.ids)
+            return select_user_records(databases, manifest.ids)

@@ -16,6 +16,6 @@ def command(passwords: str, office: str) -> None:
     Needs no browser. Prints the accounts.
     """
     try:
-        click.echo(first_people.begin(passwords, office))
+        click.echo(first_people.create_initial_accounts(passwords, office))
     except first_people.BadSetting as error:
         raise click.ClickException(str(error)) from None

@@ -10,12 +10,12 @@ from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
 from deploy.local import run_file
-from deploy.local.reach import STATE
-from deploy.local.surroundings import ROOT
+from deploy.local.discovery import STATE
+from deploy.local.service_environment import ROOT
 
 _KINDS = click.Choice(("volunteers", "activities"))
-_PATIENCE_SECONDS = 60
-_MOST_SHOWN = 20
+_TIMEOUT_SECONDS = 60
+_MAX_ERRORS_SHOWN = 20
 _MAY_IMPORT = ("coordinator", "administrator")
 _EXAMPLES = ROOT / "docs" / "examples" / "imports"
 
@@ -57,7 +57,7 @@ class Mapping(click.Path):
         return super().convert(example if example.is_file() else value, *more)
 
 
-def _importing(kind: str) -> click.Command:
+def _build_import_command(kind: str) -> click.Command:
     @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
     @click.option(
         "--mapping",
@@ -96,8 +96,8 @@ def _importing(kind: str) -> click.Command:
     return click.command(kind)(run)  # fmt: skip
 
 
-command.add_command(_importing("volunteers"))
-command.add_command(_importing("activities"))
+command.add_command(_build_import_command("volunteers"))
+command.add_command(_build_import_command("activities"))
 
 
 def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) -> None:
@@ -110,7 +110,7 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         click.echo(f"ignored columns: {', '.join(job['ignored'])}")
     for problem in job["left_out"]:
         click.echo(f"not read: {problem[client.language]}")
-    for problem in job["mistakes"][:_MOST_SHOWN]:
+    for problem in job["mistakes"][:_MAX_ERRORS_SHOWN]:
         click.echo(f"row {problem['rows']}, {problem['column']}: {problem[client.language]}")
     if job["refused"]:
         client.save(f"imports/{kind}/{job['id']}/problems", problems)
@@ -149,12 +149,12 @@ class Client:
             "phone": phone or click.prompt("Phone"),
             "password": password or click.prompt("Password", hide_input=True),
         }
-        response = self._ask("POST", "sessions", json=fields)
+        response = self._request("POST", "sessions", json=fields)
         self._http.headers["Authorization"] = f"Bearer {response.json()['access_token']}"
 
     def organisation(self) -> str:
         """Return the ID of the only organisation that the user coordinates."""
-        roles = self._ask("GET", "volunteers/me").json()["roles"]
+        roles = self._request("GET", "volunteers/me").json()["roles"]
         organisation_ids = {r["organisation_id"] for r in roles if r["role"] in _MAY_IMPORT}
         if len(organisation_ids) != 1:
             raise click.ClickException("specify the organisation with --organisation ID")
@@ -166,7 +166,7 @@ class Client:
         files = {"file": (file.name, file.read_bytes())}
         if mapping:
             files["mapping"] = (mapping.name, mapping.read_bytes())
-        response = self._ask("POST", f"imports/{kind}", data=form, files=files)
+        response = self._request("POST", f"imports/{kind}", data=form, files=files)
         return dict(response.json())
 
     def follow(self, kind: str, job: dict[str, Any]) -> dict[str, Any]:
@@ -177,21 +177,21 @@ class Client:
             seen, deadline = None, 0.0
             while job["state"] in ("waiting", "writing"):
                 if (now := [job.get(field) for field in ("state", "done", "written")]) != seen:
-                    seen, deadline = now, time.monotonic() + _PATIENCE_SECONDS
+                    seen, deadline = now, time.monotonic() + _TIMEOUT_SECONDS
                 elif time.monotonic() > deadline:
                     raise click.ClickException(
                         f"job {job['id']} has stalled: check that the worker is running"
                     )
                 time.sleep(0.2)
-                job = self._ask("GET", f"imports/{kind}/{job['id']}").json()
+                job = self._request("GET", f"imports/{kind}/{job['id']}").json()
                 progress.update(task, completed=job["done"])
         return job
 
     def save(self, path: str, file: Path) -> None:
         kind = "csv" if file.suffix.lower() == ".csv" else "xlsx"
-        file.write_bytes(self._ask("GET", path, params={"format": kind}).content)
+        file.write_bytes(self._request("GET", path, params={"format": kind}).content)
 
-    def _ask(self, method: str, path: str, **more: Any) -> requests.Response:
+    def _request(self, method: str, path: str, **more: Any) -> requests.Response:
         try:
             response = self._http.request(method, self._url + path, timeout=60, **more)
             if response.ok:

@@ -11,15 +11,15 @@ from rich.console import Console
 from rich.markup import escape
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
-from deploy.local.reach import running
-from deploy.verify.books import Step, before_rebuilding, steps
-from deploy.verify.reading import Databases, at_one_moment, open_databases
-from services.hours.operations.ledger.rebuild_balances import Restored, rebuild_balances
+from deploy.local.discovery import get_endpoints
+from deploy.verify.ledger_steps import LedgerCheck, ledger_checks, pre_rebuild_checks
+from deploy.verify.readers import Databases, open_databases, snapshot_of
+from services.hours.operations.ledger.rebuild_balances import Repair, rebuild_balances
 from services.hours.store import Store
-from services.hours.store.ledger.chains import BOOKS
+from services.hours.store.ledger.chains import LEDGERS
 from shared.refusal import Refusal
 
-_SHOWN = 1_000
+_MAX_LINES = 1_000
 
 
 @click.group("ledger")
@@ -35,8 +35,8 @@ def verify() -> None:
     running.
     """
     console = Console(highlight=False, emoji=False)
-    with at_one_moment(_databases()) as databases:
-        faults = _walk(steps(databases), console)
+    with snapshot_of(_databases()) as databases:
+        faults = _run_checks(ledger_checks(databases), console)
     if faults:
         raise click.ClickException(f"faults found: {faults:,}")
     console.print("[green]✓[/] 两本账相符 · both ledgers are consistent")
@@ -51,8 +51,8 @@ def rebuild(dry_run: bool) -> None:
     changed. The services can keep running. Safe to rerun.
     """
     console = Console(highlight=False, emoji=False)
-    with at_one_moment(_databases()) as databases:
-        if faults := _walk(before_rebuilding(databases), console):
+    with snapshot_of(_databases()) as databases:
+        if faults := _run_checks(pre_rebuild_checks(databases), console):
             raise click.ClickException(f"cannot rebuild the balances; faults found: {faults:,}")
         count = _rebuild(databases, dry_run, console)
     verb = "would be corrected" if dry_run else "corrected"
@@ -60,19 +60,19 @@ def rebuild(dry_run: bool) -> None:
 
 
 def _databases() -> Databases:
-    return open_databases(running().mongo_uri)
+    return open_databases(get_endpoints().mongo_uri)
 
 
-def _walk(checks: Iterable[Step], console: Console) -> int:
+def _run_checks(checks: Iterable[LedgerCheck], console: Console) -> int:
     """Run each check, print its faults and return the total count."""
     faults = 0
-    with _bars(console) as bars:
+    with _progress_bars(console) as bars:
         for name, total, check in checks:
             task = bars.add_task(name, total=total)
             started, before = time.monotonic(), faults
             for fault in check(partial(bars.advance, task)):
                 faults += 1
-                if faults <= _SHOWN:
+                if faults <= _MAX_LINES:
                     bars.console.print(f"[red]✗[/] {escape(fault)}", soft_wrap=True)
             bars.remove_task(task)
             sign = "[green]✓[/]" if faults == before else "[red]✗[/]"
@@ -82,8 +82,8 @@ def _walk(checks: Iterable[Step], console: Console) -> int:
 
 def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
     count = 0
-    totals = {book: databases.hours[book.journals].estimated_document_count() for book in BOOKS}
-    with _bars(console) as bars:
+    totals = {book: databases.hours[book.journals].estimated_document_count() for book in LEDGERS}
+    with _progress_bars(console) as bars:
         tasks = {
             book.name: bars.add_task(f"余额 balances of the {book.name}", total=total)
             for book, total in totals.items()
@@ -99,27 +99,27 @@ def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
         try:
             for correction in corrections:
                 count += 1
-                if count <= _SHOWN:
-                    bars.console.print(escape(_said(correction)), soft_wrap=True)
+                if count <= _MAX_LINES:
+                    bars.console.print(escape(_describe_correction(correction)), soft_wrap=True)
         except Refusal as error:
             raise click.ClickException(str(error)) from None
     return count
 
 
-def _said(correction: Restored) -> str:
+def _describe_correction(correction: Repair) -> str:
     changed = [
-        f"{name} {_plain((correction.before or {}).get(name))} → {_plain(value)}"
+        f"{name} {_format_value((correction.before or {}).get(name))} → {_format_value(value)}"
         for name, value in correction.after.items()
         if (correction.before or {}).get(name) != value
     ]
     return f"{correction.key}: {', '.join(changed)}"
 
 
-def _plain(value: object) -> str:
+def _format_value(value: object) -> str:
     return value.hex()[:16] if isinstance(value, bytes) else str(value)
 
 
-def _bars(console: Console) -> Progress:
+def _progress_bars(console: Console) -> Progress:
     return Progress(
         TextColumn("{task.description}"),
         BarColumn(bar_width=28),

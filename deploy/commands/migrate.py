@@ -11,18 +11,18 @@ from pymongo.errors import OperationFailure
 from rich.console import Console
 from rich.progress import Progress
 
-from deploy.declare import declare, missing
+from deploy.declare import declare, missing_queues
+from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users
 from deploy.local.processes import REFUSED
-from deploy.local.reach import running
-from deploy.refill import note_lost, refill, restore_lost, without_past
+from deploy.refill import handlers_needing_replay, record_lost_queues, refill, restore_lost
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.connection import connection_to
 from shared.storage.format import Format, Unfit, migrate, plan
 from shared.storage.indexes import follow, undeclared
 from shared.storage.mongo import Db
 
-_MOST_NAMED = 5
+_MAX_CHANGES_LISTED = 5
 
 
 class Refused(click.ClickException):
@@ -39,7 +39,7 @@ def command(dry_run: bool) -> None:
     Run this before starting the services; `kindhours run` does so automatically. Resumes after an
     interruption and is safe to rerun.
     """
-    endpoints = running()
+    endpoints = get_endpoints()
     console = Console(highlight=False, emoji=False, markup=False, soft_wrap=True)
     # No socket timeout: indexing millions of documents is slow.
     with MongoClient[Any](
@@ -53,18 +53,18 @@ def command(dry_run: bool) -> None:
             _declare_users(client)
         for service in SERVICES:
             try:
-                _bring(service, database_of(service), dry_run, console)
+                _migrate_service(service, database_of(service), dry_run, console)
             except (Unfit, OperationFailure) as error:
                 raise Refused(str(error)) from None
-        queues = missing(endpoints.amqp_uri)
+        queues = missing_queues(endpoints.amqp_uri)
         if not dry_run:
-            note_lost(queues, database_of)
+            record_lost_queues(queues, database_of)
             queues = declare(endpoints.amqp_uri)
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
-        _tell_the_past(database_of, endpoints.amqp_uri, dry_run, console)
+        _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
 
 
-def _tell_the_past(
+def _replay_events(
     database_of: Callable[[str], Db], amqp_uri: str, dry_run: bool, console: Console
 ) -> None:
     """Replay past events to new handlers and to those whose queues were lost.
@@ -73,7 +73,7 @@ def _tell_the_past(
     """
     if not dry_run and (sent := restore_lost(amqp_uri, database_of)):
         console.print(f"bus: the broker had lost its queues, {sent:,} events replayed")
-    for handler in without_past(database_of):
+    for handler in handlers_needing_replay(database_of):
         if dry_run:
             console.print(f"bus: past events would be replayed to {handler}")
         elif sent := refill(connection_to(amqp_uri), [handler], database_of):
@@ -89,7 +89,7 @@ def _declare_users(client: MongoClient[Any]) -> None:
     )
 
 
-def _bring(service: str, database: Db, dry_run: bool, console: Console) -> None:
+def _migrate_service(service: str, database: Db, dry_run: bool, console: Console) -> None:
     target: Format = import_module(f"services.{service}.store.format").FORMAT
     if dry_run:
         for step in plan(database, target):
@@ -105,7 +105,7 @@ def _bring(service: str, database: Db, dry_run: bool, console: Console) -> None:
                 tell=lambda line: console.print(f"{service}: {line}"),
                 progress=lambda done, total: bars.update(task, completed=done, total=total),
             )
-    if len(changes) > _MOST_NAMED:
+    if len(changes) > _MAX_CHANGES_LISTED:
         changes = [f"{changes[0]}, and {len(changes) - 1} more"]
     for change in changes:
         console.print(f"{service}: index {change}")

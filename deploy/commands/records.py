@@ -7,14 +7,14 @@ from zoneinfo import ZoneInfo
 
 import click
 
-from deploy.local.reach import database_of
+from deploy.local.discovery import database_of
 from services.hours.context import Context
-from services.hours.domain.certificates.period import Days
-from services.hours.operations.rewards.note_export import note_export
+from services.hours.domain.certificates.period import DateRange
+from services.hours.operations.rewards.log_export import log_export
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from services.hours.views.rewards.export import Export, as_csv, as_xlsx
-from services.hours.views.rewards.year import year_of
+from services.hours.views.rewards.year import annual_statistics
 from shared.auth import Grant, Identity
 from shared.clock import system_clock
 from shared.refusal import Refusal
@@ -58,10 +58,10 @@ def export(
         raise click.ClickException("FILE must end in .xlsx or .zip")
     kind, write = kinds[file.suffix]
     store = Store(database_of("hours"))
-    days = Days(first.date(), last.date())
+    days = DateRange(first.date(), last.date())
     try:
-        scope = note_export(
-            _asked(organisation, store),
+        scope = log_export(
+            _resolve_organisation(organisation, store),
             days.first,
             days.last,
             kind,
@@ -86,8 +86,8 @@ def figures(year: int, organisation: str | None, timezone: str) -> None:
     """
     store = Store(database_of("hours"))
     try:
-        statistics = year_of(
-            _asked(organisation, store),
+        statistics = annual_statistics(
+            _resolve_organisation(organisation, store),
             year,
             _OPERATOR,
             context=_context(store, timezone),
@@ -101,7 +101,7 @@ def _context(store: Store, timezone: str) -> Context:
     return Context(store, system_clock, HoursSettings(), ZoneInfo(timezone), "")
 
 
-def _asked(organisation: str | None, store: Store) -> str:
+def _resolve_organisation(organisation: str | None, store: Store) -> str:
     if organisation:
         return organisation
     root = store.copies.root()

@@ -2,7 +2,7 @@
 
 import click
 
-from deploy.local.reach import database_of, running
+from deploy.local.discovery import database_of, get_endpoints
 from deploy.refill import refill
 from shared.contracts.catalogue import HEARS
 from shared.messaging.connection import connection_to
@@ -12,5 +12,5 @@ from shared.messaging.connection import connection_to
 @click.argument("handler", type=click.Choice(list(HEARS)))
 def command(handler: str) -> None:
     """Replay past events to HANDLER. Duplicates are ignored."""
-    sent = refill(connection_to(running().amqp_uri), [handler], database_of)
+    sent = refill(connection_to(get_endpoints().amqp_uri), [handler], database_of)
     click.echo(f"sent {sent} events to {handler}")

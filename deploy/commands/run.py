@@ -12,13 +12,13 @@ from rich.console import Console
 
 from deploy.demo.client import Unanswered
 from deploy.demo.waiting import NeverCame
-from deploy.example.beginning import Beginning
-from deploy.local.first_people import found_first_people
+from deploy.example.lifecycle import ExampleLifecycle
+from deploy.local.banner import print_banner
+from deploy.local.discovery import STATE
+from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
-from deploy.local.reach import STATE
-from deploy.local.run_file import RATHER, AlreadyRunning
-from deploy.local.show import show_address
+from deploy.local.run_file import DEFAULT_HTTP_PORT, AlreadyRunning
 from deploy.local.stack import Stack
 from deploy.own_office import (
     check_settings,
@@ -28,8 +28,8 @@ from deploy.own_office import (
     new_setup_link,
 )
 
-_ENDINGS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-_OWN = (
+_SHUTDOWN_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_EXTERNAL_SETTINGS = (
     "MONGO_URI",
     "AMQP_URI",
     "KINDHOURS_CLOCK_FILE",
@@ -74,13 +74,13 @@ def command(example: bool, setup: bool) -> None:
     """
     console = Console(highlight=False)
     stop_requested = threading.Event()
-    _at_an_ending(_stop_starting)
+    _on_shutdown(_stop_starting)
     office = bool(os.environ.get("FIRST_OFFICE"))
     if setup and office:
         raise click.ClickException("use either --setup (SETUP=yes) or FIRST_OFFICE, not both")
     is_own = setup or office or is_own_office(STATE)
-    with_example = example and not is_own and not any(map(os.environ.get, _OWN))
-    example_setup = Beginning(STATE, wanted=with_example)
+    with_example = example and not is_own and not any(map(os.environ.get, _EXTERNAL_SETTINGS))
+    example_setup = ExampleLifecycle(STATE, wanted=with_example)
 
     def prepare() -> Mapping[str, str]:
         if is_own and not holds_data(STATE):
@@ -89,19 +89,19 @@ def command(example: bool, setup: bool) -> None:
             raise click.ClickException(_HOLDS_DATA)
         return example_setup.prepare()
 
-    stack = _stack(prepare)
+    stack = _build_stack(prepare)
     try:
         check_settings()
-        with _steps(console, stack) as update_status:
+        with _show_progress(console, stack) as update_status:
             stack.start()
-            example_setup.bring_back(stack)
-            sign_ins = found_first_people(stack) if office or not is_own else []
+            example_setup.restore(stack)
+            sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
             link = None if sign_ins else new_setup_link(stack)
             example_setup.complete(stack, sign_ins, update_status)
-        _at_an_ending(lambda *_: stop_requested.set())
-        _say_taken(console, stack)
+        _on_shutdown(lambda *_: stop_requested.set())
+        _report_port_in_use(console, stack)
         if sign_ins:
-            show_address(console, stack.url, sign_ins, example_setup.try_first())
+            print_banner(console, stack.url, sign_ins, example_setup.try_first())
         else:
             _show_own_office(console, stack.url, link)
         stop_requested.wait()
@@ -112,15 +112,15 @@ def command(example: bool, setup: bool) -> None:
     except KeyboardInterrupt:
         raise SystemExit(130) from None
     finally:
-        _at_an_ending(signal.SIG_IGN)
+        _on_shutdown(signal.SIG_IGN)
         if stack.url:
             console.print("stopping all processes …")
         stack.stop()
 
 
-def _at_an_ending(handler: Callable[[int, FrameType | None], None] | signal.Handlers) -> None:
+def _on_shutdown(handler: Callable[[int, FrameType | None], None] | signal.Handlers) -> None:
     """Install a handler for Ctrl-C and the other shutdown signals."""
-    for signal_number in _ENDINGS:
+    for signal_number in _SHUTDOWN_SIGNALS:
         signal.signal(signal_number, handler)
 
 
@@ -136,23 +136,27 @@ def _show_own_office(console: Console, url: str, link: str | None) -> None:
     )
 
 
-def _stack(prepare: Callable[[], Mapping[str, str]]) -> Stack:
+def _build_stack(prepare: Callable[[], Mapping[str, str]]) -> Stack:
     return Stack(
         STATE,
         mongo_uri=os.environ.get("MONGO_URI"),
         amqp_uri=os.environ.get("AMQP_URI"),
-        rather=RATHER,
-        only=_asked_port(),
+        rather=DEFAULT_HTTP_PORT,
+        only=_required_port(),
         prepare=prepare,
     )
 
 
-def _say_taken(console: Console, stack: Stack) -> None:
-    if stack.run.ports["nginx"] not in (RATHER, _asked_port()) and not is_free(RATHER):
-        console.print(f"port {RATHER} is in use by another program, so a different port was chosen")
+def _report_port_in_use(console: Console, stack: Stack) -> None:
+    if stack.run.ports["nginx"] not in (DEFAULT_HTTP_PORT, _required_port()) and not is_free(
+        DEFAULT_HTTP_PORT
+    ):
+        console.print(
+            f"port {DEFAULT_HTTP_PORT} is in use by another program, so a different port was chosen"
+        )
 
 
-def _asked_port() -> int | None:
+def _required_port() -> int | None:
     """Return the port required by ``HTTP_PORT``, if it is set."""
     value = os.environ.get("HTTP_PORT")
     if value and not (value.isascii() and value.isdecimal() and 0 < int(value) < 65_536):
@@ -165,7 +169,7 @@ def _stop_starting(_: int, __: FrameType | None) -> None:
 
 
 @contextmanager
-def _steps(console: Console, stack: Stack) -> Iterator[Callable[[str], None]]:
+def _show_progress(console: Console, stack: Stack) -> Iterator[Callable[[str], None]]:
     """Show start-up progress: a status line in a terminal, otherwise plain lines.
 
     Yields a callback for frequent updates, which appear only in a terminal. After the block,

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import click
 
-from deploy.local.reach import database_of, running
+from deploy.local.discovery import database_of, get_endpoints
 from services.volunteers.domain.setup import AlreadySetUp
 from services.volunteers.store.people import People
 from services.volunteers.store.setup import Setup
@@ -17,7 +17,7 @@ def command() -> None:
 
     Works only while the installation has no administrator.
     """
-    url = os.environ.get("PUBLIC_URL") or running().url
+    url = os.environ.get("PUBLIC_URL") or get_endpoints().url
     if not url:
         raise click.ClickException("set PUBLIC_URL to the address of this installation")
     database = database_of("volunteers")

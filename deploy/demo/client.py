@@ -26,7 +26,7 @@ class Unanswered(RuntimeError):
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class Response:
     """An HTTP response: ``data`` is its JSON body and ``tries`` the number of attempts.
 
     ``problem`` is the last path segment of an error's problem type.
@@ -76,9 +76,9 @@ class Client:
 
     def get(self, path: str, token: str | None = None) -> Plain:
         """Return the body of a successful GET. Raises Unanswered otherwise."""
-        return self.must("GET", path, token=token)
+        return self.send_ok("GET", path, token=token)
 
-    def must(self, method: str, path: str, body: Any = None, **options: Any) -> Plain:
+    def send_ok(self, method: str, path: str, body: Any = None, **options: Any) -> Plain:
         """Return the body of a 2xx response. Raises Unanswered otherwise."""
         response = self.send(method, path, body, **options)
         if not response.ok:
@@ -89,7 +89,9 @@ class Client:
     def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> Plain:
         """Upload a file (name, content, media type) as multipart form data. Raises Unanswered."""
         body, kind = urllib3.encode_multipart_formdata({"file": file}, boundary="demo")
-        return self.must("POST", path, body, token=token, key=key, headers={"Content-Type": kind})
+        return self.send_ok(
+            "POST", path, body, token=token, key=key, headers={"Content-Type": kind}
+        )
 
     def send(
         self,
@@ -100,7 +102,7 @@ class Client:
         token: str | None = None,
         key: str | None = None,
         headers: Mapping[str, str] | None = None,
-    ) -> Answer:
+    ) -> Response:
         """Send a request, retrying transient failures, and return the response even if it is a 4xx.
 
         The ``Idempotency-Key`` is derived from ``key``, any text. Raises Unanswered on timeout.
@@ -116,8 +118,8 @@ class Client:
         began, pause, tries = time.monotonic(), 0.1, 0
         while True:
             tries += 1
-            response, error = self._once(method, path, data, request_headers)
-            if response is not None and not _worth_repeating(response):
+            response, error = self._send_once(method, path, data, request_headers)
+            if response is not None and not _is_retryable(response):
                 self._count(response, tries)
                 return replace(response, tries=tries)
             if time.monotonic() - began > self._patience:
@@ -125,18 +127,18 @@ class Client:
             time.sleep(random.uniform(pause / 2, pause))
             pause = min(pause * 2, 2.0)
 
-    def _once(
+    def _send_once(
         self, method: str, path: str, data: bytes | None, headers: Mapping[str, str]
-    ) -> tuple[Answer | None, str]:
+    ) -> tuple[Response | None, str]:
         try:
             response = self._pool.urlopen(method, path, body=data, headers=headers)
         except urllib3.exceptions.HTTPError as error:
             return None, f"{type(error).__name__}: {error}"
         kind = response.headers.get("Content-Type", "")
         content = json.loads(response.data) if "json" in kind and response.data else response.data
-        return Answer(response.status, content), f"{response.status} {content!r}"[:300]
+        return Response(response.status, content), f"{response.status} {content!r}"[:300]
 
-    def _count(self, response: Answer, tries: int) -> None:
+    def _count(self, response: Response, tries: int) -> None:
         with self._lock:
             self.requests += 1
             self.repeats += tries - 1
@@ -144,7 +146,7 @@ class Client:
                 self.refusals[f"{response.status} {response.problem}"] += 1
 
 
-def _worth_repeating(response: Answer) -> bool:
+def _is_retryable(response: Response) -> bool:
     """Check for a server error, rate limiting, or a first attempt that is still running."""
     still_running = response.status == 409 and str(response.data.get("type", "")) == _STILL_RUNNING
     return response.status >= 500 or response.status == 429 or still_running

@@ -10,21 +10,21 @@ import click
 from rich.console import Console
 
 from deploy.demo import report
-from deploy.demo.asking import ask
 from deploy.demo.client import Unanswered
-from deploy.demo.memory import memory_of
-from deploy.demo.season import play
-from deploy.demo.theatre import Theatre, opened
+from deploy.demo.memory import measure_memory
+from deploy.demo.results import ask
+from deploy.demo.season import simulate_season
+from deploy.demo.temporary_stack import DemoStack, open_demo_stack
 from deploy.demo.waiting import NeverCame
+from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
-from deploy.local.reach import STATE
-from deploy.verify.books import steps
-from deploy.verify.main import show
-from deploy.verify.reading import at_one_moment
-from deploy.verify.rest import verify_at_rest
+from deploy.verify.idle import verify_when_idle
+from deploy.verify.ledger_steps import ledger_checks
+from deploy.verify.main import print_verdict
+from deploy.verify.readers import snapshot_of
 from deploy.verify.verifier import Evidence
 
-LEAST = 60
+MIN_VOLUNTEERS = 60
 
 
 @click.command("demo")
@@ -33,7 +33,7 @@ LEAST = 60
     envvar="VOLUNTEERS",
     default=3_000,
     show_default=True,
-    type=click.IntRange(min=LEAST, max=100_000),
+    type=click.IntRange(min=MIN_VOLUNTEERS, max=100_000),
 )
 @click.option(
     "--out",
@@ -57,7 +57,7 @@ def command(volunteers: int, out: Path) -> None:
     except (StartFailed, Unanswered, NeverCame, FileNotFoundError) as error:
         raise click.ClickException(str(error)) from None
     report.write(out, summary)
-    console.print(_last_line(summary), soft_wrap=True)
+    console.print(_summary_line(summary), soft_wrap=True)
     console.print(f"数据 · figures: {out}", soft_wrap=True)
     if not summary["exact"]:
         raise SystemExit(1)
@@ -66,36 +66,36 @@ def command(volunteers: int, out: Path) -> None:
 def run(volunteers: int, console: Console) -> dict[str, Any]:
     """Simulate and verify the season, and return the report. Raises Unanswered, NeverCame."""
     started = time.monotonic()
-    with opened(volunteers, console, tell=console.print) as demo:
+    with open_demo_stack(volunteers, console, tell=console.print) as demo:
         ready = time.monotonic()
-        play(demo.stage, demo.first("administrator"), demo.stack.run.amqp_uri)
-        summary = _close(demo, console)
+        simulate_season(demo.stage, demo.first("administrator"), demo.stack.run.amqp_uri)
+        summary = _verify_and_summarise(demo, console)
         summary |= {"start_seconds": round(ready - started, 1)}
         summary |= {"seconds": round(time.monotonic() - started, 1)}
     return summary
 
 
-def _close(demo: Theatre, console: Console) -> dict[str, Any]:
+def _verify_and_summarise(demo: DemoStack, console: Console) -> dict[str, Any]:
     stage = demo.stage
     evidence = Evidence(stage.log.check_outs, frozenset(stage.log.taken_back))
     with stage.phases.phase("核对 verify", 7) as advance:
-        verdict, seconds = verify_at_rest(stage.databases, demo.stack.run.amqp_uri, evidence)
+        verdict, seconds = verify_when_idle(stage.databases, demo.stack.run.amqp_uri, evidence)
         advance(7)
-    memory = memory_of(demo.stack)
+    memory = measure_memory(demo.stack)
     stage.phases.end()
     sums = ask(stage, console)
-    show(verdict, console)
+    print_verdict(verdict, console)
     summary = report.figures(stage, verdict, sums, memory)
-    summary["findings"] += _verify_books(demo, console)
+    summary["findings"] += _verify_ledgers(demo, console)
     summary["exact"] = not summary["findings"]
     return summary | {"seconds_to_rest": round(seconds, 2)}
 
 
-def _verify_books(demo: Theatre, console: Console) -> list[str]:
+def _verify_ledgers(demo: DemoStack, console: Console) -> list[str]:
     """Run the checks of ``kindhours ledger verify`` and return the faults."""
     faults: list[str] = []
-    with at_one_moment(demo.stage.databases) as databases:
-        for step in steps(databases):
+    with snapshot_of(demo.stage.databases) as databases:
+        for step in ledger_checks(databases):
             step_faults = [f"ledger {fault}" for fault in step.look(lambda _: None)]
             faults += step_faults
             console.print(
@@ -104,7 +104,7 @@ def _verify_books(demo: Theatre, console: Console) -> list[str]:
     return faults
 
 
-def _last_line(summary: dict[str, Any]) -> str:
+def _summary_line(summary: dict[str, Any]) -> str:
     outcome = "[green]exact[/]" if summary["exact"] else "[red]NOT exact[/]"
     return (
         f"{outcome}: {summary['volunteers']:,} volunteers, {summary['check_outs']:,} check-outs, "

@@ -10,7 +10,7 @@ from deploy.local.stack import Stack
 _MEGABYTE = 1024 * 1024
 
 
-def memory_of(stack: Stack) -> list[dict[str, Any]]:
+def measure_memory(stack: Stack) -> list[dict[str, Any]]:
     """Return {name, pss, rss, cpu} for each process and its children, largest first.
 
     Sizes are in MiB. PSS apportions shared memory, so its sum is the real total. ``cpu`` is CPU
@@ -18,7 +18,7 @@ def memory_of(stack: Stack) -> list[dict[str, Any]]:
     """
     rows = []
     for name in stack.names:
-        for number, process in enumerate(_family(stack.process(name).pid)):
+        for number, process in enumerate(_process_tree(stack.process(name).pid)):
             try:
                 sizes, times = process.memory_full_info(), process.cpu_times()
             except psutil.Error:  # the process has exited
@@ -35,7 +35,7 @@ def memory_of(stack: Stack) -> list[dict[str, Any]]:
     return sorted(rows, key=lambda row: -row["pss"])
 
 
-def _family(pid: int) -> Iterable[psutil.Process]:
+def _process_tree(pid: int) -> Iterable[psutil.Process]:
     try:
         parent = psutil.Process(pid)
         return [parent, *parent.children(recursive=True)]

@@ -8,7 +8,7 @@ _SURNAMES = (
     "沈曾彭吕苏卢蒋蔡贾丁魏薛叶阎余潘杜戴夏钟汪田任姜范方石姚谭廖邹熊金陆郝孔白崔康毛邱秦江史顾"
     "侯邵孟龙万段漕钱汤尹黎易常武乔贺赖龚文单仇解区查盖纪翁柏"
 )
-_DOUBLE = ("欧阳", "诸葛", "司马", "上官", "皇甫")
+_COMPOUND_SURNAMES = ("欧阳", "诸葛", "司马", "上官", "皇甫")
 _FEMALE = (
     "芳娜敏静丽艳娟霞秀英华慧巧美淑惠珠翠雅芝玉萍红月彩春菊兰凤洁梅琳素云莲真环雪荣爱妹香莺媛"
     "瑞凡佳嘉琼勤珍贞莉桂叶璧璐娅琦晶妍茜秋珊莎锦青倩婷姣婉娴瑾颖露瑶怡婵雁蓓纨仪荷丹蓉眉君琴"
@@ -20,7 +20,7 @@ _MALE = (
 _MINORITY = ("阿依古丽·买买提", "迪丽努尔·艾力", "卓玛·次仁", "古丽娜尔·热合曼", "帕提古丽·吐尔逊")
 
 
-class Names:
+class NameGenerator:
     """A seeded name generator. About 2% of names may repeat, as in a real county."""
 
     def __init__(self, random: Random) -> None:
@@ -40,7 +40,11 @@ class Names:
         random = self._random
         if sex == "female" and random.random() < 0.002:
             return random.choice(_MINORITY)
-        surname = random.choice(_DOUBLE) if random.random() < 0.01 else random.choice(_SURNAMES)
+        surname = (
+            random.choice(_COMPOUND_SURNAMES)
+            if random.random() < 0.01
+            else random.choice(_SURNAMES)
+        )
         letters = _FEMALE if sex == "female" else _MALE
         length = 1 if random.random() < 0.15 else 2
         return surname + "".join(random.choices(letters, k=length))

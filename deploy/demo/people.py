@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from random import Random
 from typing import Any
 
-from deploy.demo.names import Names
+from deploy.demo.names import NameGenerator
 
 _WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _CHECKS = "10X98765432"
@@ -23,11 +23,11 @@ _SKILLS = (
     "驾驶",
 )
 _KINDS = ("助老", "关爱儿童", "环境保护", "大型活动", "文化体育", "法律援助", "防汛抗旱")
-_GUARDIAN_AGE, _YOUNGEST = 14, 8
+_GUARDIAN_AGE, _MIN_AGE = 14, 8
 
 
 @dataclass(frozen=True, slots=True)
-class MadeUp:
+class FakePerson:
     """A generated volunteer; ``registration`` is complete except for the organisation."""
 
     index: int
@@ -39,7 +39,7 @@ class MadeUp:
 
 
 @dataclass(frozen=True, slots=True)
-class Where:
+class PopulationOptions:
     """Options for generating volunteers.
 
     ``districts`` are six-digit GB/T 2260 codes, the first being the place of residence. ``consent``
@@ -51,17 +51,21 @@ class Where:
     today: date
 
 
-def make_people(count: int, options: Where, *, seed: int = 20261) -> list[MadeUp]:
+def make_people(count: int, options: PopulationOptions, *, seed: int = 20261) -> list[FakePerson]:
     """Generate ``count`` volunteers with distinct ID numbers and phone numbers."""
     random = Random(seed)
-    names = Names(random)
+    names = NameGenerator(random)
     used_numbers: set[str] = set()
-    return [_make(index, names, random, options, used_numbers) for index in range(count)]
+    return [_make_person(index, names, random, options, used_numbers) for index in range(count)]
 
 
-def _make(
-    index: int, names: Names, random: Random, options: Where, used_numbers: set[str]
-) -> MadeUp:
+def _make_person(
+    index: int,
+    names: NameGenerator,
+    random: Random,
+    options: PopulationOptions,
+    used_numbers: set[str],
+) -> FakePerson:
     sex = "female" if random.random() < 0.78 else "male"
     age = _age(random)
     birth_date = options.today - timedelta(days=int(age * 365.25))
@@ -87,13 +91,13 @@ def _make(
     if age < _GUARDIAN_AGE + 1:
         guardian = {"name": names.next("female"), "relation": "mother", "phone": phone}
         registration["guardian"] = {**guardian, "accompanies": True}
-    return MadeUp(index, name, phone, password, birth_date, registration)
+    return FakePerson(index, name, phone, password, birth_date, registration)
 
 
 def _age(random: Random) -> float:
     """Draw an age: mostly 30 to 70, with a few children."""
     if random.random() < 0.01:
-        return random.uniform(_YOUNGEST, _GUARDIAN_AGE)
+        return random.uniform(_MIN_AGE, _GUARDIAN_AGE)
     return min(82.0, max(_GUARDIAN_AGE + 2.0, random.gauss(46, 13)))
 
 

@@ -9,7 +9,7 @@ LAUNCH = "launch"
 
 
 @dataclass(frozen=True, slots=True)
-class Planned:
+class PlannedActivity:
     """An activity in the demo's programme.
 
     day      days after the start of the season
@@ -33,59 +33,67 @@ class Planned:
 _MORNING, _AFTERNOON, _EVENING, _DAY = (9.0, 2.5), (14.0, 3.0), (19.0, 2.0), (8.5, 8.0)
 _CAMP = tuple((24.0 * day + 8.5, 8.0) for day in range(14))
 
-PROGRAMME: tuple[Planned, ...] = (
-    Planned("“巾帼志愿红”年度启动仪式", "大型活动", 10, -1, 101, ((8.5, 2.0),), LAUNCH, 0.99),
-    Planned("春季义务植树", "环境保护", 17, 0, 6, (_MORNING,)),
-    Planned("高龄老人入户探访", "助老", 24, 1, 3, (_AFTERNOON,), "roll"),
-    Planned("反家暴法律讲堂", "法律援助", 31, 2, 2, (_EVENING,), "choose", 1.6),
-    Planned("儿童绘本共读", "关爱儿童", 38, 3, 1, (_MORNING,), "oversubscribed", 3.0),
-    Planned("环湖健步走", "文化体育", 45, -1, 12, ((7.5, 3.0),), "location"),
-    Planned("社区环境清洁日", "环境保护", 52, 4, 5, (_MORNING, _AFTERNOON), "two_shifts"),
-    Planned("端午包粽送温暖", "助老", 59, 5, 3, (_MORNING,)),
-    Planned("高考爱心送考", "大型活动", 66, -1, 4, ((6.5, 5.0), (13.5, 4.0)), "two_shifts"),
-    Planned("女童保护宣讲", "关爱儿童", 73, 6, 2, (_AFTERNOON,)),
-    Planned("防汛值守夜巡", "防汛抗旱", 80, 7, 2, ((22.0, 8.0),), "night"),
-    Planned("广场舞展演志愿服务", "文化体育", 87, 8, 3, (_EVENING,)),
-    Planned("暑期爱心托管班", "关爱儿童", 94, -1, 0.5, _CAMP, "camp", 1.0),
-    Planned("家庭教育咨询", "关爱儿童", 110, 9, 1.5, (_DAY,), "pairs"),
-    Planned("健康义诊", "助老", 115, 12, 2, (_MORNING,), "qualified", 1.2),
-    Planned("垃圾分类劝导", "环境保护", 120, 10, 4, (_EVENING,)),
-    Planned("留守儿童心愿行动", "关爱儿童", 126, 11, 3, (_DAY,)),
-    Planned("七夕相亲角服务", "文化体育", 132, 0, 2, (_EVENING,), "cancelled"),
-    Planned("法律援助进乡村", "法律援助", 138, 1, 2, (_DAY,), "pairs"),
-    Planned("烈士陵园清扫", "环境保护", 144, 2, 3, (_MORNING,), "roll"),
-    Planned("困境妇女慰问", "助老", 150, 3, 1.5, (_AFTERNOON,), "choose", 1.4),
-    Planned("美丽庭院评比", "环境保护", 156, 4, 3, (_DAY,)),
-    Planned("中秋社区联欢", "文化体育", 162, 5, 4, (_EVENING,)),
-    Planned("来料加工技能培训", "技能培训", 168, 6, 2, (_DAY,), "team", 1.0),
-    Planned("国庆景区文明引导", "大型活动", 174, -1, 10, ((8.0, 4.0), (12.0, 4.0)), "two_shifts"),
-    Planned("重阳敬老宴", "助老", 182, 7, 3, (_MORNING,), "changed"),
-    Planned("家风家训展讲解", "文化体育", 190, 8, 2, (_DAY,), "pairs"),
-    Planned("两癌筛查引导", "助老", 198, 9, 3, (_MORNING,)),
-    Planned("消防安全入户宣传", "大型活动", 206, 10, 4, (_AFTERNOON,)),
-    Planned("冬衣捐赠整理", "助老", 214, 11, 3, (_MORNING,), "roll"),
-    Planned("反诈宣传", "法律援助", 222, 0, 4, (_EVENING,)),
-    Planned("新春写春联", "文化体育", 232, 1, 3, (_MORNING,), "oversubscribed", 2.0),
-    Planned("年度志愿者表彰大会", "大型活动", 240, -1, 12, ((14.0, 2.0),), "location"),
+PROGRAMME: tuple[PlannedActivity, ...] = (
+    PlannedActivity(
+        "“巾帼志愿红”年度启动仪式", "大型活动", 10, -1, 101, ((8.5, 2.0),), LAUNCH, 0.99
+    ),
+    PlannedActivity("春季义务植树", "环境保护", 17, 0, 6, (_MORNING,)),
+    PlannedActivity("高龄老人入户探访", "助老", 24, 1, 3, (_AFTERNOON,), "roll"),
+    PlannedActivity("反家暴法律讲堂", "法律援助", 31, 2, 2, (_EVENING,), "choose", 1.6),
+    PlannedActivity("儿童绘本共读", "关爱儿童", 38, 3, 1, (_MORNING,), "oversubscribed", 3.0),
+    PlannedActivity("环湖健步走", "文化体育", 45, -1, 12, ((7.5, 3.0),), "location"),
+    PlannedActivity("社区环境清洁日", "环境保护", 52, 4, 5, (_MORNING, _AFTERNOON), "two_shifts"),
+    PlannedActivity("端午包粽送温暖", "助老", 59, 5, 3, (_MORNING,)),
+    PlannedActivity("高考爱心送考", "大型活动", 66, -1, 4, ((6.5, 5.0), (13.5, 4.0)), "two_shifts"),
+    PlannedActivity("女童保护宣讲", "关爱儿童", 73, 6, 2, (_AFTERNOON,)),
+    PlannedActivity("防汛值守夜巡", "防汛抗旱", 80, 7, 2, ((22.0, 8.0),), "night"),
+    PlannedActivity("广场舞展演志愿服务", "文化体育", 87, 8, 3, (_EVENING,)),
+    PlannedActivity("暑期爱心托管班", "关爱儿童", 94, -1, 0.5, _CAMP, "camp", 1.0),
+    PlannedActivity("家庭教育咨询", "关爱儿童", 110, 9, 1.5, (_DAY,), "pairs"),
+    PlannedActivity("健康义诊", "助老", 115, 12, 2, (_MORNING,), "qualified", 1.2),
+    PlannedActivity("垃圾分类劝导", "环境保护", 120, 10, 4, (_EVENING,)),
+    PlannedActivity("留守儿童心愿行动", "关爱儿童", 126, 11, 3, (_DAY,)),
+    PlannedActivity("七夕相亲角服务", "文化体育", 132, 0, 2, (_EVENING,), "cancelled"),
+    PlannedActivity("法律援助进乡村", "法律援助", 138, 1, 2, (_DAY,), "pairs"),
+    PlannedActivity("烈士陵园清扫", "环境保护", 144, 2, 3, (_MORNING,), "roll"),
+    PlannedActivity("困境妇女慰问", "助老", 150, 3, 1.5, (_AFTERNOON,), "choose", 1.4),
+    PlannedActivity("美丽庭院评比", "环境保护", 156, 4, 3, (_DAY,)),
+    PlannedActivity("中秋社区联欢", "文化体育", 162, 5, 4, (_EVENING,)),
+    PlannedActivity("来料加工技能培训", "技能培训", 168, 6, 2, (_DAY,), "team", 1.0),
+    PlannedActivity(
+        "国庆景区文明引导", "大型活动", 174, -1, 10, ((8.0, 4.0), (12.0, 4.0)), "two_shifts"
+    ),
+    PlannedActivity("重阳敬老宴", "助老", 182, 7, 3, (_MORNING,), "changed"),
+    PlannedActivity("家风家训展讲解", "文化体育", 190, 8, 2, (_DAY,), "pairs"),
+    PlannedActivity("两癌筛查引导", "助老", 198, 9, 3, (_MORNING,)),
+    PlannedActivity("消防安全入户宣传", "大型活动", 206, 10, 4, (_AFTERNOON,)),
+    PlannedActivity("冬衣捐赠整理", "助老", 214, 11, 3, (_MORNING,), "roll"),
+    PlannedActivity("反诈宣传", "法律援助", 222, 0, 4, (_EVENING,)),
+    PlannedActivity("新春写春联", "文化体育", 232, 1, 3, (_MORNING,), "oversubscribed", 2.0),
+    PlannedActivity("年度志愿者表彰大会", "大型活动", 240, -1, 12, ((14.0, 2.0),), "location"),
 )
-LEAST_FOR_LOCATION = 100
+MIN_PLACES_FOR_LOCATION = 100
 _LATITUDE, _LONGITUDE = 29.45, 119.89
 
 
-def places_of(planned: Planned, volunteers: int) -> int:
+def places_of(planned: PlannedActivity, volunteers: int) -> int:
     """Return the number of places per shift."""
     places = max(4, round(planned.share * volunteers / 100))
-    return max(places, LEAST_FOR_LOCATION) if planned.special == "location" else places
+    return max(places, MIN_PLACES_FOR_LOCATION) if planned.special == "location" else places
 
 
-def demand_of(planned: Planned, volunteers: int) -> int:
+def demand_of(planned: PlannedActivity, volunteers: int) -> int:
     """Return the number of sign-ups per shift."""
     demand = max(4, round(planned.share * volunteers / 100)) * planned.demand
     return min(volunteers, max(3, round(demand)))
 
 
-def body_of(
-    planned: Planned, first_day: datetime, organisation_id: str, volunteers: int, towns: list[str]
+def build_draft(
+    planned: PlannedActivity,
+    first_day: datetime,
+    organisation_id: str,
+    volunteers: int,
+    towns: list[str],
 ) -> dict[str, Any]:
     """Build the request body for a draft activity.
 
@@ -113,10 +121,10 @@ def body_of(
             for hour, hours in planned.shifts
         ],
     }
-    return body | _peculiar(planned)
+    return body | _scenario_fields(planned)
 
 
-def _peculiar(planned: Planned) -> dict[str, Any]:
+def _scenario_fields(planned: PlannedActivity) -> dict[str, Any]:
     if planned.special == "choose":
         return {"mode": "organiser_chooses"}
     if planned.special == "location":

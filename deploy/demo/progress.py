@@ -17,7 +17,7 @@ from rich.progress import (
 )
 
 Item = TypeVar("Item")
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
 
 class Phases:
@@ -65,11 +65,11 @@ class Phases:
             yield advance
         finally:
             self.seconds[name] = self.seconds.get(name, 0.0) + time.monotonic() - started
-            self._line(name)
+            self._print_progress(name)
 
     def all(
-        self, name: str, items: Iterable[Item], work: Callable[[Item], Found], *, total: int = 0
-    ) -> list[Found]:
+        self, name: str, items: Iterable[Item], work: Callable[[Item], Result], *, total: int = 0
+    ) -> list[Result]:
         """Apply ``work`` to the items concurrently and return the results in order.
 
         Raises the first exception and cancels pending work.
@@ -77,7 +77,7 @@ class Phases:
         listed = list(items)
         with self.phase(name, total or len(listed)) as advance:
 
-            def run_item(item: Item) -> Found:
+            def run_item(item: Item) -> Result:
                 result = work(item)
                 advance(1)
                 return result
@@ -101,7 +101,7 @@ class Phases:
             for name, spent in self.seconds.items()
         }
 
-    def _line(self, name: str) -> None:
+    def _print_progress(self, name: str) -> None:
         """Outside a terminal, print a phase's progress whenever its count has doubled."""
         count, printed = self.counts.get(name, 0), self._printed.get(name, 0)
         if not self.console.is_terminal and count > 2 * printed:

@@ -6,15 +6,15 @@ import platform
 from pathlib import Path
 from typing import Any
 
-from deploy.demo.stage import Stage
-from deploy.verify.reading import NO_PAGE
+from deploy.demo.state import DemoState
+from deploy.verify.readers import JOURNALS_ONLY
 from deploy.verify.verifier import Verdict
 
 _COUNTED = ("back_entries", "corrections", "objections", "redemptions", "superseded")
 
 
 def figures(
-    stage: Stage, verdict: Verdict, sums: dict[str, Any], memory: list[dict[str, Any]]
+    stage: DemoState, verdict: Verdict, sums: dict[str, Any], memory: list[dict[str, Any]]
 ) -> dict[str, Any]:
     """Collect all of the demo's figures except its wall time."""
     log = stage.log
@@ -26,7 +26,7 @@ def figures(
         "activities": len(stage.activities),
         "check_ins": len(log.check_ins),
         "check_outs": len(log.check_outs),
-        "journals": stage.databases.hours["journals"].count_documents(NO_PAGE),
+        "journals": stage.databases.hours["journals"].count_documents(JOURNALS_ONLY),
         **sums,
         "check_ins_per_second": log.check_ins_per_second,
         "corrected": log.corrected,

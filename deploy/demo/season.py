@@ -1,39 +1,49 @@
 """The demo's steps in order, from creating the organisations to issuing certificates."""
 
-from deploy.demo import banking, changing, filling, holding, mending, opening, spending
-from deploy.demo.stage import Stage
-from deploy.demo.waiting import PATIENT_SECONDS, wait_for
-from deploy.local.show import SignIn
-from deploy.verify.rest import at_rest
+from deploy.demo import (
+    corrections,
+    hour_adjustments,
+    onboarding,
+    rewards_and_certificates,
+    schedule_changes,
+    shifts,
+    sign_ups,
+)
+from deploy.demo.state import DemoState
+from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from deploy.local.banner import SignIn
+from deploy.verify.idle import is_idle
 
 
-def play(stage: Stage, administrator: SignIn, amqp_uri: str) -> None:
+def simulate_season(stage: DemoState, administrator: SignIn, amqp_uri: str) -> None:
     """Simulate a county's year. Raises Unanswered or NeverCame on failure."""
-    opening.found_county(stage, administrator)
-    opening.register_all(stage)
-    opening.put_in_charge(stage)
-    opening.found_teams(stage)
-    filling.publish_programme(stage)
-    filling.sign_up_all(stage)
-    changing.choose(stage)
-    changing.withdraw_some(stage)
-    changing.change_and_cancel(stage)
-    holding.hold_all(stage)
-    mending.close_season(stage)
-    mending.put_right(stage)
+    onboarding.create_county(stage, administrator)
+    onboarding.register_all(stage)
+    onboarding.appoint_organisers(stage)
+    onboarding.create_teams(stage)
+    sign_ups.publish_programme(stage)
+    sign_ups.sign_up_all(stage)
+    schedule_changes.select_applicants(stage)
+    schedule_changes.cancel_some_sign_ups(stage)
+    schedule_changes.change_and_cancel(stage)
+    shifts.run_shifts(stage)
+    corrections.close_season(stage)
+    corrections.correct_attendances(stage)
     wait_for(
-        lambda: at_rest(stage.databases, amqp_uri),
+        lambda: is_idle(stage.databases, amqp_uri),
         "the hours of the season",
-        seconds=PATIENT_SECONDS,
+        seconds=LONG_TIMEOUT_SECONDS,
     )
-    banking.enter_afterwards(stage)
-    banking.object_in_notice(stage)
-    banking.ask_for_corrections(stage)
-    spending.rule_for_shop(stage)
+    hour_adjustments.submit_back_entries(stage)
+    hour_adjustments.raise_objections(stage)
+    hour_adjustments.request_corrections(stage)
+    rewards_and_certificates.lower_redemption_threshold(stage)
     wait_for(
-        lambda: at_rest(stage.databases, amqp_uri), "the corrected hours", seconds=PATIENT_SECONDS
+        lambda: is_idle(stage.databases, amqp_uri),
+        "the corrected hours",
+        seconds=LONG_TIMEOUT_SECONDS,
     )
-    spending.end_notice(stage)
-    spending.redeem(stage)
-    spending.certify(stage)
-    mending.reverse_some(stage)
+    rewards_and_certificates.end_notice(stage)
+    rewards_and_certificates.redeem(stage)
+    rewards_and_certificates.certify(stage)
+    corrections.reverse_credits(stage)

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 
-PATIENT_SECONDS = 240
+LONG_TIMEOUT_SECONDS = 240
 """Timeout for work that spans several processes, which tests/faults may kill meanwhile. Kills there
 are triggered by the request count, so polling causes more of them.
 """

@@ -3,7 +3,13 @@
 from typing import Any
 
 from deploy.documents.json_schema import JsonSchema, schema_of
-from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES, dead_letters_of, exchange_of
+from shared.contracts.catalogue import (
+    CONTRACTS,
+    HEARS,
+    SERVICES,
+    dead_letter_queue_name,
+    exchange_name,
+)
 from shared.contracts.envelope import CONTENT_ENCODING, CONTENT_TYPE, Contract
 
 Part = dict[str, Any]
@@ -51,7 +57,7 @@ ENVELOPE: JsonSchema = {
 
 
 def _type_channel(name: str) -> Part:
-    exchange = {"name": exchange_of(name), "type": "topic", "durable": True}
+    exchange = {"name": exchange_name(name), "type": "topic", "durable": True}
     return {
         "address": name,
         "messages": {name: {"$ref": f"#/components/messages/{name}"}},
@@ -63,7 +69,7 @@ def _queue_channel(handler: str) -> Part:
     queue = {"name": handler, "durable": True, "exclusive": False, "autoDelete": False}
     return {
         "address": handler,
-        "description": f"Events that cannot be processed go to {dead_letters_of(handler)}.",
+        "description": f"Events that cannot be processed go to {dead_letter_queue_name(handler)}.",
         "messages": {
             kind.type: {"$ref": f"#/components/messages/{kind.type}"} for kind in HEARS[handler]
         },

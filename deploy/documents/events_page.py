@@ -8,7 +8,7 @@ from shared.contracts import envelope
 from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES
 from shared.contracts.envelope import Contract
 
-_OPENING = """\
+_INTRODUCTION = """\
 # Events
 
 The events that the services publish. `python -m deploy.documents` generates this page from
@@ -23,24 +23,24 @@ version, which consumers must support before it is published.
 
 def events_page() -> str:
     """Render the page as Markdown."""
-    return "\n".join([_OPENING, _envelope(), _types(), *_events()])
+    return "\n".join([_INTRODUCTION, _envelope(), _types(), *_events()])
 
 
-def _in_order() -> Iterator[Contract]:
+def _sorted_contracts() -> Iterator[Contract]:
     """Yield the contracts by publishing service, then in source order."""
     for service in SERVICES:
         contracts = [
             contract for contract in CONTRACTS.values() if contract.type.startswith(service + ".")
         ]
-        yield from sorted(contracts, key=_place)
+        yield from sorted(contracts, key=_source_position)
 
 
-def _place(contract: Contract) -> tuple[str, int]:
+def _source_position(contract: Contract) -> tuple[str, int]:
     kind = type(contract)
     return kind.__module__, inspect.getsourcelines(kind)[1]
 
 
-def _hearers(name: str) -> list[str]:
+def _consumers(name: str) -> list[str]:
     return [
         handler
         for handler, kinds in HEARS.items()
@@ -57,11 +57,11 @@ def _types() -> str:
     rows = [
         f"| [`{contract.type}`](#{_anchor(contract.type)}) | {contract.version} | "
         + (
-            ", ".join(f"`{name}`" for name in _hearers(contract.type))
+            ", ".join(f"`{name}`" for name in _consumers(contract.type))
             or "none; stored in the history"
         )
         + " |"
-        for contract in _in_order()
+        for contract in _sorted_contracts()
     ]
     return "\n".join(
         [
@@ -83,7 +83,7 @@ def _anchor(name: str) -> str:
 def _events() -> Iterator[str]:
     """Yield a section per event, preceded once by a section for any shared base class."""
     documented: set[type] = {Contract}
-    for contract in _in_order():
+    for contract in _sorted_contracts():
         family = type(contract).__mro__[1]
         if family not in documented:
             documented.add(family)
@@ -117,11 +117,11 @@ def _rows(schema: JsonSchema, within: str) -> Iterator[str]:
 
 def _type_name(field: JsonSchema) -> str:
     kinds = field["type"] if isinstance(field["type"], list) else [field["type"]]
-    names = [_word(kind, field) for kind in kinds]
+    names = [_describe_type(kind, field) for kind in kinds]
     return " or ".join(names)
 
 
-def _word(kind: str, field: JsonSchema) -> str:
+def _describe_type(kind: str, field: JsonSchema) -> str:
     if kind == "array":
         return f"list of {_type_name(field['items'])}"
     if field.get("format") == "date-time" and kind == "string":

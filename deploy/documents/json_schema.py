@@ -8,7 +8,7 @@ from shared.contracts.envelope import Instant
 
 JsonSchema = dict[str, Any]
 
-_PLAIN: dict[type[fields.Field[Any]], JsonSchema] = {
+_SCALARS: dict[type[fields.Field[Any]], JsonSchema] = {
     Instant: {"type": "string", "format": "date-time"},
     fields.Integer: {"type": "integer"},
     fields.Boolean: {"type": "boolean"},
@@ -28,9 +28,9 @@ def schema_of(schema: Schema) -> JsonSchema:
 
 def field_schema(field: fields.Field[Any]) -> JsonSchema:
     """Convert a field. Raises TypeError for an unsupported field type or validator."""
-    schema = _shape(field)
+    schema = _type_schema(field)
     for rule in field.validators:
-        schema |= _rule(rule)
+        schema |= _validator_schema(rule)
     if field.allow_none:
         schema["type"] = [schema["type"], "null"]
         if "enum" in schema:
@@ -40,20 +40,20 @@ def field_schema(field: fields.Field[Any]) -> JsonSchema:
     return schema
 
 
-def _shape(field: fields.Field[Any]) -> JsonSchema:
+def _type_schema(field: fields.Field[Any]) -> JsonSchema:
     if isinstance(field, fields.Nested):
         return schema_of(field.schema)
     if isinstance(field, fields.List):
         return {"type": "array", "items": field_schema(field.inner)}
     if isinstance(field, fields.Dict) and field.value_field:
         return {"type": "object", "additionalProperties": field_schema(field.value_field)}
-    for kind, shape in _PLAIN.items():
+    for kind, shape in _SCALARS.items():
         if isinstance(field, kind):
             return dict(shape)
     raise TypeError(f"no JSON Schema for {type(field).__name__}")
 
 
-def _rule(rule: object) -> JsonSchema:
+def _validator_schema(rule: object) -> JsonSchema:
     if isinstance(rule, validate.OneOf):
         return {"enum": list(rule.choices)}
     if isinstance(rule, validate.Length):

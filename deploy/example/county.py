@@ -113,7 +113,7 @@ TEAMS = (
 )
 
 HONOURS = {"季度优秀志愿者": ("volunteer", "沈玉兰", "胡美娟"), "最美巾帼志愿者": ("余素琴",)}
-SIGNS = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
+SIGNATORIES = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
 """The signatories of the county's certificates."""
 OFFERS = (
     {"title": "晴雨伞", "place": "柯桥区妇女之家", "minutes": 600, "stock": 20},

@@ -5,15 +5,22 @@ from functools import partial
 
 from deploy.demo.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.cast import Cast, Plain
-from deploy.example.holding import Turns, call, publish, sign_up, step, times_of
+from deploy.example.activity_steps import (
+    Rota,
+    publish,
+    roll_call,
+    sign_up,
+    times_of,
+    transition_activity,
+)
+from deploy.example.api_client import ExampleClient, Plain
 from deploy.example.timeline import Timeline
 from shared.ids import id_from
 
 _LESSONS = 3
 
 
-def teach(cast: Cast, timeline: Timeline, turns: Turns) -> None:
+def schedule_past_course(cast: ExampleClient, timeline: Timeline, turns: Rota) -> None:
     """Schedule the completed course. One learner misses a lesson; another misses two and fails."""
     event = programme.COURSE
     activity = publish(cast, event, _weekly(cast, event.day, event.hour))
@@ -21,23 +28,25 @@ def teach(cast: Cast, timeline: Timeline, turns: Turns) -> None:
     learners = [row["volunteer_id"] for row in rows]
     for lesson, shift in enumerate(activity["shifts"]):
         present = learners[: len(learners) - lesson]
-        _hold(cast, timeline, shift, present)
+        _schedule_lesson(cast, timeline, shift, present)
     last = times_of(activity["shifts"][-1])[1]
-    timeline.at(last, partial(step, cast, activity["activity_id"], "close", event))
+    timeline.at(last, partial(transition_activity, cast, activity["activity_id"], "close", event))
 
 
-def _weekly(cast: Cast, day: int, hour: float) -> list[datetime]:
+def _weekly(cast: ExampleClient, day: int, hour: float) -> list[datetime]:
     return [cast.at(day + 7 * week, hour) for week in range(_LESSONS)]
 
 
-def _hold(cast: Cast, timeline: Timeline, shift: Plain, learners: list[str]) -> None:
+def _schedule_lesson(
+    cast: ExampleClient, timeline: Timeline, shift: Plain, learners: list[str]
+) -> None:
     organiser, (start, end) = county.IN_CHARGE[programme.COURSE.unit], times_of(shift)
     rows = [{"sign_up_id": id_from(shift["shift_id"], learner)} for learner in learners]
-    timeline.at(start, partial(call, cast, shift, "in", rows, organiser))
-    timeline.at(end - timedelta(minutes=1), partial(call, cast, shift, "out", rows, organiser))
+    timeline.at(start, partial(roll_call, cast, shift, "in", rows, organiser))
+    timeline.at(end - timedelta(minutes=1), partial(roll_call, cast, shift, "out", rows, organiser))
 
 
-def announce_next(cast: Cast, turns: Turns) -> None:
+def publish_next_course(cast: ExampleClient, turns: Rota) -> None:
     """Publish the next course, and a shift open only to those who passed the first."""
     event = programme.NEXT_COURSE
     activity = publish(cast, event, _weekly(cast, event.day, event.hour))

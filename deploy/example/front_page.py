@@ -56,5 +56,5 @@ def write(context: Context, language: Language) -> str:
 
 if __name__ == "__main__":
     general = read("activities")
-    context = Context.of(general, Store(connect(general)), own_settings.read())
+    context = Context.from_settings(general, Store(connect(general)), own_settings.read())
     print(write(context, choose_language(os.environ)), end="")

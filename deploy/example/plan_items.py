@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from deploy.example import programme
-from deploy.example.programme import Event
+from deploy.example.programme import ExampleActivity
 
 _ITEMS = {  # title and weight, by the kind of activity that counts towards the item
     "关爱儿童": ("困境儿童关爱行动", 25),
@@ -36,16 +36,21 @@ class PlanItem:
 
 def plan_items(today: date) -> list[PlanItem]:
     """Return an item for each kind of activity in each year in which one takes place."""
-    schedule: dict[tuple[int, str], list[Event]] = {}
+    schedule: dict[tuple[int, str], list[ExampleActivity]] = {}
     courses = (programme.COURSE, programme.NEXT_COURSE)
-    for event in (*programme.saturdays(today), *programme.past(today), *programme.AHEAD, *courses):
+    for event in (
+        *programme.saturdays(today),
+        *programme.past(today),
+        *programme.UPCOMING,
+        *courses,
+    ):
         if event.kind in _ITEMS:
             year = (today + timedelta(days=event.day)).year
             schedule.setdefault((year, event.kind), []).append(event)
     return [_plan_item(year, kind, events, today) for (year, kind), events in schedule.items()]
 
 
-def _plan_item(year: int, kind: str, events: list[Event], today: date) -> PlanItem:
+def _plan_item(year: int, kind: str, events: list[ExampleActivity], today: date) -> PlanItem:
     first = (today + timedelta(days=min(event.day for event in events))).replace(day=1)
     last = min(today + _PLANNED_AHEAD, date(year, 12, 31))
     elapsed = min(max((today - first).days, 1) / (last - first).days, 1)

@@ -2,10 +2,10 @@
 
 from deploy.demo.waiting import wait_for
 from deploy.example import county
-from deploy.example.cast import Cast
+from deploy.example.api_client import ExampleClient
 from deploy.example.plan_items import plan_items
 
-_PROJECT, _OF_THE_PROJECT = "暖心银龄项目", "助老"
+_PROJECT, _PROJECT_KIND = "暖心银龄项目", "助老"
 _CALL = {
     "title": "巾帼公益创投",
     "yuan": 200_000,
@@ -30,7 +30,7 @@ _APPLICATIONS = (
 _PLACE = "青禾村儿童之家"
 
 
-def plan(cast: Cast) -> None:
+def create_plan(cast: ExampleClient) -> None:
     """Create the plan items, projects and venue, and wait for the activities service's replicas."""
     scope = {"organisation_id": cast.units[county.COUNTY]}
     for item in plan_items(cast.today.date()):
@@ -43,7 +43,7 @@ def plan(cast: Cast) -> None:
             "last_month": item.last_month,
             **{name: target.wanted for name, target in item.targets.items()},
         }
-        task = cast.do("tasks", scope | fields, "coordinator")
+        task = cast.send("tasks", scope | fields, "coordinator")
         cast.plan_items[item.year, item.kind] = task["task_id"]
     body = {
         "title": _PROJECT,
@@ -53,16 +53,16 @@ def plan(cast: Cast) -> None:
         "fund": "省级公益创投资金",
         "purpose": "让独居老人每月有人上门、有病有人陪、有难有人帮。",
     }
-    project = cast.do("projects", scope | body, "coordinator")["project_id"]
-    cast.projects[_OF_THE_PROJECT] = project
+    project = cast.send("projects", scope | body, "coordinator")["project_id"]
+    cast.projects[_PROJECT_KIND] = project
     expense = {
         "reason": "购买血压计和理发工具",
         "yuan": 1_860,
         "day": body["starts"],
         "paper": "00317",
     }
-    cast.do("expenses", expense | {"project_id": project}, "coordinator")
-    _call(cast, {name: f"{body[name]}" for name in ("starts", "ends")})
+    cast.send("expenses", expense | {"project_id": project}, "coordinator")
+    _create_call(cast, {name: f"{body[name]}" for name in ("starts", "ends")})
     place = {
         "organisation_id": cast.units["青禾村妇联"],
         "title": _PLACE,
@@ -73,27 +73,27 @@ def plan(cast: Cast) -> None:
         "hours": "周二至周日 8:30–17:00",
         **dict.fromkeys(("sign", "room", "equipped", "posted", "regular"), True),
     }
-    cast.places[_PLACE] = cast.do("places", place, "organiser")["place_id"]
+    cast.places[_PLACE] = cast.send("places", place, "organiser")["place_id"]
     replicas, expected = cast.databases.activities["cases"], len(cast.plan_items) + 3
     wait_for(lambda: replicas.count_documents({}) >= expected, "the replicas of the plan")
 
 
-def finish_last_year(cast: Cast) -> None:
+def finish_last_year(cast: ExampleClient) -> None:
     """Mark last year's items as done, so that they are not listed as overdue."""
     for (year, _), task_id in cast.plan_items.items():
         if year < cast.today.year:
-            cast.do(f"tasks/{task_id}/finish", {}, "coordinator")
+            cast.send(f"tasks/{task_id}/finish", {}, "coordinator")
 
 
-def _call(cast: Cast, days: dict[str, str]) -> None:
+def _create_call(cast: ExampleClient, days: dict[str, str]) -> None:
     """Create a call for projects and two applications from the town."""
     scope = {"organisation_id": cast.units[county.COUNTY], "starts": days["starts"]}
     until = {"apply_by": f"{cast.at(30, 0):%Y-%m-%d}"}
-    call = cast.do("calls", _CALL | scope | until, "coordinator")["call_id"]
+    call = cast.send("calls", _CALL | scope | until, "coordinator")["call_id"]
     scope = {"organisation_id": cast.units[county.TOWN], "call_id": call}
     first, _ = [
-        cast.do("applications", application | days | scope, "organiser")["application_id"]
+        cast.send("applications", application | days | scope, "organiser")["application_id"]
         for application in _APPLICATIONS
     ]
-    cast.do(f"applications/{first}/judge", {"verdict": "judged"}, "coordinator")
-    cast.do(f"applications/{first}/sign", {"number": f"{cast.at(-86, 0).year}-01"}, "coordinator")
+    cast.send(f"applications/{first}/judge", {"verdict": "judged"}, "coordinator")
+    cast.send(f"applications/{first}/sign", {"number": f"{cast.at(-86, 0).year}-01"}, "coordinator")

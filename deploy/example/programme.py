@@ -10,7 +10,7 @@ from typing import NamedTuple
 from deploy.example.county import COUNTY, STONE, TOWN, WILLOW
 
 
-class Event(NamedTuple):
+class ExampleActivity(NamedTuple):
     """An example activity. ``day`` is negative for the past. ``wanted`` is the number of sign-ups;
     those beyond ``places`` join the waitlist.
     """
@@ -39,7 +39,7 @@ class Event(NamedTuple):
 
 _GREEN, _OLD, _CHILDREN, _SKILLS = "环境保护", "助老", "关爱儿童", "技能培训"
 _LAW, _LARGE, _CULTURE, _SUPPORT = "法律援助", "大型活动", "文化体育", "便民服务"
-ABOUT = {
+DESCRIPTIONS = {
     _GREEN: "分组清理垃圾、杂草和小广告，顺便向沿途居民讲讲垃圾分类。工具由主办单位准备。",
     _OLD: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",
     _CHILDREN: "陪孩子们读书、做手工、做游戏，照看他们的安全，直到家长来接。",
@@ -51,82 +51,102 @@ ABOUT = {
 }
 """The description of each kind of activity."""
 PAST = (
-    Event("环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 12, 8, "手套、饮用水"),
-    Event("高龄老人入户探访", _OLD, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
-    Event("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 6, 5),
-    Event("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 8, 6),
-    Event("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 10, 7),
-    Event("急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 20, 12),
-    Event("独居老人理发日", _OLD, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"),
-    Event("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6),
-    Event("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
-    Event("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 12, 9, "红马甲"),
-    Event("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 8, 6),
-    Event("健康义诊引导", _OLD, COUNTY, "区人民医院门诊广场", -15, 8, 4, 12, 10, "红马甲"),
-    Event("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 8, 6),
-    Event("旧衣捐赠整理", _OLD, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
-    Event("困境妇女入户慰问", _OLD, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
-    Event("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
+    ExampleActivity(
+        "环溪清洁行动", _GREEN, TOWN, "青禾溪滨步道", -80, 9, 2.5, 12, 8, "手套、饮用水"
+    ),
+    ExampleActivity("高龄老人入户探访", _OLD, STONE, "石桥村居家养老站", -74, 14, 2, 8, 6),
+    ExampleActivity("亲子绘本共读", _CHILDREN, WILLOW, "长塘村儿童之家", -68, 9.5, 2, 6, 5),
+    ExampleActivity("反诈宣传进村口", _LAW, TOWN, "青禾镇农贸市场", -61, 18.5, 2, 8, 6),
+    ExampleActivity("美丽庭院互评", _GREEN, STONE, "古井村文化礼堂", -55, 8.5, 3, 10, 7),
+    ExampleActivity("急救知识培训日", _SKILLS, COUNTY, "柯桥区妇女之家", -48, 9, 3, 20, 12),
+    ExampleActivity(
+        "独居老人理发日", _OLD, TOWN, "青禾村居家养老站", -41, 9, 3, 6, 6, "理发工具（有的话）"
+    ),
+    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", -36, 18.5, 2.5, 8, 6),
+    ExampleActivity("家风家训展讲解", _CULTURE, STONE, "白石镇文化礼堂", -31, 14, 3, 5, 5),
+    ExampleActivity("乡村夜市秩序引导", _LARGE, TOWN, "青禾镇老街", -26, 18.5, 2, 12, 9, "红马甲"),
+    ExampleActivity("留守儿童心愿行动", _CHILDREN, WILLOW, "南湖村儿童之家", -20, 9, 3.5, 8, 6),
+    ExampleActivity(
+        "健康义诊引导", _OLD, COUNTY, "区人民医院门诊广场", -15, 8, 4, 12, 10, "红马甲"
+    ),
+    ExampleActivity("垃圾分类劝导", _GREEN, STONE, "石桥村口", -11, 18, 2, 8, 6),
+    ExampleActivity("旧衣捐赠整理", _OLD, WILLOW, "柳岸镇便民服务中心", -7, 14, 3, 8, 6),
+    ExampleActivity("困境妇女入户慰问", _OLD, TOWN, "溪南村妇女之家", -4, 14, 2.5, 6, 5),
+    ExampleActivity("乡村文化长廊讲解", _CULTURE, TOWN, "青禾镇文化长廊", -1, 14, 2.5, 8, 7),
 )
 CLOSED = {event.title for event in PAST if event.day < -5}
 """More recent activities still wait for their organisers to close them."""
-AHEAD = (
-    Event("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
-    Event("家门口的健康义诊", _OLD, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"),
-    Event("敬老院陪伴与理发", _OLD, TOWN, "青禾镇敬老院", 3, 14, 2, 8, 5, "理发工具（有的话）"),
-    Event("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 15, 6),
-    Event("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
-    Event("邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 40, 12, "红马甲、饮用水"),
-    Event("反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 6, 4, chosen=True),
-    Event("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 8, 3),
-    Event("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 16, 3),
-    Event("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 10, 2),
+UPCOMING = (
+    ExampleActivity("环溪清洁日", _GREEN, TOWN, "青禾溪滨步道", 1, 9, 2, 12, 11, "手套、饮用水"),
+    ExampleActivity(
+        "家门口的健康义诊", _OLD, STONE, "石桥村居家养老站", 2, 8.5, 3, 10, 4, "红马甲"
+    ),
+    ExampleActivity(
+        "敬老院陪伴与理发", _OLD, TOWN, "青禾镇敬老院", 3, 14, 2, 8, 5, "理发工具（有的话）"
+    ),
+    ExampleActivity("广场舞展演志愿服务", _CULTURE, WILLOW, "柳岸镇文化广场", 4, 18.5, 2, 15, 6),
+    ExampleActivity("儿童绘本共读", _CHILDREN, TOWN, "青禾村儿童之家", 5, 9.5, 1.5, 6, 8),
+    ExampleActivity(
+        "邻里节志愿服务", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 40, 12, "红马甲、饮用水"
+    ),
+    ExampleActivity(
+        "反家暴法律讲堂", _LAW, TOWN, "青禾镇便民服务中心", 8, 19, 1.5, 6, 4, chosen=True
+    ),
+    ExampleActivity("长者手机课堂", _SKILLS, STONE, "古井村文化礼堂", 9, 14, 2, 8, 3),
+    ExampleActivity("亲子运动会引导", _CHILDREN, WILLOW, "长塘村小学操场", 11, 8.5, 3, 16, 3),
+    ExampleActivity("法律援助进乡村", _LAW, COUNTY, "白石镇文化礼堂", 12, 9, 3, 10, 2),
 )
-DRAFT = Event("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
+DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
 # A three-lesson course, its qualification, and a shift that requires it.
 FIRST_AID = "急救证"
 ABOUT_COURSE = "三次课学习心肺复苏、止血和包扎，至少出勤两次可获得急救证。"
-COURSE = Event(
+COURSE = ExampleActivity(
     "救护员培训班", _SKILLS, COUNTY, "柯桥区妇女之家", -34, 19, 2, 16, 8, gives="training"
 )
-NEXT_COURSE = Event(
+NEXT_COURSE = ExampleActivity(
     "救护员培训班（第二期）", _SKILLS, COUNTY, "柯桥区妇女之家", 10, 19, 2, 16, 5, gives="training"
 )
-DUTY = Event("邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, needs=FIRST_AID)
+DUTY = ExampleActivity(
+    "邻里节急救点值守", _LARGE, COUNTY, "柯桥区市民广场", 6, 8, 4, 4, 1, needs=FIRST_AID
+)
 
 # Every Saturday the same five look after the children: they are near their first star.
-SATURDAYS = Event("周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐")
+SATURDAYS = ExampleActivity(
+    "周末爱心托管班", _CHILDREN, TOWN, "青禾村儿童之家", 0, 8.5, 8, 6, 5, "午餐"
+)
 CARERS = ("volunteer", "沈玉兰", "陈丽华", "俞春燕", "许文静")
-HER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
+VOLUNTEER_EVENINGS = {"反诈宣传进村口": 0, "乡村夜市秩序引导": 1}
 """The volunteer account's evening activities, with the minutes left early: exactly the minutes the
 account lacks of its first hundred hours.
 """
 
 _WEEKS = 12
 
-_DAY_DUTY = Event("暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯")
+_DAY_DUTY = ExampleActivity(
+    "暖心驿站值守", _SUPPORT, TOWN, "青禾镇暖心驿站", 0, 0, 6, 8, 6, "保温杯"
+)
 _NIGHT_DUTY = _DAY_DUTY._replace(title="暖心驿站夜间值守", hour=22, hours=10)
 _DAY_STARTS = (6, 9, 13, 17)
 
 
-def saturdays(today: date) -> list[Event]:
+def saturdays(today: date) -> list[ExampleActivity]:
     """Return the children's club on each of the last twelve Saturdays."""
     last = -((today.weekday() - SATURDAY) % 7 or 7)
     return [SATURDAYS._replace(day=last - 7 * week) for week in reversed(range(_WEEKS))]
 
 
-def past(today: date) -> list[Event]:
+def past(today: date) -> list[ExampleActivity]:
     """Return PAST, with the volunteer's evenings off Saturdays: the club fills the daily limit."""
     return [
         event._replace(day=event.day + 1)
-        if event.title in HER_EVENINGS and (today.weekday() + event.day) % 7 == SATURDAY
+        if event.title in VOLUNTEER_EVENINGS and (today.weekday() + event.day) % 7 == SATURDAY
         else event
         for event in PAST
     ]
 
 
-def duty_at(hour: int) -> Event:
+def duty_at(hour: int) -> ExampleActivity:
     """Return a shift that is under way during this hour of today, and for at least one more."""
     if hour < _DAY_STARTS[0]:
         return _NIGHT_DUTY._replace(day=-1)

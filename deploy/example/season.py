@@ -5,17 +5,26 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from deploy.example import county, programme
-from deploy.example.cast import Cast, Plain
-from deploy.example.course import teach
-from deploy.example.holding import Turns, call, came_to, credited, publish, sign_up, step, times_of
-from deploy.example.programme import Event
+from deploy.example.activity_steps import (
+    Rota,
+    publish,
+    record_results,
+    roll_call,
+    sign_up,
+    times_of,
+    transition_activity,
+    wait_for_credits,
+)
+from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.course import schedule_past_course
+from deploy.example.programme import ExampleActivity
 from deploy.example.timeline import Timeline
 
-_EARLY = 10
+_EARLY_MINUTES = 10
 
 
-def play_season(
-    cast: Cast, turns: Turns, on_progress: Callable[[datetime], None]
+def simulate_history(
+    cast: ExampleClient, turns: Rota, on_progress: Callable[[datetime], None]
 ) -> tuple[Plain, Plain]:
     """Publish and fill the past activities, then run them in chronological order.
 
@@ -26,34 +35,40 @@ def play_season(
     activity = publish(cast, programme.SATURDAYS, saturdays)
     for shift in activity["shifts"]:
         rows = sign_up(cast, shift, programme.CARERS)
-        _plan(cast, timeline, programme.SATURDAYS, shift, rows)
+        _schedule_shift(cast, timeline, programme.SATURDAYS, shift, rows)
     timeline.at(
         times_of(shift)[1],
-        partial(step, cast, activity["activity_id"], "close", programme.SATURDAYS),
+        partial(transition_activity, cast, activity["activity_id"], "close", programme.SATURDAYS),
     )
     for event in programme.past(cast.today.date()):
         activity = publish(cast, event, [cast.at(event.day, event.hour)])
         [shift] = activity["shifts"]
-        extra = ["volunteer"] if event.title in programme.HER_EVENINGS else []
+        extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
         rows = sign_up(cast, shift, [*turns.take(event), *extra])
         absent = rows.pop(0) if event is programme.PAST[-1] else {}
-        _plan(cast, timeline, event, shift, rows)
+        _schedule_shift(cast, timeline, event, shift, rows)
         if event.title in programme.CLOSED:
             end = times_of(shift)[1]
-            timeline.at(end, partial(came_to, cast, activity["activity_id"], event))
-            timeline.at(end, partial(step, cast, activity["activity_id"], "close", event))
-    teach(cast, timeline, turns)
+            timeline.at(end, partial(record_results, cast, activity["activity_id"], event))
+            timeline.at(
+                end, partial(transition_activity, cast, activity["activity_id"], "close", event)
+            )
+    schedule_past_course(cast, timeline, turns)
     timeline.play(cast.clock, on_progress)
     return shift, absent
 
 
-def _plan(
-    cast: Cast, timeline: Timeline, event: Event, shift: Plain, rows: Sequence[Plain]
+def _schedule_shift(
+    cast: ExampleClient,
+    timeline: Timeline,
+    event: ExampleActivity,
+    shift: Plain,
+    rows: Sequence[Plain],
 ) -> None:
     """Schedule a shift's roll calls; the last volunteer leaves a little early."""
     organiser, (start, end) = county.IN_CHARGE[event.unit], times_of(shift)
-    early = timedelta(minutes=programme.HER_EVENINGS.get(event.title, _EARLY))
-    timeline.at(start, partial(call, cast, shift, "in", rows, organiser))
-    timeline.at(end - early, partial(call, cast, shift, "out", rows[-1:], organiser))
-    timeline.at(end, partial(call, cast, shift, "out", rows[:-1], organiser))
-    timeline.at(end, partial(credited, cast, shift, len(rows)))
+    early = timedelta(minutes=programme.VOLUNTEER_EVENINGS.get(event.title, _EARLY_MINUTES))
+    timeline.at(start, partial(roll_call, cast, shift, "in", rows, organiser))
+    timeline.at(end - early, partial(roll_call, cast, shift, "out", rows[-1:], organiser))
+    timeline.at(end, partial(roll_call, cast, shift, "out", rows[:-1], organiser))
+    timeline.at(end, partial(wait_for_credits, cast, shift, len(rows)))

@@ -3,23 +3,23 @@
 from datetime import datetime
 
 from deploy.example import county, programme
-from deploy.example.cast import Cast, Plain
-from deploy.example.course import announce_next
-from deploy.example.holding import Turns, draft, publish, sign_up, times_of
+from deploy.example.activity_steps import Rota, draft, publish, sign_up, times_of
+from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.course import publish_next_course
 
-_HERE = 4
+_CHECKED_IN = 4
 
 
-def announce(cast: Cast, turns: Turns) -> None:
+def publish_upcoming(cast: ExampleClient, turns: Rota) -> None:
     """Publish the activities of the next two weeks."""
-    for event in programme.AHEAD:
+    for event in programme.UPCOMING:
         activity = publish(cast, event, [cast.at(event.day, event.hour)])
         sign_up(cast, activity["shifts"][0], turns.take(event))
-    announce_next(cast, turns)
+    publish_next_course(cast, turns)
     draft(cast, programme.DRAFT, [cast.at(programme.DRAFT.day, programme.DRAFT.hour)])
 
 
-def open_station(cast: Cast, turns: Turns, now: datetime) -> Plain:
+def start_current_shift(cast: ExampleClient, turns: Rota, now: datetime) -> Plain:
     """Return a shift that is under way, with some people checked in.
 
     The example's volunteer account is left out, to be free for the guided tour.
@@ -29,6 +29,6 @@ def open_station(cast: Cast, turns: Turns, now: datetime) -> Plain:
     names = turns.take(duty)
     sign_up(cast, shift, names)
     cast.clock.move_to(times_of(shift)[0])
-    code = cast.ask(f"shifts/{shift['shift_id']}/code", county.IN_CHARGE[duty.unit])
-    cast.all(lambda name: cast.do("check-ins", {"token": code["url"]}, name), names[:_HERE])
+    code = cast.get(f"shifts/{shift['shift_id']}/code", county.IN_CHARGE[duty.unit])
+    cast.all(lambda name: cast.send("check-ins", {"token": code["url"]}, name), names[:_CHECKED_IN])
     return shift

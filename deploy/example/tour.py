@@ -4,9 +4,9 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from deploy.local.show import SignIn
+from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
-from deploy.verify.reading import open_databases
+from deploy.verify.readers import open_databases
 from shared.tour import TourAccount, write_accounts
 
 _FILE = "tour.json"

@@ -22,7 +22,7 @@ def temporary_mongo(*, cache: str = "0.25", durable: bool = True) -> Iterator[st
     ``cache`` is in gigabytes. Unless ``durable``, writes do not wait for the disk, and data is kept
     in memory if there is room.
     """
-    with _folder(None if durable else _memory()) as folder:
+    with _folder(None if durable else _ram_disk()) as folder:
         port = ports.free_port()
         server = mongo.process(folder, folder / "mongod.log", port, cache=cache)
         server.start()
@@ -47,7 +47,9 @@ def temporary_rabbitmq() -> Iterator[str]:
         mapper.start()
         broker.start()
         try:
-            wait_until(lambda: rabbitmq.answers(chosen["amqp"], users.OPERATOR, password), broker)
+            wait_until(
+                lambda: rabbitmq.can_connect(chosen["amqp"], users.OPERATOR, password), broker
+            )
             yield f"amqp://{users.OPERATOR}:{password}@127.0.0.1:{chosen['amqp']}//"
         finally:
             broker.end()
@@ -61,7 +63,7 @@ def _folder(where: Path | None = None) -> Iterator[Path]:
         yield Path(name)
 
 
-def _memory() -> Path | None:
+def _ram_disk() -> Path | None:
     """Return /dev/shm if it has room to spare; in containers it is usually small."""
     roomy = _IN_MEMORY.is_dir() and shutil.disk_usage(_IN_MEMORY).free > 2 * _GIGABYTE
     return _IN_MEMORY if roomy and psutil.virtual_memory().available > 4 * _GIGABYTE else None

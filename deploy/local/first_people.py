@@ -4,18 +4,18 @@ import json
 import os
 
 from deploy.local import keys
+from deploy.local.banner import SignIn
 from deploy.local.processes import StartFailed
-from deploy.local.show import SignIn
 from deploy.local.stack import Stack
 
 
-def found_first_people(stack: Stack) -> list[SignIn]:
+def ensure_initial_accounts(stack: Stack) -> list[SignIn]:
     """Create any missing initial accounts and return their credentials. Raises StartFailed."""
-    secrets = keys.keys_of(stack.folder)
+    secrets = keys.load_or_generate(stack.folder)
     passwords = json.dumps({role: secrets[f"FIRST_{role}"] for role in keys.FIRST_ROLES})
     office = os.environ.get("FIRST_OFFICE", "")
     try:
-        output = stack.run_beside(
+        output = stack.run_module(
             "volunteers", "deploy.first_people", FIRST_PASSWORDS=passwords, FIRST_OFFICE=office
         )
     except StartFailed as error:

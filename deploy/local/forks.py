@@ -10,17 +10,17 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from deploy.local.processes import Process, inherited
-from deploy.local.surroundings import ROOT, SMALLER
+from deploy.local.processes import Process, inherited_environment
+from deploy.local.service_environment import LOW_MEMORY_ENV, ROOT
 
-_LOOK_SECONDS = 0.02
+_POLL_SECONDS = 0.02
 
 
 class Template(Process):
     """The fork server for web or worker processes; it runs deploy/local/template.py."""
 
     def __init__(self, kind: str, log: Path) -> None:
-        super().__init__(f"{kind}.template", [], log, SMALLER, ROOT)
+        super().__init__(f"{kind}.template", [], log, LOW_MEMORY_ENV, ROOT)
         self._kind = kind
         self._socket: socket.socket | None = None
 
@@ -39,7 +39,7 @@ class Template(Process):
         request = {
             "name": process.name,
             "command": [str(argument) for argument in process.command[2:]],
-            "environment": {**inherited(), **process.environment},
+            "environment": {**inherited_environment(), **process.environment},
             "log": str(process.log.absolute()),
             "folder": str(process.folder or ROOT),
             "parent": self.pid,
@@ -58,11 +58,11 @@ class Fork(Process):
     template: Template = field(kw_only=True)
 
     def start(self) -> None:
-        self.make_room()
-        self._child = _Forked(self.template.fork(self))
+        self.rotate_log()
+        self._child = _ForkHandle(self.template.fork(self))
 
 
-class _Forked:
+class _ForkHandle:
     """A Popen-like handle for a process that is not our direct child."""
 
     def __init__(self, pid: int) -> None:
@@ -81,7 +81,7 @@ class _Forked:
         while self.poll() is None:
             if deadline is not None and time.monotonic() > deadline:
                 raise subprocess.TimeoutExpired(str(self.pid), timeout or 0)
-            time.sleep(_LOOK_SECONDS)
+            time.sleep(_POLL_SECONDS)
         return 0
 
     def kill(self) -> None:

@@ -15,17 +15,17 @@ from shared.contracts.catalogue import SERVICES
 FIRST_ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
-def keys_of(folder: Path) -> dict[str, str]:
+def load_or_generate(folder: Path) -> dict[str, str]:
     """Load ``folder``/secrets.json, generating and saving any missing secrets."""
     path = folder / "secrets.json"
     stored: dict[str, str] = json.loads(path.read_text()) if path.exists() else {}
     if not {*_names()} <= stored.keys():
         stored = {**generate(), **stored}
-        keep(folder, stored)
+        save_secrets(folder, stored)
     return stored
 
 
-def keep(folder: Path, values: Mapping[str, str]) -> None:
+def save_secrets(folder: Path, values: Mapping[str, str]) -> None:
     """Write ``folder``/secrets.json atomically."""
     _write_private(folder / "secrets.json", json.dumps(values, indent=1))
 
@@ -77,10 +77,10 @@ def token_pair() -> tuple[str, str]:
         serialization.PrivateFormat.PKCS8,
         serialization.NoEncryption(),
     )
-    return private.decode(), public_half(private.decode())
+    return private.decode(), derive_public_key(private.decode())
 
 
-def public_half(private: str) -> str:
+def derive_public_key(private: str) -> str:
     """Derive the public PEM key from a private one."""
     public = serialization.load_pem_private_key(private.encode(), None).public_key()
     form = serialization.PublicFormat.SubjectPublicKeyInfo

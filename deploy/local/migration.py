@@ -5,7 +5,7 @@ from pathlib import Path
 
 from deploy.local.processes import REFUSED, Process, StartFailed
 from deploy.local.servers import Servers
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 
 
 def migrate(servers: Servers, log: Path) -> None:

@@ -68,10 +68,10 @@ def make_ready(
 
     Unless ``durable``, a new set acknowledges writes before they are journaled.
     """
-    with direct(port) as client:
-        wait_until(lambda: _found_set(client, port, durable), server)
+    with connect_direct(port) as client:
+        wait_until(lambda: _initiate_replica_set(client, port, durable), server)
         if not _is_primary(client):
-            _follow_port(port, root)
+            _update_port(port, root)
         wait_until(lambda: _is_primary(client), server)
         if root is not None:
             _create_root(client, *root)
@@ -86,7 +86,7 @@ def declare_users(client: MongoClient[dict[str, Any]], services: Mapping[str, st
         client.admin.command(verb, name, pwd=password, roles=roles)
 
 
-def direct(port: int, root: tuple[str, str] | None = None) -> MongoClient[dict[str, Any]]:
+def connect_direct(port: int, root: tuple[str, str] | None = None) -> MongoClient[dict[str, Any]]:
     user, password = root or (None, None)
     return MongoClient(
         "127.0.0.1",
@@ -98,7 +98,7 @@ def direct(port: int, root: tuple[str, str] | None = None) -> MongoClient[dict[s
     )
 
 
-def _found_set(client: MongoClient[dict[str, Any]], port: int, durable: bool) -> bool:
+def _initiate_replica_set(client: MongoClient[dict[str, Any]], port: int, durable: bool) -> bool:
     """Initiate the replica set if needed; return whether the server responded."""
     config = {
         "_id": REPLICA_SET,
@@ -118,10 +118,10 @@ def _is_primary(client: MongoClient[dict[str, Any]]) -> bool:
     return bool(client.admin.command("hello")["isWritablePrimary"])
 
 
-def _follow_port(port: int, root: tuple[str, str] | None) -> None:
+def _update_port(port: int, root: tuple[str, str] | None) -> None:
     """Reconfigure the replica set if its port has changed."""
     host = f"127.0.0.1:{port}"
-    with direct(port, root) as client:
+    with connect_direct(port, root) as client:
         try:
             config = client.admin.command("replSetGetConfig")["config"]
         except OperationFailure:  # a new server has no root yet

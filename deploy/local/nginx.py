@@ -16,7 +16,7 @@ DEFAULTS = {
     "ADDRESS_BURST": "200",
     "TRUSTED_PROXIES": "0.0.0.0/32",
 }
-ONE_ADDRESS_FOR_ALL = {"ADDRESS_RATE": "100000r/s", "ADDRESS_BURST": "100000"}
+RELAXED_RATE_LIMITS = {"ADDRESS_RATE": "100000r/s", "ADDRESS_BURST": "100000"}
 """Rate limits for simulations, where all requests come from one IP address."""
 
 _MAIN = """\

@@ -10,7 +10,7 @@ _LOWEST, _HIGHEST = 20_000, 32_000
 
 # A server binds its port seconds after it is chosen, so an abstract socket reserves it. Like ports,
 # these are unique per network namespace, and they vanish with this process.
-_held: dict[int, socket.socket] = {}
+_reservations: dict[int, socket.socket] = {}
 
 
 class PortTaken(RuntimeError):
@@ -34,7 +34,7 @@ def free_port(*, rather: int | None = None) -> int:
     """Reserve a free port until ``release``, preferring the port ``rather``."""
     preferred = [rather] if rather else []
     for port in [*preferred, *random.sample(range(_LOWEST, _HIGHEST), 2_000)]:
-        if port not in _held and is_free(port) and _hold(port):
+        if port not in _reservations and is_free(port) and _reserve(port):
             return port
     raise OSError(f"no free port between {_LOWEST} and {_HIGHEST}")
 
@@ -42,7 +42,7 @@ def free_port(*, rather: int | None = None) -> int:
 def release(ports: Iterable[int]) -> None:
     """Release the reservations of these ports."""
     for port in ports:
-        if reservation := _held.pop(port, None):
+        if reservation := _reservations.pop(port, None):
             reservation.close()
 
 
@@ -55,12 +55,12 @@ def accepts(port: int) -> bool:
         return False
 
 
-def _hold(port: int) -> bool:
+def _reserve(port: int) -> bool:
     claim = socket.socket(socket.AF_UNIX)
     try:
         claim.bind(f"\0kindhours-port-{port}")
     except OSError:
         claim.close()
         return False
-    _held[port] = claim
+    _reservations[port] = claim
     return True

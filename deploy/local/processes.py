@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Protocol
 
-LARGEST_LOG_BYTES = 20_000_000
+MAX_LOG_BYTES = 20_000_000
 REFUSED = 78
 """The exit code (EX_CONFIG) for a failure that retrying would not fix."""
 
@@ -29,7 +29,7 @@ class Child(Protocol):
     def kill(self) -> None: ...
 
 
-def inherited() -> dict[str, str]:
+def inherited_environment() -> dict[str, str]:
     """Return the environment variables that every child inherits."""
     return {name: os.environ[name] for name in ("PATH", "LANG", "TZ") if name in os.environ}
 
@@ -58,23 +58,23 @@ class Process:
         ``setpriv`` makes the kernel terminate the child when that thread dies, so even ``kill -9``
         of the supervisor leaves no orphans.
         """
-        self.make_room()
+        self.rotate_log()
         with self.log.open("ab") as log:
             self._child = subprocess.Popen(
                 ["setpriv", "--pdeathsig", "TERM", "--", *map(str, self.command)],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,
-                env={**inherited(), **self.environment},
+                env={**inherited_environment(), **self.environment},
                 cwd=self.folder,
                 start_new_session=True,
                 pass_fds=self.keep_open,
             )
 
-    def make_room(self) -> None:
+    def rotate_log(self) -> None:
         """Create the log folder and rotate the log if it is too large."""
         self.log.parent.mkdir(parents=True, exist_ok=True)
-        if self.log.exists() and self.log.stat().st_size > LARGEST_LOG_BYTES:
+        if self.log.exists() and self.log.stat().st_size > MAX_LOG_BYTES:
             self.log.replace(self.log.with_suffix(".1.log"))
 
     @property
@@ -94,7 +94,7 @@ class Process:
             raise RuntimeError(f"{self.name} was not started")
         return self._child.wait()
 
-    def ask_to_end(self) -> None:
+    def request_stop(self) -> None:
         """Send the shutdown signal without waiting."""
         if self.alive:
             with suppress(ProcessLookupError):  # it has just exited
@@ -104,15 +104,15 @@ class Process:
         """Stop the child and its process group, and wait for the child to exit."""
         if self._child is None:
             return
-        self.ask_to_end()
+        self.request_stop()
         try:
             self._child.wait(self.patience)
         except subprocess.TimeoutExpired:
             self._child.kill()
             self._child.wait()
-        self.sweep()
+        self.kill_group()
 
-    def sweep(self) -> None:
+    def kill_group(self) -> None:
         """Kill the rest of a dead child's group, such as nginx workers that hold the port."""
         try:
             os.killpg(self.pid, signal.SIGKILL)

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 
 from deploy.local import host
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 
 VERSIONS = {"mongodb": "8.0", "rabbitmq-server": "4.2", "nginx": "1.30"}
 _ALTERNATIVES = {
@@ -29,7 +29,7 @@ def folder(name: str, version: str = "") -> Path:
     """
     version = version or VERSIONS[name]
     prefix = _folder(name, version)
-    if not _is_whole(prefix):
+    if not _is_installed(prefix):
         # Use a subprocess: the installer allocates 100 MB and never frees it.
         command = [sys.executable, "-m", __name__, f"{name}={version}"]
         result = subprocess.run(command, stderr=subprocess.PIPE, text=True, check=False)
@@ -47,7 +47,7 @@ def _folder(name: str, version: str) -> Path:
     return cache / "kindhours" / f"{name}-{version}"
 
 
-def _is_whole(prefix: Path) -> bool:
+def _is_installed(prefix: Path) -> bool:
     return (prefix / "whole").exists()
 
 
@@ -56,7 +56,7 @@ def _install(name: str, version: str) -> None:
     prefix.parent.mkdir(parents=True, exist_ok=True)
     with prefix.with_name(f"{prefix.name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # serialise concurrent installs
-        if _is_whole(prefix):
+        if _is_installed(prefix):
             return
         host.require_supported()
         shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted install

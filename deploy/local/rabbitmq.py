@@ -82,7 +82,7 @@ def _programs() -> Path:
     return programs.folder("rabbitmq-server")
 
 
-def answers(port: int, user: str, password: str, vhost: str = "/") -> bool:
+def can_connect(port: int, user: str, password: str, vhost: str = "/") -> bool:
     """Check whether ``user`` can connect and open a channel."""
     try:
         with amqp.Connection(

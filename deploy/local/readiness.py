@@ -9,7 +9,7 @@ from shared.contracts.catalogue import handlers_of
 from shared.messaging.connection import connection_to
 
 
-def green(url: str) -> bool:
+def is_ready(url: str) -> bool:
     """Check whether a ``/readyz`` URL returns 200."""
     try:
         with urlopen(url, timeout=5) as response:  # noqa: S310 - our own loopback address
@@ -18,7 +18,7 @@ def green(url: str) -> bool:
         return False
 
 
-def unheard(amqp_uri: str, service: str) -> list[str]:
+def queues_without_consumer(amqp_uri: str, service: str) -> list[str]:
     """Return the service's queues that have no consumer; all of them if the broker is down."""
     handlers = handlers_of(service)
     try:

@@ -11,8 +11,8 @@ from typing import IO
 from deploy.local.ports import PortTaken, free_port, release
 from shared.contracts.catalogue import SERVICES
 
-RATHER = 8080
-ENDING_SECONDS = 20
+DEFAULT_HTTP_PORT = 8080
+SHUTDOWN_SECONDS = 20
 
 
 class AlreadyRunning(RuntimeError):
@@ -61,10 +61,10 @@ def write(folder: Path, run: RunFile) -> None:
     path.write_text(json.dumps(asdict(run), indent=1))
 
 
-def knows_older_secrets(folder: Path) -> bool:
+def has_stale_secrets(folder: Path) -> bool:
     """Check whether the running stack was started before its secrets last changed."""
     lock_file, secrets = folder / "lock", folder / "secrets.json"
-    if not lock_file.exists() or not secrets.exists() or not _lives(lock_file.read_text()):
+    if not lock_file.exists() or not secrets.exists() or not _is_alive(lock_file.read_text()):
         return False
     return secrets.stat().st_mtime > (folder / "run.json").stat().st_mtime
 
@@ -76,13 +76,13 @@ def lock(folder: Path) -> IO[str]:
     exit.
     """
     lock_file = (folder / "lock").open("a+")
-    deadline = time.monotonic() + ENDING_SECONDS
+    deadline = time.monotonic() + SHUTDOWN_SECONDS
     while True:
         try:
             fcntl.flock(lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
             lock_file.seek(0)
-            if _lives(lock_file.read()) or time.monotonic() > deadline:
+            if _is_alive(lock_file.read()) or time.monotonic() > deadline:
                 lock_file.close()
                 url = read(folder).url
                 raise AlreadyRunning(
@@ -96,5 +96,5 @@ def lock(folder: Path) -> IO[str]:
             return lock_file
 
 
-def _lives(pid: str) -> bool:
+def _is_alive(pid: str) -> bool:
     return Path("/proc", pid.strip() or "none").exists()

@@ -9,7 +9,7 @@ from deploy.local.processes import Process
 from shared.contracts.catalogue import SERVICES
 
 _ROOT_USER = "root"
-Keep = Callable[[Process], Process]
+Supervise = Callable[[Process], Process]
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,7 @@ class Servers:
 
 
 @dataclass(frozen=True)
-class Site:
+class ServerConfig:
     """The folder, ports and secrets for a stack's servers.
 
     ``keep`` starts and supervises a process; ``handles`` are file descriptors it inherits.
@@ -32,14 +32,14 @@ class Site:
     folder: Path
     ports: Mapping[str, int]
     secrets: Mapping[str, str]
-    keep: Keep
+    keep: Supervise
     handles: tuple[int, ...]
 
     def log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"
 
 
-def start(site: Site, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
+def start(site: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
     """Start each server that has no external URI. Waits for MongoDB, but not for RabbitMQ."""
     if not amqp_uri:
         _start_rabbitmq(site)
@@ -55,7 +55,7 @@ def start(site: Site, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
     )
 
 
-def _start_rabbitmq(site: Site) -> None:
+def _start_rabbitmq(site: ServerConfig) -> None:
     secrets = site.secrets
     broker_users = [users.operator(secrets["BUS_OPERATOR"])]
     broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
@@ -67,24 +67,24 @@ def _start_rabbitmq(site: Site) -> None:
     site.keep(broker)
 
 
-def _start_mongo(site: Site) -> None:
+def _start_mongo(site: ServerConfig) -> None:
     port, folder = site.ports["mongod"], site.folder / "mongo"
     key_file = keys.key_file(folder, site.secrets["MONGO_KEY"])
     root = (_ROOT_USER, site.secrets["MONGO_ROOT"])
-    mongo_data.bring_up(folder, site.log("mongod"), port, key_file, root)
+    mongo_data.upgrade(folder, site.log("mongod"), port, key_file, root)
     server = mongo.process(folder, site.log("mongod"), port, key_file=key_file)
     server.keep_open = site.handles
     site.keep(server)
     mongo.make_ready(server, port, root=root)
-    with mongo.direct(port, root) as client:
+    with mongo.connect_direct(port, root) as client:
         mongo.declare_users(
             client, {service: site.secrets[f"MONGO_{service}"] for service in SERVICES}
         )
 
 
-def _mongo_uri(site: Site, user: str, secret: str) -> str:
+def _mongo_uri(site: ServerConfig, user: str, secret: str) -> str:
     return mongo.uri(site.ports["mongod"], user=user, password=site.secrets[secret])
 
 
-def _amqp_uri(site: Site, user: str, secret: str) -> str:
+def _amqp_uri(site: ServerConfig, user: str, secret: str) -> str:
     return f"amqp://{user}:{site.secrets[secret]}@127.0.0.1:{site.ports['amqp']}//"

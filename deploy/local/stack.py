@@ -14,12 +14,12 @@ from deploy.local.forks import Fork, Template
 from deploy.local.migration import migrate
 from deploy.local.processes import Process, StartFailed, wait_until
 from deploy.local.run_file import RunFile
-from deploy.local.servers import Site
+from deploy.local.servers import ServerConfig
+from deploy.local.service_environment import ROOT, WEB_WORKERS, ServiceEnvironments
 from deploy.local.supervisor import Supervisor
-from deploy.local.surroundings import ROOT, WEB_WORKERS, Surroundings
 from shared.contracts.catalogue import SERVICES
 
-Tell = Callable[[str], None]
+TextCallback = Callable[[str], None]
 
 
 class Stack:
@@ -45,9 +45,9 @@ class Stack:
         environment: Mapping[str, str] | None = None,
         rather: int | None = None,
         only: int | None = None,
-        tell: Tell = lambda _: None,
+        tell: TextCallback = lambda _: None,
         prepare: Callable[[], Mapping[str, str]] = dict,
-        before_services: Tell = lambda _: None,
+        before_services: TextCallback = lambda _: None,
     ) -> None:
         self.folder = folder.resolve()
         self.run = RunFile()
@@ -57,7 +57,7 @@ class Stack:
         self.tell = tell
         self._prepare, self._before_services = prepare, before_services
         self._supervisor: Supervisor | None = None
-        self._environments: Surroundings | None = None
+        self._environments: ServiceEnvironments | None = None
         self._lock: IO[str] | None = None
 
     def __enter__(self) -> "Stack":
@@ -83,14 +83,18 @@ class Stack:
         """Return how often the process has been restarted."""
         return self._running.restarts(name)
 
-    def run_beside(self, service: str, module: str, **environment: str) -> str:
+    def run_module(self, service: str, module: str, **environment: str) -> str:
         """Run ``python -m module`` with the service's environment and return its output.
 
         Raises StartFailed with its error output if it fails.
         """
         if self._environments is None:
             raise RuntimeError("the stack is not started")
-        variables = {"PATH": os.environ["PATH"], **self._environments.of(service), **environment}
+        variables = {
+            "PATH": os.environ["PATH"],
+            **self._environments.for_service(service),
+            **environment,
+        }
         command = [sys.executable, "-m", module]
         result = subprocess.run(
             command, env=variables, cwd=ROOT, capture_output=True, text=True, check=False
@@ -114,7 +118,7 @@ class Stack:
         self.folder.mkdir(parents=True, exist_ok=True)
         self._lock = run_file.lock(self.folder)
         self._extra_env |= self._prepare()
-        self._supervisor = Supervisor(self._tell_restart)
+        self._supervisor = Supervisor(self._report_restart)
         try:
             self._start(self._lock.fileno())
         except BaseException:
@@ -135,13 +139,13 @@ class Stack:
     def _start(self, lock: int) -> None:
         self.run = run_file.read(self.folder)
         self.run.choose_ports(rather=self._rather, only=self._only)
-        secrets = keys.keys_of(self.folder)
+        secrets = keys.load_or_generate(self.folder)
         self.tell("starting MongoDB and RabbitMQ")
         webs, workers = (
             self._running.keep(Template(kind, self._log(f"{kind}.template")))
             for kind in ("web", "worker")
         )
-        site = Site(self.folder, self.run.ports, secrets, self._running.keep, (lock,))
+        site = ServerConfig(self.folder, self.run.ports, secrets, self._running.keep, (lock,))
         uris = servers.start(site, *self._external_uris)
         self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri
         run_file.write(self.folder, self.run)
@@ -149,19 +153,19 @@ class Stack:
         self.tell("starting the services")
         shutil.rmtree(self.folder / "tmp", ignore_errors=True)
         (self.folder / "tmp").mkdir()
-        environments = self._environments = Surroundings(
+        environments = self._environments = ServiceEnvironments(
             secrets, uris.mongo_uris, uris.amqp_uris, self.url, self._extra_env
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
-            self._running.keep(self._web(service, webs, environments.of(service)))
+            self._running.keep(self._web(service, webs, environments.for_service(service)))
         migrate(uris, self._log("migrate"))
         for service in SERVICES:
-            self._running.keep(self._worker(service, workers, environments.of(service)))
-        proxy = self._running.keep(self._front())
+            self._running.keep(self._worker(service, workers, environments.for_service(service)))
+        proxy = self._running.keep(self._nginx())
         nginx.wait_for_port(proxy, self.folder / "nginx", self.run.ports["nginx"])
         self._wait_for_services()
 
-    def _front(self) -> Process:
+    def _nginx(self) -> Process:
         webs = {service: self.run.ports[f"{service}.web"] for service in SERVICES}
         port, settings = self.run.ports["nginx"], {**os.environ, **self._extra_env}
         return nginx.process(self.folder / "nginx", self._log("nginx"), port, webs, settings)
@@ -184,14 +188,14 @@ class Stack:
     def _wait_for_services(self) -> None:
         for service in SERVICES:
             address = f"{self.url}/{service}/readyz"
-            wait_until(partial(readiness.green, address), self.process(f"{service}.web"))
+            wait_until(partial(readiness.is_ready, address), self.process(f"{service}.web"))
         for service in SERVICES:
-            wait_until(partial(self._hears, service), self.process(f"{service}.worker"))
+            wait_until(partial(self._is_consuming, service), self.process(f"{service}.worker"))
 
-    def _hears(self, service: str) -> bool:
-        return not readiness.unheard(self.run.amqp_uri, service)
+    def _is_consuming(self, service: str) -> bool:
+        return not readiness.queues_without_consumer(self.run.amqp_uri, service)
 
-    def _tell_restart(self, name: str, times: int) -> None:
+    def _report_restart(self, name: str, times: int) -> None:
         self.tell(f"{name} exited and is being restarted (restart {times})")
 
     def _log(self, name: str) -> Path:

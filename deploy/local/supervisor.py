@@ -8,14 +8,14 @@ from typing import TypeVar
 
 from deploy.local.processes import Process
 
-Kept = TypeVar("Kept", bound=Process)
-_LOOK_SECONDS = 0.5
+ProcessT = TypeVar("Kept", bound=Process)
+_POLL_SECONDS = 0.5
 _STEADY_SECONDS = 20.0
 _BACK_OFF_SECONDS = (0.1, 0.3, 1.0, 2.0, 5.0)
 
 
 @dataclass
-class _Kept:
+class _Supervised:
     process: Process
     started_at: float = 0.0
     failures: int = 0
@@ -40,7 +40,7 @@ class Supervisor:
     """
 
     def __init__(self, on_restart: Callable[[str, int], None] | None = None) -> None:
-        self._entries: dict[str, _Kept] = {}
+        self._entries: dict[str, _Supervised] = {}
         self._on_restart = on_restart
         self._stopping = threading.Event()
         self._wake_up = threading.Event()
@@ -48,12 +48,12 @@ class Supervisor:
         self._thread = threading.Thread(target=self._watch, name="supervisor", daemon=True)
         self._thread.start()
 
-    def keep(self, process: Kept) -> Kept:
+    def keep(self, process: ProcessT) -> ProcessT:
         """Start ``process`` and keep it running until ``stop``.
 
         Raises OSError if the program does not exist.
         """
-        entry = _Kept(process)
+        entry = _Supervised(process)
         with self._lock:
             self._entries[process.name] = entry
         self._wake_up.set()
@@ -83,27 +83,27 @@ class Supervisor:
         for wave in (*waves, rest):
             processes = [self._entries[name].process for name in wave if name in self._entries]
             for process in processes:
-                process.ask_to_end()
+                process.request_stop()
             for process in processes:
                 process.end()
         self._thread.join()
 
     def _watch(self) -> None:
         while not self._stopping.is_set():
-            self._wake_up.wait(_LOOK_SECONDS)
+            self._wake_up.wait(_POLL_SECONDS)
             self._wake_up.clear()
             with self._lock:
                 for entry in self._entries.values():
                     if entry.due and not self._stopping.is_set():
                         self._start(entry)
         while any(entry.process.alive for entry in self._entries.values()):
-            time.sleep(_LOOK_SECONDS)
+            time.sleep(_POLL_SECONDS)
 
-    def _start(self, entry: _Kept) -> None:
+    def _start(self, entry: _Supervised) -> None:
         if entry.starts:
             steady = time.monotonic() - entry.started_at > _STEADY_SECONDS
             entry.failures = 0 if steady else entry.failures + 1
-            entry.process.sweep()
+            entry.process.kill_group()
             if self._on_restart:
                 self._on_restart(entry.process.name, entry.starts)
         entry.starts += 1

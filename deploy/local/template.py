@@ -25,7 +25,7 @@ _SHARED = {
     "web": ("shared.web", "shared.pages", "gunicorn.app.wsgiapp", "gunicorn.workers.gthread"),
     "worker": ("shared.worker",),  # imported first, to patch for eventlet
 }
-_OWN = {"web": ("http", "pages"), "worker": ("consumers",)}
+_SERVICE_LAYERS = {"web": ("http", "pages"), "worker": ("consumers",)}
 _DIE_WITH_PARENT = 1  # PR_SET_PDEATHSIG
 
 
@@ -36,7 +36,7 @@ def load(kind: str) -> None:
     for name in _SHARED[kind]:
         import_module(name)
     for service in SERVICES:
-        for layer in _OWN[kind]:
+        for layer in _SERVICE_LAYERS[kind]:
             if find_spec(name := f"services.{service}.{layer}"):
                 import_module(name)
     gc.collect()
@@ -51,10 +51,10 @@ def serve(line: io.FileIO) -> None:
             line.write(f"{pid}\n".encode())
         else:
             line.close()
-            become(**json.loads(request))
+            run_child(**json.loads(request))
 
 
-def become(
+def run_child(
     name: str, command: list[str], environment: dict[str, str], log: str, folder: str, parent: int
 ) -> None:
     """Continue as ``python -m command…`` in a new process group."""

@@ -9,11 +9,11 @@ from pathlib import Path
 
 import click
 
+from deploy.pictures.architecture import diagram
+from deploy.pictures.certificate_pictures import capture_certificate
+from deploy.pictures.diagram_labels import LABELS
 from deploy.pictures.pages import pages
-from deploy.pictures.parts import diagram
-from deploy.pictures.photographs import photographs
 from deploy.pictures.scenes import scenes
-from deploy.pictures.words import WORDS
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURES = ROOT / "docs" / "pictures"
@@ -22,7 +22,7 @@ PAGES = ROOT / "services" / "activities" / "static"
 
 def drawings() -> dict[Path, str]:
     """Return the SVG source of each drawing, by path."""
-    parts = {PICTURES / f"parts.{name}.svg": diagram(labels) for name, labels in WORDS.items()}
+    parts = {PICTURES / f"parts.{name}.svg": diagram(labels) for name, labels in LABELS.items()}
     return parts | {PAGES / name: svg for name, svg in scenes().items()}
 
 
@@ -33,7 +33,7 @@ def main(photographed: bool, paged: bool) -> None:
     """Write the pictures."""
     files: dict[Path, str | bytes] = {**drawings()}
     if photographed:
-        files |= {PICTURES / name: png for name, png in photographs().items()}
+        files |= {PICTURES / name: png for name, png in capture_certificate().items()}
     if paged:
         files |= {PICTURES / name: png for name, png in pages().items()}
     (PICTURES / "pages").mkdir(parents=True, exist_ok=True)

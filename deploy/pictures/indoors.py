@@ -1,6 +1,6 @@
 """SVG illustrations of indoor activities, 320 by 180 units."""
 
-from deploy.pictures.figures import (
+from deploy.pictures.shapes import (
     BLUE,
     CORAL,
     CREAM,

@@ -1,6 +1,6 @@
 """SVG illustrations of outdoor activities (320 by 180 units) and the home page banner."""
 
-from deploy.pictures.figures import (
+from deploy.pictures.shapes import (
     BLUE,
     CORAL,
     CREAM,

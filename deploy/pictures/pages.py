@@ -14,19 +14,19 @@ from playwright.sync_api import Browser, sync_playwright
 
 from deploy.demo.client import Client
 from deploy.example import tour
-from deploy.example.beginning import Beginning
 from deploy.example.language import Language
+from deploy.example.lifecycle import ExampleLifecycle
 from deploy.local.chromium import find_chromium
-from deploy.local.first_people import found_first_people
+from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
-from deploy.pictures.photographs import small_png
-from deploy.pictures.product import composed
+from deploy.pictures.certificate_pictures import small_png
+from deploy.pictures.product import compose_overview
 from deploy.pictures.today import Today
 
-_HIGHEST = {390: 1400, 1280: 1100}  # by width; longer pages are cropped
+_MAX_HEIGHT = {390: 1400, 1280: 1100}  # by width; longer pages are cropped
 
 
-class Shown(NamedTuple):
+class PageSpec(NamedTuple):
     """A page to capture: picture name, viewer's role, path with ``{id}`` placeholders, and viewport
     width (0 leaves it out of the manual).
     """
@@ -38,18 +38,18 @@ class Shown(NamedTuple):
 
 
 PAGES = (
-    Shown("front", "volunteer", "/"),
-    Shown("activity", "volunteer", "/activities/{coming}"),
-    Shown("my-shifts", "volunteer", "/my/shifts", 0),
-    Shown("check-in", "volunteer", "/c"),
-    Shown("my-hours", "volunteer", "/hours"),
-    Shown("public", "", "/public", 0),
-    Shown("organise", "organiser", "/organise?all=1"),
-    Shown("publish", "organiser", "/organise/new?from={coming}"),
-    Shown("screen", "organiser", "/onsite/{shift}/screen"),
-    Shown("roll", "organiser", "/onsite/{shift}/roll"),
-    Shown("office", "coordinator", "/office", 1280),
-    Shown("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}", 1280),
+    PageSpec("front", "volunteer", "/"),
+    PageSpec("activity", "volunteer", "/activities/{coming}"),
+    PageSpec("my-shifts", "volunteer", "/my/shifts", 0),
+    PageSpec("check-in", "volunteer", "/c"),
+    PageSpec("my-hours", "volunteer", "/hours"),
+    PageSpec("public", "", "/public", 0),
+    PageSpec("organise", "organiser", "/organise?all=1"),
+    PageSpec("publish", "organiser", "/organise/new?from={coming}"),
+    PageSpec("screen", "organiser", "/onsite/{shift}/screen"),
+    PageSpec("roll", "organiser", "/onsite/{shift}/roll"),
+    PageSpec("office", "coordinator", "/office", 1280),
+    PageSpec("rosters", "coordinator", "/office/rosters?show=1&activity_id={now}", 1280),
 )
 
 
@@ -60,13 +60,13 @@ def pages() -> dict[str, bytes]:
         selected = [page for page in PAGES if page.width]
         with _example(language) as (url, today), chromium() as browser:
             screenshots = {
-                page.name: _take(browser, url, today, page, language) for page in selected
+                page.name: _screenshot(browser, url, today, page, language) for page in selected
             }
         for page in selected:
             pictures[f"pages/{page.name}.{page.width}.{language}.png"] = small_png(
                 screenshots[page.name]
             )
-        pictures[f"product.{language}.png"] = composed(screenshots)
+        pictures[f"product.{language}.png"] = compose_overview(screenshots)
     return pictures
 
 
@@ -74,15 +74,15 @@ def pages() -> dict[str, bytes]:
 def _example(language: Language) -> Iterator[tuple[str, Today]]:
     """Run the example in one language; yield its URL, access tokens and record ids."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
-        lifecycle = Beginning(Path(name), wanted=True, language=language)
+        lifecycle = ExampleLifecycle(Path(name), wanted=True, language=language)
         with Stack(Path(name), prepare=lifecycle.prepare) as stack:
-            accounts = found_first_people(stack)
+            accounts = ensure_initial_accounts(stack)
             lifecycle.complete(stack, accounts, lambda _: None)
             tour.disable(Path(name))  # the manual shows the pages as an office sees them
             client, tokens = Client(stack.url, connections=1), {}
             for account in accounts:
                 credentials = {"phone": account.phone, "password": account.password}
-                session = client.must("POST", "/api/v1/sessions", credentials)
+                session = client.send_ok("POST", "/api/v1/sessions", credentials)
                 tokens[account.role] = session["access_token"]
             yield stack.url, Today(tokens, _record_ids(client))
 
@@ -109,7 +109,9 @@ def chromium() -> Iterator[Browser]:
         browser.close()
 
 
-def _take(browser: Browser, url: str, today: Today, page: Shown, language: str) -> Image.Image:
+def _screenshot(
+    browser: Browser, url: str, today: Today, page: PageSpec, language: str
+) -> Image.Image:
     cookies = {"language": language}
     if page.who:
         cookies["session"] = today.tokens[page.who]
@@ -125,4 +127,4 @@ def _take(browser: Browser, url: str, today: Today, page: Shown, language: str) 
         raise click.ClickException(f"{page.path} did not return 200, so it cannot be captured")
     shot = Image.open(io.BytesIO(opened_page.screenshot(full_page=True)))
     context.close()
-    return shot.crop((0, 0, shot.width, min(shot.height, _HIGHEST[page.width])))
+    return shot.crop((0, 0, shot.width, min(shot.height, _MAX_HEIGHT[page.width])))

@@ -4,23 +4,23 @@ from collections.abc import Mapping
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
-from deploy.pictures.photographs import small_png
+from deploy.pictures.certificate_pictures import small_png
 
-_SHEET, _GROUND = (1280, 800), "#f3e9e3"
-_DESK = ("office", (40, 60), 900, 620)  # name, position, width, height
+_CANVAS_SIZE, _BACKGROUND = (1280, 800), "#f3e9e3"
+_DESKTOP = ("office", (40, 60), 900, 620)  # name, position, width, height
 _PHONES = (("front", (770, 110), 230, 500), ("screen", (1020, 190), 230, 500))
 _EDGE, _ROUND, _SHADOW = 7, 16, 14
 
 
-def composed(pictures: Mapping[str, Image.Image]) -> bytes:
+def compose_overview(pictures: Mapping[str, Image.Image]) -> bytes:
     """Combine the named screenshots into one PNG."""
-    canvas = Image.new("RGB", _SHEET, _GROUND)
-    for name, position, width, height in (_DESK, *_PHONES):
-        _put(canvas, _cut(pictures[name], width, height), position)
+    canvas = Image.new("RGB", _CANVAS_SIZE, _BACKGROUND)
+    for name, position, width, height in (_DESKTOP, *_PHONES):
+        _paste_framed(canvas, _fit(pictures[name], width, height), position)
     return small_png(canvas)
 
 
-def _cut(picture: Image.Image, width: int, height: int) -> Image.Image:
+def _fit(picture: Image.Image, width: int, height: int) -> Image.Image:
     """Scale to ``width``, then crop or pad to ``height``."""
     scaled = picture.convert("RGB").resize(
         (width, round(picture.height * width / picture.width)), Image.Resampling.LANCZOS
@@ -30,7 +30,7 @@ def _cut(picture: Image.Image, width: int, height: int) -> Image.Image:
     return fitted
 
 
-def _put(canvas: Image.Image, picture: Image.Image, position: tuple[int, int]) -> None:
+def _paste_framed(canvas: Image.Image, picture: Image.Image, position: tuple[int, int]) -> None:
     """Paste the picture with a dark border, rounded corners and a shadow."""
     width, height = picture.width + 2 * _EDGE, picture.height + 2 * _EDGE
     framed = Image.new("RGB", (width, height), "#26201f")

@@ -8,14 +8,14 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from deploy.demo.banking import lines_of
-from deploy.demo.filling import ACTIVITIES, step
-from deploy.demo.stage import Actor, Plain, Stage
+from deploy.demo.hour_adjustments import list_credits
+from deploy.demo.sign_ups import ACTIVITIES, transition_activity
+from deploy.demo.state import Actor, DemoState, Plain
 from deploy.demo.waiting import wait_for
 
 _MINUTE = timedelta(minutes=1)
-_ASKING = 2
-_HERE, _SIGNED = 7, 16
+_CORRECTIONS = 2
+_CHECKED_IN, _SIGNED = 7, 16
 # Title, kind, place, what to bring; days ahead, hour, hours.
 _COMING = (
     ("环湖清洁日", "环境保护", "东湖公园南门", "手套、饮用水", 1, 8.5, 2.5),
@@ -37,7 +37,7 @@ class Today:
     ids: dict[str, str]
 
 
-def begin(stage: Stage) -> Today:
+def create_live_day(stage: DemoState) -> Today:
     """Create an ordinary morning's activities, sign-ups, check-ins and correction requests."""
     organiser = stage.organisers[-1]
     _close(stage)
@@ -54,43 +54,43 @@ def begin(stage: Stage) -> Today:
     now = _begin_now(stage, organiser)
     rows = _sign_up(stage, now, [volunteer, *others[:_SIGNED]])
     stage.clock.move_to(_start(now) - 20 * _MINUTE)
-    _call_in(stage, organiser, now, rows[1 : 1 + _HERE])
-    _ask(stage, others)
+    _call_in(stage, organiser, now, rows[1 : 1 + _CHECKED_IN])
+    _request_corrections(stage, others)
     ids = {"now": now["activity_id"], "shift": now["shifts"][0]["shift_id"]}
     ids |= {"coming": coming[0]["activity_id"], "sign_up": rows[0]["sign_up_id"]}
     people = {"volunteer": volunteer.token, "organiser": organiser.token}
     return Today(people | {"coordinator": stage.coordinator}, ids)
 
 
-def _close(stage: Stage) -> None:
+def _close(stage: DemoState) -> None:
     """Close the season's activities and approve its extra hours, so that nothing is overdue."""
     for staged in stage.activities:
         if not staged.cancelled:
-            step(stage, staged.activity_id, "close", staged.organiser.token)
+            transition_activity(stage, staged.activity_id, "close", staged.organiser.token)
     path = "/api/v1/approvals"
     for day in stage.client.get(path, stage.coordinator)["items"]:
         body = {"decision": "approve", "reason": "与排班表一致"}
         day_path = f"{path}/{day['volunteer_id']}/{day['date']}"
-        stage.client.must("POST", day_path, body, token=stage.coordinator, key=day_path)
+        stage.client.send_ok("POST", day_path, body, token=stage.coordinator, key=day_path)
 
 
-def _minutes(stage: Stage, actor: Actor) -> int:
+def _minutes(stage: DemoState, actor: Actor) -> int:
     return int(stage.client.get("/api/v1/hours/me", actor.token)["minutes"])
 
 
-def _announce(stage: Stage, organiser: Actor, midnight: datetime, row: Sequence[Any]) -> Plain:
+def _announce(stage: DemoState, organiser: Actor, midnight: datetime, row: Sequence[Any]) -> Plain:
     *details, days, hour, hours = row
     start = midnight + timedelta(days=days, hours=hour)
     return _publish(stage, organiser, details, start, start + timedelta(hours=hours))
 
 
-def _begin_now(stage: Stage, organiser: Actor) -> Plain:
+def _begin_now(stage: DemoState, organiser: Actor) -> Plain:
     start = stage.clock.now() + 30 * _MINUTE
     return _publish(stage, organiser, _NOW, start, start + 180 * _MINUTE)
 
 
 def _publish(
-    stage: Stage, organiser: Actor, details: Sequence[str], start: datetime, end: datetime
+    stage: DemoState, organiser: Actor, details: Sequence[str], start: datetime, end: datetime
 ) -> Plain:
     title, kind, address, bring = details
     body = {
@@ -110,30 +110,32 @@ def _publish(
             }
         ],
     }
-    draft = stage.client.must("POST", ACTIVITIES, body, token=organiser.token, key=f"day {title}")
-    return step(stage, draft["activity_id"], "publish", organiser.token)
+    draft = stage.client.send_ok(
+        "POST", ACTIVITIES, body, token=organiser.token, key=f"day {title}"
+    )
+    return transition_activity(stage, draft["activity_id"], "publish", organiser.token)
 
 
-def _sign_up(stage: Stage, activity: Plain, people: Sequence[Actor]) -> list[Plain]:
+def _sign_up(stage: DemoState, activity: Plain, people: Sequence[Actor]) -> list[Plain]:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/sign-ups"
-    return [stage.client.must("POST", path, {}, token=actor.token) for actor in people]
+    return [stage.client.send_ok("POST", path, {}, token=actor.token) for actor in people]
 
 
-def _call_in(stage: Stage, organiser: Actor, activity: Plain, rows: Sequence[Plain]) -> None:
+def _call_in(stage: DemoState, organiser: Actor, activity: Plain, rows: Sequence[Plain]) -> None:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/roll-call"
     calls = [{"sign_up_id": row["sign_up_id"], "action": "in"} for row in rows]
-    stage.client.must("POST", path, {"rows": calls}, token=organiser.token)
+    stage.client.send_ok("POST", path, {"rows": calls}, token=organiser.token)
 
 
 def _start(activity: Plain) -> datetime:
     return datetime.fromisoformat(activity["shifts"][0]["start"])
 
 
-def _ask(stage: Stage, people: Sequence[Actor]) -> None:
+def _request_corrections(stage: DemoState, people: Sequence[Actor]) -> None:
     """Submit a few correction requests and leave them pending."""
     submitted = 0
     for actor in people:
-        long = [entry for entry in lines_of(stage, actor) if entry["minutes"] > 60][:1]
+        long = [entry for entry in list_credits(stage, actor) if entry["minutes"] > 60][:1]
         for entry in long:
             left = datetime.fromisoformat(entry["check_out_at"]) - 20 * _MINUTE
             body = {
@@ -142,12 +144,12 @@ def _ask(stage: Stage, people: Sequence[Actor]) -> None:
                 "check_out_at": left.isoformat(),
                 "text": "我提前二十分钟离开了，请更正。",
             }
-            stage.client.must("POST", "/api/v1/corrections", body, token=actor.token)
+            stage.client.send_ok("POST", "/api/v1/corrections", body, token=actor.token)
             submitted += 1
-        if submitted == _ASKING:
+        if submitted == _CORRECTIONS:
             break
-    wait_for(lambda: _waiting(stage) >= submitted, "the requests for correction")
+    wait_for(lambda: _count_pending(stage) >= submitted, "the requests for correction")
 
 
-def _waiting(stage: Stage) -> int:
+def _count_pending(stage: DemoState) -> int:
     return stage.databases.hours["corrections"].count_documents({"status": "filed"})

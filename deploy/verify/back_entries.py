@@ -5,13 +5,13 @@ from itertools import groupby
 
 from pymongo import ASCENDING
 
-from deploy.verify.reading import BACK_ENTRY, Databases, Document, standing
+from deploy.verify.readers import BACK_ENTRY, Databases, Document, active_credit
 
 Entries = dict[str, Document]
 """A volunteer's back-entries by ID, which is also the attendance ID."""
-_SEAL_BYTES = 28
+_ENCRYPTION_OVERHEAD = 28
 """The bytes that encryption adds to a file: nonce and tag."""
-_OF_THE_PRESENCE = ("volunteer_id", "shift_id", "check_in_at", "check_out_at")
+_ATTENDANCE_FIELDS = ("volunteer_id", "shift_id", "check_in_at", "check_out_at")
 
 
 def back_entries(databases: Databases) -> Iterator[tuple[str, Entries]]:
@@ -34,7 +34,7 @@ def proofs(databases: Databases) -> dict[str, Document]:
     return {str(row["_id"]): row for row in rows}
 
 
-def unfounded(
+def find_back_entry_fault(
     chain: list[Document], entry: Document | None, files: Mapping[str, Document]
 ) -> str | None:
     """Return why the journals are not backed by a valid back-entry, or None if they are."""
@@ -52,18 +52,18 @@ def unfounded(
         file = files.get(str(proof.get("file_id")))
         if file is None or file["metadata"]["sha256"] != proof["sha256"]:
             return "its proof file is missing or was replaced"
-        overhead = _SEAL_BYTES if file["metadata"].get("sealed") else 0
+        overhead = _ENCRYPTION_OVERHEAD if file["metadata"].get("sealed") else 0
         if file["length"] != proof["bytes"] + overhead:
             return "its proof file has the wrong size"
-    return _otherwise(chain, entry)
+    return _find_mismatch(chain, entry)
 
 
-def _otherwise(chain: list[Document], entry: Document) -> str | None:
-    credit = standing(chain)
+def _find_mismatch(chain: list[Document], entry: Document) -> str | None:
+    credit = active_credit(chain)
     for journal in [credit] if credit else []:
         if journal.get("checked_in_by") != BACK_ENTRY:
             return "is not marked as a back-entry"
-        for field in _OF_THE_PRESENCE:
+        for field in _ATTENDANCE_FIELDS:
             if journal[field] != entry[field]:
                 return f"{field} is {journal[field]}, not {entry[field]}"
     return None

@@ -6,20 +6,20 @@ from importlib import import_module
 from pymongo import ASCENDING
 
 from deploy.verify.findings import check
-from deploy.verify.reading import Databases, Db, Document, side_by_side
+from deploy.verify.readers import Databases, Db, Document, merge_join
 from shared.contracts.catalogue import HEARS, SERVICES
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 
 _OUTBOX = {"outbox.id": {"$exists": True}}
-_COPIES = {
+_REPLICAS = {
     "people": ("activities", "hours", "notifications", "registers"),
     "organisations": ("activities", "hours", "registers"),
     "teams": ("activities", "registers"),
 }
 # Replicated fields; each replica has a subset. Revisions also count unpublished changes, so they
 # are not compared.
-_SHARED = (
+_REPLICATED_FIELDS = (
     "name", "status", "number", "pinyin", "birth_date", "phone", "email", "wants_email",
     "language", "organisation_id", "organisation_path", "team_ids", "qualifications", "path",
     "parent_id", "level", "leader_ids",
@@ -27,7 +27,7 @@ _SHARED = (
 
 
 @check("I7")
-def published(databases: Databases) -> Iterator[str]:
+def check_outboxes(databases: Databases) -> Iterator[str]:
     """Check that the outboxes are empty."""
     for service in SERVICES:
         for collection in import_module(f"services.{service}.store").OUTBOXES:
@@ -37,7 +37,7 @@ def published(databases: Databases) -> Iterator[str]:
 
 
 @check("I7")
-def heard(amqp_uri: str) -> Iterator[str]:
+def check_queues(amqp_uri: str) -> Iterator[str]:
     """Check that the queues are empty. Unacknowledged messages are not counted."""
     with connection_to(amqp_uri) as connection:
         channel = connection.channel()
@@ -47,7 +47,7 @@ def heard(amqp_uri: str) -> Iterator[str]:
 
 
 @check("I7")
-def buried(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> Iterator[str]:
+def check_dead_letters(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> Iterator[str]:
     """Check that the dead letters are exactly the expected poison messages.
 
     ``poison`` maps handlers to event IDs, or to bodies for malformed messages. Duplicates are
@@ -56,7 +56,7 @@ def buried(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> Iterator[str
     with connection_to(amqp_uri) as connection:
         for handler in HEARS:
             expected = set(poison.get(handler, ()))
-            letters = dead_letters.read(connection.clone(), handler, dead_letters.MOST_READ)
+            letters = dead_letters.read(connection.clone(), handler, dead_letters.MAX_READ)
             for letter in letters:
                 if _key(letter) not in expected:
                     yield f"dead letter of {handler}: {_key(letter)[:80]} ({letter.reason[:200]})"
@@ -69,24 +69,24 @@ def _key(letter: dead_letters.DeadLetter) -> str:
 
 
 @check("I7")
-def copied(databases: Databases) -> Iterator[str]:
+def check_replicas(databases: Databases) -> Iterator[str]:
     """Check that replicas of volunteers, organisations and teams match their source."""
-    for collection, holders in _COPIES.items():
+    for collection, holders in _REPLICAS.items():
         for holder in holders:
             sources = _records(databases.volunteers, collection)
             replicas = _records(databases.of(holder), collection)
-            for key, source, replica in side_by_side(sources, replicas):
-                if fault := _unlike(source, replica):
+            for key, source, replica in merge_join(sources, replicas):
+                if fault := _find_mismatch(source, replica):
                     yield f"{collection} {key} in {holder} {fault}"
 
 
 def _records(database: Db, collection: str) -> Iterator[tuple[str, Document]]:
-    rows = database[collection].find({}, dict.fromkeys(_SHARED, 1), batch_size=5_000)
+    rows = database[collection].find({}, dict.fromkeys(_REPLICATED_FIELDS, 1), batch_size=5_000)
     for row in rows.sort("_id", ASCENDING):
         yield row["_id"], row
 
 
-def _unlike(source: Document | None, replica: Document | None) -> str | None:
+def _find_mismatch(source: Document | None, replica: Document | None) -> str | None:
     if replica is None:
         return "is missing"
     if source is None:

@@ -8,55 +8,59 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from pymongo import ASCENDING
 
 from deploy.verify.findings import check
-from deploy.verify.reading import Databases, Document
+from deploy.verify.readers import Databases, Document
 from services.hours.domain.ledger.blocks import Head
-from services.hours.domain.ledger.proof import Proof, expectations
-from services.hours.domain.ledger.seals import FIRST, seal_digest
+from services.hours.domain.ledger.seals import INITIAL_DIGEST, seal_digest
+from services.hours.domain.ledger.verification import LedgerVerifier, group_expected_digests
 from services.hours.store.certificates.keys import key_id_of
-from services.hours.store.ledger.chains import BOOKS, Book
-from services.hours.store.ledger.reading import entries, heads
+from services.hours.store.ledger.chains import LEDGERS, Ledger
+from services.hours.store.ledger.reading import heads, scan_ledger
 
-Said = tuple[str, str, int, bytes]
+ExpectedBlock = tuple[str, str, int, bytes]
 """A block that must exist: (source of the claim, chain, block number, digest)."""
 
 
 @check("I8")
-def chained(databases: Databases) -> Iterator[str]:
+def check_hash_chains(databases: Databases) -> Iterator[str]:
     """Check that no journal, block or seal in either ledger was changed, removed or added."""
-    for book in BOOKS:
-        yield from proven(databases, book)
-    yield from sealed(databases)
+    for book in LEDGERS:
+        yield from find_chain_faults(databases, book)
+    yield from find_seal_faults(databases)
 
 
-def proven(
+def find_chain_faults(
     databases: Databases,
-    book: Book,
+    book: Ledger,
     advance: Callable[[int], object] = lambda _: None,
     *,
     heads_too: bool = True,
 ) -> Iterator[str]:
     """Yield the faults in one ledger's hash chains, calling ``advance`` for each record read."""
     stored_heads = heads(databases.hours, book, databases.session) if heads_too else {}
-    proof = Proof(expectations(*_heads_say(stored_heads), *_seals_say(databases, book)))
-    for entry, digest in entries(databases.hours, book, databases.session):
+    proof = LedgerVerifier(
+        group_expected_digests(
+            *_expected_by_heads(stored_heads), *_expected_by_seals(databases, book)
+        )
+    )
+    for entry, digest in scan_ledger(databases.hours, book, databases.session):
         if digest is None:
-            yield from proof.block(entry)
+            yield from proof.check_block(entry)
         else:
-            proof.journal(entry["_id"], digest)
+            proof.add_journal(entry["_id"], digest)
         advance(1)
-    yield from proof.end()
-    for chain, last in proof.ends().items() if heads_too else ():
+    yield from proof.finish()
+    for chain, last in proof.last_block_numbers().items() if heads_too else ():
         head_number = stored_heads.get(chain, Head()).number
         if head_number < last:
             yield f"chain {chain} goes on to block {last}, but its head is at {head_number}"
 
 
-def _heads_say(stored_heads: dict[str, Head]) -> Iterator[Said]:
+def _expected_by_heads(stored_heads: dict[str, Head]) -> Iterator[ExpectedBlock]:
     for chain, head in stored_heads.items():
         yield "its head", chain, head.number, head.digest
 
 
-def _seals_say(databases: Databases, book: Book) -> Iterator[Said]:
+def _expected_by_seals(databases: Databases, book: Ledger) -> Iterator[ExpectedBlock]:
     for seal in _seals(databases):
         if seal["chain"].startswith(f"{book.name}:"):
             yield f"the seal of {seal['day']}", seal["chain"], seal["page"], seal["digest"]
@@ -67,12 +71,12 @@ def _seals(databases: Databases) -> Iterator[Document]:
     yield from rows.sort([("chain", ASCENDING), ("page", ASCENDING)])
 
 
-def sealed(databases: Databases) -> Iterator[str]:
+def find_seal_faults(databases: Databases) -> Iterator[str]:
     """Yield the faults in the seals' order, digests and signatures."""
     rows = databases.hours["signing_keys"].find(session=databases.session)
     keys = {row["_id"]: row["public"] for row in rows}
     for _, seals in groupby(_seals(databases), lambda seal: seal["chain"]):
-        previous, signed = FIRST, False
+        previous, signed = INITIAL_DIGEST, False
         for seal in seals:
             signed |= seal["key_id"] is not None
             if fault := _fault(seal, previous, keys, signed):

@@ -7,27 +7,27 @@ from itertools import groupby
 from pymongo import ASCENDING
 
 from deploy.verify.findings import check
-from deploy.verify.reading import NO_PAGE, Databases, Document, side_by_side
+from deploy.verify.readers import JOURNALS_ONLY, Databases, Document, merge_join
 
 _SUMS = ("minutes", "journals", "earned", "received", "spent")
 _EARNED = ("earn", "earn_reversal")
-_BACK = "give_back"
-_AT_ONCE = 2_000
+_REFUND = "give_back"
+_BATCH_SIZE = 2_000
 
 
 @check("I3")
-def earned(databases: Databases) -> Iterator[str]:
+def check_earnings(databases: Databases) -> Iterator[str]:
     """Check that each earning comes from credited hours, once, and goes to the right volunteer."""
-    for refers, credit, rows in side_by_side(_credits(databases), _earning(databases)):
+    for refers, credit, rows in merge_join(_credits(databases), _earning(databases)):
         for row in rows or ():
-            if fault := _unearned({**row, "refers": refers}, credit):
+            if fault := _find_earning_fault({**row, "refers": refers}, credit):
                 yield f"currency journal {row['_id']} {fault}"
 
 
 def _credits(databases: Databases) -> Iterator[tuple[str, Document]]:
     projection = dict.fromkeys(("kind", "volunteer_id", "lines"), 1)
     rows = databases.hours["journals"].find(
-        {"kind": "credit"}, projection, batch_size=_AT_ONCE, session=databases.session
+        {"kind": "credit"}, projection, batch_size=_BATCH_SIZE, session=databases.session
     )
     for row in rows.sort("_id", ASCENDING):
         yield row["_id"], row
@@ -38,7 +38,7 @@ def _earning(databases: Databases) -> Iterator[tuple[str, list[Document]]]:
     rows = databases.hours["currency_journals"].find(
         {"kind": {"$in": list(_EARNED)}},
         dict.fromkeys(("kind", "refers", "lines"), 1),
-        batch_size=_AT_ONCE,
+        batch_size=_BATCH_SIZE,
         allow_disk_use=True,
         session=databases.session,
     )
@@ -47,7 +47,7 @@ def _earning(databases: Databases) -> Iterator[tuple[str, list[Document]]]:
         yield refers, list(group)
 
 
-def _unearned(row: Document, credit: Document | None) -> str | None:
+def _find_earning_fault(row: Document, credit: Document | None) -> str | None:
     if credit is None:
         return f"refers to {row['refers']}, which is not a credit"
     if row["_id"] != f"{row['kind']}:{row['refers']}":
@@ -64,16 +64,16 @@ def _unearned(row: Document, credit: Document | None) -> str | None:
 
 
 @check("I4")
-def balanced(databases: Databases) -> Iterator[str]:
+def check_zero_sums(databases: Databases) -> Iterator[str]:
     """Check that each journal, and all wallets together, sum to zero in whole minutes."""
     rows = databases.hours["currency_journals"]
-    unbalanced = {**NO_PAGE, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
+    unbalanced = {**JOURNALS_ONLY, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
     for row in rows.find(unbalanced, {"lines": 1}, session=databases.session):
         total = sum(line["minutes"] for line in row["lines"])
         yield f"currency journal {row['_id']} sums to {total}"
     fractional = {"lines": {"$elemMatch": {"minutes": {"$not": {"$type": ["int", "long"]}}}}}
     empty = {"lines": {"$not": {"$elemMatch": {"minutes": {"$exists": True}}}}}
-    query = {**NO_PAGE, "$or": [fractional, empty]}
+    query = {**JOURNALS_ONLY, "$or": [fractional, empty]}
     for row in rows.find(query, {"_id": 1}, session=databases.session):
         yield f"currency journal {row['_id']} has missing or fractional minutes"
     pipeline = [{"$group": {"_id": None, "minutes": {"$sum": "$minutes"}}}]
@@ -83,9 +83,9 @@ def balanced(databases: Databases) -> Iterator[str]:
 
 
 @check("I5")
-def recounted(databases: Databases) -> Iterator[str]:
+def check_balances(databases: Databases) -> Iterator[str]:
     """Check that each wallet matches its journals and is not overdrawn without a reversal."""
-    for name, stored, counted in side_by_side(_wallets(databases), _counted(databases)):
+    for name, stored, counted in merge_join(_wallets(databases), _journal_totals(databases)):
         totals = counted or Counter()
         for field in _SUMS:
             value = (stored or {}).get(field, 0)
@@ -97,24 +97,24 @@ def recounted(databases: Databases) -> Iterator[str]:
 
 def _wallets(databases: Databases) -> Iterator[tuple[str, Document]]:
     rows = databases.hours["purses"].find(
-        {"minutes": {"$exists": True}}, batch_size=_AT_ONCE, session=databases.session
+        {"minutes": {"$exists": True}}, batch_size=_BATCH_SIZE, session=databases.session
     )
     for row in rows.sort("_id", ASCENDING):
         yield row["_id"], row
 
 
-def _counted(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
+def _journal_totals(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
     """Yield journal totals by wallet, aggregated in the database."""
     line = {"purse": "$lines.purse", "kind": "$kind", "into": {"$gt": ["$lines.minutes", 0]}}
     minutes, lines = {"$sum": "$lines.minutes"}, {"$sum": 1}
     steps: list[Document] = [
-        {"$match": NO_PAGE},
+        {"$match": JOURNALS_ONLY},
         {"$unwind": "$lines"},
         {"$group": {"_id": line, "minutes": minutes, "lines": lines}},
         {"$sort": {"_id.purse": ASCENDING}},
     ]
     rows = databases.hours["currency_journals"].aggregate(
-        steps, allowDiskUse=True, batchSize=_AT_ONCE, session=databases.session
+        steps, allowDiskUse=True, batchSize=_BATCH_SIZE, session=databases.session
     )
     for name, group in groupby(rows, lambda row: row["_id"]["purse"]):
         yield name, _sums(group)
@@ -127,7 +127,7 @@ def _sums(group: Iterator[Document]) -> Counter[str]:
         totals.update(minutes=minutes, journals=row["lines"])
         if kind in _EARNED:
             totals.update(earned=minutes, reversals=kind != "earn")
-        elif into is (kind != _BACK):
+        elif into is (kind != _REFUND):
             totals.update(received=minutes)
         else:
             totals.update(spent=-minutes)

@@ -5,8 +5,8 @@ from functools import wraps
 from itertools import islice
 from typing import NamedTuple, ParamSpec
 
-MOST = 20
-_Given = ParamSpec("_Given")
+MAX_FINDINGS = 20
+_Params = ParamSpec("_Given")
 
 
 class Finding(NamedTuple):
@@ -21,17 +21,17 @@ class Finding(NamedTuple):
 
 def check(
     invariant: str,
-) -> Callable[[Callable[_Given, Iterable[str]]], Callable[_Given, list[Finding]]]:
+) -> Callable[[Callable[_Params, Iterable[str]]], Callable[_Params, list[Finding]]]:
     """Turn a generator of fault messages into a check that returns a list of findings.
 
     Findings beyond the limit are only counted, which keeps the report short.
     """
 
-    def decorate(find_faults: Callable[_Given, Iterable[str]]) -> Callable[_Given, list[Finding]]:
+    def decorate(find_faults: Callable[_Params, Iterable[str]]) -> Callable[_Params, list[Finding]]:
         @wraps(find_faults)
-        def checked(*args: _Given.args, **kwargs: _Given.kwargs) -> list[Finding]:
+        def checked(*args: _Params.args, **kwargs: _Params.kwargs) -> list[Finding]:
             messages = iter(find_faults(*args, **kwargs))
-            findings = [Finding(invariant, message) for message in islice(messages, MOST)]
+            findings = [Finding(invariant, message) for message in islice(messages, MAX_FINDINGS)]
             if remaining := sum(1 for _ in messages):
                 findings.append(Finding(invariant, f"and {remaining} more like these"))
             return findings

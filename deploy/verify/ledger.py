@@ -4,46 +4,46 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 
 from deploy.verify.findings import check
-from deploy.verify.reading import (
+from deploy.verify.readers import (
     BACK_ENTRY,
-    NO_PAGE,
+    JOURNALS_ONLY,
     Chains,
     Databases,
     Document,
+    active_credit,
     journals,
+    merge_join,
     minutes_of,
-    side_by_side,
-    standing,
 )
 
-_OF_AN_ACCOUNT = ("minutes", "back_minutes", "journals", "attendances")
+_ACCOUNT_FIELDS = ("minutes", "back_minutes", "journals", "attendances")
 
 
 @check("I2")
-def counted_once(databases: Databases) -> Iterator[str]:
+def check_no_double_counting(databases: Databases) -> Iterator[str]:
     """Check that no minute is credited twice through duplicate events, intervals or overlaps."""
     for volunteer_id, chains in journals(databases):
         for attendance_id, chain in chains.items():
-            if fault := _broken(attendance_id, chain):
+            if fault := _find_sequence_fault(attendance_id, chain):
                 yield fault
-        active_credits = [credit for chain in chains.values() if (credit := standing(chain))]
+        active_credits = [credit for chain in chains.values() if (credit := active_credit(chain))]
         yield from _same_interval_twice(volunteer_id, active_credits)
         yield from _overlapping(volunteer_id, active_credits)
 
 
-def _broken(attendance_id: str, chain: list[Document]) -> str | None:
+def _find_sequence_fault(attendance_id: str, chain: list[Document]) -> str | None:
     """Return a fault unless credits and reversals alternate and are numbered without gaps."""
     for position, journal in enumerate(chain):
         if journal["_id"] != f"{attendance_id}-{position:03d}":
             return f"journal {journal['_id']} is at position {position} of its attendance"
         if journal["kind"] != ("reversal" if position % 2 else "credit"):
             return f"journal {journal['_id']} is a second {journal['kind']} in a row"
-        if position % 2 and _unlike(journal, chain[position - 1]):
+        if position % 2 and _is_mismatched(journal, chain[position - 1]):
             return f"journal {journal['_id']} does not undo {chain[position - 1]['_id']}"
     return None
 
 
-def _unlike(reversal: Document, credit: Document) -> bool:
+def _is_mismatched(reversal: Document, credit: Document) -> bool:
     undone = [(line["account"], -line["minutes"]) for line in reversal["lines"]]
     done = [(line["account"], line["minutes"]) for line in credit["lines"]]
     return reversal["reverses"] != credit["_id"] or undone != done
@@ -78,15 +78,15 @@ def _overlapping(volunteer_id: str, active_credits: Iterable[Document]) -> Itera
 
 
 @check("I4")
-def balanced(databases: Databases) -> Iterator[str]:
+def check_zero_sums(databases: Databases) -> Iterator[str]:
     """Check that each journal, and the whole ledger, sum to zero in whole minutes."""
     rows = databases.hours["journals"]
-    unbalanced = {**NO_PAGE, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
+    unbalanced = {**JOURNALS_ONLY, "$expr": {"$ne": [{"$sum": "$lines.minutes"}, 0]}}
     for row in rows.find(unbalanced, {"lines": 1}, session=databases.session):
         yield f"journal {row['_id']} sums to {sum(entry['minutes'] for entry in row['lines'])}"
     fractional = {"lines": {"$elemMatch": {"minutes": {"$not": {"$type": ["int", "long"]}}}}}
     pair = {"lines": {"$size": 2}}
-    broken = {**NO_PAGE, "$or": [fractional, {"$nor": [pair]}]}
+    broken = {**JOURNALS_ONLY, "$or": [fractional, {"$nor": [pair]}]}
     for row in rows.find(broken, {"_id": 1}, session=databases.session):
         yield f"journal {row['_id']} does not have two entries in whole minutes"
     pipeline = [{"$group": {"_id": None, "minutes": {"$sum": "$minutes"}}}]
@@ -96,10 +96,10 @@ def balanced(databases: Databases) -> Iterator[str]:
 
 
 @check("I5")
-def recounted(databases: Databases) -> Iterator[str]:
+def check_balances(databases: Databases) -> Iterator[str]:
     """Check each account's minutes, journal count and attendance count against its journals."""
     issued: defaultdict[str, Counter[str]] = defaultdict(Counter)
-    for volunteer_id, account, chains in side_by_side(
+    for volunteer_id, account, chains in merge_join(
         _accounts(databases, "volunteer"), journals(databases)
     ):
         own = _count(chains or {}, issued)
@@ -129,7 +129,7 @@ def _count(chains: Chains, issued: defaultdict[str, Counter[str]]) -> Counter[st
             if journal.get("checked_in_by") == BACK_ENTRY:
                 own.update(back_minutes=entry["minutes"])
                 issued[_name(source)].update(back_minutes=source["minutes"])
-        credit = standing(chain)
+        credit = active_credit(chain)
         if credit and not credit["void"]:
             attended.add((_name(credit["lines"][1]), credit["shift_id"], credit["day"]))
     for name, _, _ in attended:
@@ -143,7 +143,7 @@ def _name(line: Document) -> str:
 
 
 def _differences(name: str, account: Document | None, counted: Counter[str]) -> Iterator[str]:
-    for field in _OF_AN_ACCOUNT:
+    for field in _ACCOUNT_FIELDS:
         stored = (account or {}).get(field, 0)
         if stored != counted[field]:
             yield f"account {name} has {stored} {field}, its journals {counted[field]}"

@@ -7,13 +7,13 @@ from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
-from deploy.local.reach import running
+from deploy.local.discovery import get_endpoints
 from deploy.verify.names import find_identity_numbers_in_names
-from deploy.verify.reading import open_databases
+from deploy.verify.readers import open_databases
 from deploy.verify.verifier import INVARIANTS, Evidence, Verdict, verify
 
 
-def show(verdict: Verdict, console: Console) -> None:
+def print_verdict(verdict: Verdict, console: Console) -> None:
     """Print the status of each invariant, then the findings."""
     table = Table(title="一致性检查 · invariants", title_justify="left")
     table.add_column("")
@@ -31,7 +31,7 @@ def report(mongo_uri: str, amqp_uri: str, since: datetime | None, console: Conso
     """Run and print the checks; return whether all passed."""
     databases = open_databases(mongo_uri)
     verdict = verify(databases, amqp_uri, Evidence(since=since))
-    show(verdict, console)
+    print_verdict(verdict, console)
     exposed = find_identity_numbers_in_names(databases.volunteers)
     for line in exposed:
         console.print(f"[red]✗[/] {escape(line)}", soft_wrap=True)
@@ -52,7 +52,7 @@ def command(since: datetime | None) -> None:
     Run it at a quiet time: a check-out that is still being processed is reported as having no
     journal.
     """
-    endpoints = running()
+    endpoints = get_endpoints()
     since = since.astimezone() if since else None
     if not report(
         endpoints.mongo_uri, endpoints.amqp_uri, since, Console(highlight=False, emoji=False)

@@ -7,37 +7,37 @@ from itertools import islice
 from pymongo import ASCENDING
 
 from deploy.verify.findings import check
-from deploy.verify.reading import (
+from deploy.verify.readers import (
     BACK_ENTRY,
-    NO_PAGE,
+    JOURNALS_ONLY,
     Databases,
     Db,
     Document,
     journals,
+    merge_join,
     minutes_of,
-    side_by_side,
 )
 from shared.contracts.catalogue import HEARS
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.ids import id_from
 from shared.storage import outbox
 
-TOLD = tuple(kind.type for kind in HEARS["notifications.tell_volunteer"])
-PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in TOLD))
+NOTIFIED_TYPES = tuple(kind.type for kind in HEARS["notifications.tell_volunteer"])
+PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
-_AT_ONCE = 1_000
+_BATCH_SIZE = 1_000
 
 
 @check("I6")
-def told(databases: Databases, since: datetime | None = None) -> Iterator[str]:
+def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterator[str]:
     """Check that each notifiable event has exactly one message, and that there are no extras.
 
     Events before ``since`` are skipped, because old messages expire.
     """
     expected = 0
-    for events in _in_lots(_facts(databases, TOLD, since)):
+    for events in _in_batches(_published_events(databases, NOTIFIED_TYPES, since)):
         expected += len(events)
-        yield from _untold(events, databases.notifications)
+        yield from _find_message_faults(events, databases.notifications)
     stored = databases.notifications["messages"].count_documents(
         {"at": {"$gte": since}} if since else {}
     )
@@ -46,9 +46,9 @@ def told(databases: Databases, since: datetime | None = None) -> Iterator[str]:
 
 
 @check("I6")
-def recorded(databases: Databases) -> Iterator[str]:
+def check_sign_up_events(databases: Databases) -> Iterator[str]:
     """Check that the latest revision of each sign-up was published."""
-    event_types = (name for name in TOLD if name.startswith("activities."))
+    event_types = (name for name in NOTIFIED_TYPES if name.startswith("activities."))
     last: dict[str, int] = {}
     for event in outbox.history(databases.activities, list(event_types)):
         data = event["data"]
@@ -56,9 +56,9 @@ def recorded(databases: Databases) -> Iterator[str]:
         if "revision" in data and "sign_up_id" in data:
             last[data["sign_up_id"]] = max(last.get(data["sign_up_id"], 0), data["revision"])
     fields = {"revision": 1, "marks": 1}
-    rows = databases.activities["sign_ups"].find({}, fields, batch_size=_AT_ONCE)
+    rows = databases.activities["sign_ups"].find({}, fields, batch_size=_BATCH_SIZE)
     stored = ((row["_id"], row) for row in rows.sort("_id", ASCENDING))
-    for key, published, row in side_by_side(iter(sorted(last.items())), stored):
+    for key, published, row in merge_join(iter(sorted(last.items())), stored):
         revision = row and row["revision"]
         # A back-entry updates the sign-up, but the hours service publishes its event.
         entered = row and BACK_ENTRY in row.get("marks", ()) and row["revision"] >= (published or 0)
@@ -68,10 +68,10 @@ def recorded(databases: Databases) -> Iterator[str]:
 
 
 @check("I6")
-def announced(databases: Databases) -> Iterator[str]:
+def check_journal_events(databases: Databases) -> Iterator[str]:
     """Check that each attendance's latest journal was published once, with the right minutes."""
     minutes: dict[str, int] = {}
-    for event in _facts(databases, _LEDGER, None):
+    for event in _published_events(databases, _LEDGER, None):
         data = event["data"]
         if data["journal_id"] in minutes:
             yield f"journal {data['journal_id']} was announced twice"
@@ -86,11 +86,11 @@ def announced(databases: Databases) -> Iterator[str]:
 
 
 @check("I6")
-def totalled(databases: Databases) -> Iterator[str]:
+def check_organisation_totals(databases: Databases) -> Iterator[str]:
     """Check that each organisation's total equals the minutes its journals credited."""
     rows = databases.hours["journals"].aggregate(
         [
-            {"$match": NO_PAGE},
+            {"$match": JOURNALS_ONLY},
             {"$project": {"organisation_id": 1, "line": {"$first": "$lines"}}},
             {"$group": {"_id": "$organisation_id", "minutes": {"$sum": "$line.minutes"}}},
         ],
@@ -109,23 +109,23 @@ def totalled(databases: Databases) -> Iterator[str]:
             yield f"organisation {key} totals {totals.get(key, 0)}, gave {credited.get(key, 0)}"
 
 
-def _facts(
+def _published_events(
     databases: Databases, types: Iterable[str], since: datetime | None
 ) -> Iterator[Document]:
     """Yield the published events of these types from the outbox histories."""
     for publisher in PUBLISHERS:
         own_types = [kind for kind in types if kind.startswith(publisher + ".")]
         for event in outbox.history(databases.of(publisher), own_types) if own_types else ():
-            if since is None or event["time"] >= instant(since):
+            if since is None or event["time"] >= format_instant(since):
                 yield event
 
 
-def _in_lots(events: Iterator[Document]) -> Iterator[list[Document]]:
-    while batch := list(islice(events, _AT_ONCE)):
+def _in_batches(events: Iterator[Document]) -> Iterator[list[Document]]:
+    while batch := list(islice(events, _BATCH_SIZE)):
         yield batch
 
 
-def _untold(events: list[Document], notifications: Db) -> Iterator[str]:
+def _find_message_faults(events: list[Document], notifications: Db) -> Iterator[str]:
     keys = {id_from(event["id"], event["data"]["volunteer_id"], "inbox"): event for event in events}
     rows = notifications["messages"].find(
         {"_id": {"$in": list(keys)}}, {"volunteer_id": 1, "kind": 1}

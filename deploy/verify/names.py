@@ -1,6 +1,6 @@
 """Find identity numbers that earlier releases stored as part of a volunteer's name."""
 
-from deploy.verify.reading import Db
+from deploy.verify.readers import Db
 from shared.identity_numbers import redact
 
 

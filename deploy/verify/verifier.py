@@ -5,9 +5,9 @@ from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from deploy.verify import bus, chain, currency, ledger, messages, presence
+from deploy.verify import attendance, bus, chain, currency, ledger, messages
 from deploy.verify.findings import Finding
-from deploy.verify.reading import Databases
+from deploy.verify.readers import Databases
 
 INVARIANTS = {
     "I1": "每次签退恰有一条有效计时 · each check-out has exactly one journal",
@@ -55,24 +55,37 @@ class Verdict:
 def verify(databases: Databases, amqp_uri: str, evidence: Evidence = Evidence()) -> Verdict:
     """Check all invariants. The system should be idle: in-flight events count as missing."""
     checks: dict[str, list[Callable[[], list[Finding]]]] = {
-        "I1": [lambda: presence.credited(databases, evidence.answered, evidence.taken_back)],
-        "I2": [lambda: ledger.counted_once(databases)],
-        "I3": [lambda: presence.attended(databases), lambda: currency.earned(databases)],
-        "I4": [lambda: ledger.balanced(databases), lambda: currency.balanced(databases)],
-        "I5": [lambda: ledger.recounted(databases), lambda: currency.recounted(databases)],
+        "I1": [
+            lambda: attendance.check_attendances_credited(
+                databases, evidence.answered, evidence.taken_back
+            )
+        ],
+        "I2": [lambda: ledger.check_no_double_counting(databases)],
+        "I3": [
+            lambda: attendance.check_credits_supported(databases),
+            lambda: currency.check_earnings(databases),
+        ],
+        "I4": [
+            lambda: ledger.check_zero_sums(databases),
+            lambda: currency.check_zero_sums(databases),
+        ],
+        "I5": [
+            lambda: ledger.check_balances(databases),
+            lambda: currency.check_balances(databases),
+        ],
         "I6": [
-            lambda: messages.told(databases, evidence.since),
-            lambda: messages.recorded(databases),
-            lambda: messages.announced(databases),
-            lambda: messages.totalled(databases),
+            lambda: messages.check_inboxes(databases, evidence.since),
+            lambda: messages.check_sign_up_events(databases),
+            lambda: messages.check_journal_events(databases),
+            lambda: messages.check_organisation_totals(databases),
         ],
         "I7": [
-            lambda: bus.published(databases),
-            lambda: bus.heard(amqp_uri),
-            lambda: bus.buried(amqp_uri, evidence.poison),
-            lambda: bus.copied(databases),
+            lambda: bus.check_outboxes(databases),
+            lambda: bus.check_queues(amqp_uri),
+            lambda: bus.check_dead_letters(amqp_uri, evidence.poison),
+            lambda: bus.check_replicas(databases),
         ],
-        "I8": [lambda: chain.chained(databases)],
+        "I8": [lambda: chain.check_hash_chains(databases)],
     }
     verdict = Verdict()
     for invariant, invariant_checks in checks.items():

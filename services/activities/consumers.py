@@ -62,7 +62,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "activities.end_access": keeps(partial(endings.keep, context.store.database)),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(on_organisations),
-        "activities.keep_site": keeps(site.copy(context.store.database).keep),
+        "activities.keep_site": keeps(site.create_replica(context.store.database).keep),
         "activities.keep_team": keeps(context.store.copies.kept["teams"].keep),
         "activities.keep_case": keeps(context.store.copies.keep_cases),
         "activities.reschedule_sign_ups": Handler(on_activity_changed),

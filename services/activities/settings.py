@@ -7,7 +7,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from services.activities.domain.eligibility import Record, Requirements
-from services.activities.domain.reminding import remind_at
+from services.activities.domain.reminder_times import remind_at
 from shared.settings import environment
 
 
@@ -101,7 +101,7 @@ class ActivitySettings:
         late = timedelta(minutes=self.check_out_closes_minutes)
         return shift["start"] - early, shift["end"] + late
 
-    def kept_until(self, shift: Mapping[str, Any]) -> datetime:
+    def offline_deadline(self, shift: Mapping[str, Any]) -> datetime:
         """Return the deadline for uploading a shift's offline taps."""
         end: datetime = shift["end"]
         return end + timedelta(hours=self.offline_hours)

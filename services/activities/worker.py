@@ -1,19 +1,19 @@
 """Entry point for consumers, outbox relay and jobs: ``python -m services.activities.worker``."""
 
-from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
+from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
 
 from services.activities import consumers, settings
 from services.activities.context import Context
-from services.activities.operations.courses.remind_of_end import remind_of_end
+from services.activities.operations.courses.expiry_reminders import remind_of_end
 from services.activities.operations.presence.close_forgotten import close_forgotten
 from services.activities.operations.presence.mark_no_shows import mark_no_shows
 from services.activities.operations.publishing.close_activity import close_old
 from services.activities.operations.publishing.end_activities import end_activities
 from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.publishing.import_activities import import_activities
-from services.activities.operations.sign_ups.move_up import sweep_waitlists
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_everyone
 from services.activities.operations.sign_ups.remind import remind
+from services.activities.operations.sign_ups.waitlist import sweep_waitlists
 from services.activities.store import OUTBOXES, Store
 from services.activities.store.format import FORMAT
 from shared.jobs import Job
@@ -21,11 +21,11 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 
 
-def build(general: Settings) -> Parts:
+def build(general: Settings) -> WorkerConfig:
     """Assemble the service's event handlers, outboxes and scheduled jobs."""
-    context = Context.of(general, Store(connect(general)), settings.read())
+    context = Context.from_settings(general, Store(connect(general)), settings.read())
     context.store.prepare()
-    return Parts(
+    return WorkerConfig(
         database=context.store.database,
         handlers=consumers.handlers(context),
         outboxes=OUTBOXES,

@@ -24,7 +24,7 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests can pass a clock and the service's own settings."""
     own = own or read_own()
-    context = Context.of(settings, Store(connect(settings)), own, clock)
+    context = Context.from_settings(settings, Store(connect(settings)), own, clock)
     app = create_app(
         settings,
         title="Activities",

@@ -17,7 +17,7 @@ from services.hours.operations.credit_attendance import credit_attendance
 from services.hours.operations.credit_or_hold import (
     credit_identified,
     credit_or_hold,
-    people_of,
+    volunteer_ids_in,
 )
 from services.hours.operations.keep_activity import keep_activity
 from services.hours.operations.keep_volunteer import keep_volunteer
@@ -43,7 +43,7 @@ def handlers(context: Context) -> dict[str, Handler]:
 
     def people(batch: Batch) -> None:
         keep_volunteer(batch.events, store=context.store)
-        credit_identified(people_of(batch.events), credit_now, store=context.store)
+        credit_identified(volunteer_ids_in(batch.events), credit_now, store=context.store)
 
     def activities(batch: Batch) -> None:
         keep_activity(batch.events, store=context.store)
@@ -56,7 +56,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "hours.end_access": keeps(partial(endings.keep, context.store.database)),
         "hours.keep_volunteer": Handler(people),
         "hours.keep_organisation": keeps(replicas["organisations"].keep),
-        "hours.keep_site": keeps(site.copy(context.store.database).keep),
+        "hours.keep_site": keeps(site.create_replica(context.store.database).keep),
         "hours.keep_team": keeps(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),

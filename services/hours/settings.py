@@ -6,12 +6,12 @@ from typing import Any
 
 from environs import Env, ValidationError, validate
 
-from services.hours.domain.findings.limits import Limits, sensible
+from services.hours.domain.findings.thresholds import Thresholds, is_valid_threshold
 from services.hours.domain.rules import Rules
-from services.hours.domain.rules.keys import WHOLE, checked
 from services.hours.domain.rules.refusals import RulesEmpty
+from services.hours.domain.rules.validation import INTEGER_RANGES, validate_rules
 from shared.refusal import Invalid
-from shared.settings import Keys, environment, keys_in
+from shared.settings import Keys, environment, read_keys
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,7 +27,7 @@ class HoursSettings:
     rules: Rules = field(default_factory=Rules)
     master_keys: Keys = field(default_factory=dict, repr=False)
     partition: str = ""
-    limits: Limits = field(default_factory=Limits)
+    limits: Thresholds = field(default_factory=Thresholds)
 
     @property
     def stars(self) -> tuple[int, ...]:
@@ -38,28 +38,28 @@ class HoursSettings:
 def read() -> HoursSettings:
     """Read the settings. Raises EnvValidationError listing every invalid variable."""
     env = environment()
-    values = _values(env)
-    master = keys_in(env, "HOURS_KEYS_MASTER")
-    partition = env.str("HOURS_SHELF", "", validate=_must_be_a_word)
-    limits: Any = env.json("HOURS_FINDINGS", {}, validate=_must_be_limits) or {}
+    values = _read_rule_values(env)
+    master = read_keys(env, "HOURS_KEYS_MASTER")
+    partition = env.str("HOURS_SHELF", "", validate=_validate_partition)
+    limits: Any = env.json("HOURS_FINDINGS", {}, validate=_validate_limits) or {}
     env.seal()
-    return HoursSettings(Rules(**values), master, partition, Limits(**limits))
+    return HoursSettings(Rules(**values), master, partition, Thresholds(**limits))
 
 
-def _values(env: Env) -> dict[str, Any]:
+def _read_rule_values(env: Env) -> dict[str, Any]:
     """Read the default rule values. Errors are reported later by ``env.seal``."""
     defaults = Rules()
 
     def within(key: str) -> validate.Range:
-        return validate.Range(*WHOLE[key])
+        return validate.Range(*INTEGER_RANGES[key])
 
     stars = env.list(
         "HOURS_STARS_AT_HOURS",
         [100, 300, 600, 1000, 1500],
         subcast=int,
-        validate=_must_be_some_hours,
+        validate=_validate_star_hours,
     )
-    overrides: Any = env.json("HOURS_RULES", {}, validate=_must_be_rules) or {}
+    overrides: Any = env.json("HOURS_RULES", {}, validate=_validate_rules) or {}
     return {
         "grace_before": env.int(
             "HOURS_GRACE_BEFORE_MINUTES", defaults.grace_before, validate=within("grace_before")
@@ -77,28 +77,30 @@ def _values(env: Env) -> dict[str, Any]:
     }
 
 
-def _must_be_some_hours(stars: list[int]) -> None:
+def _validate_star_hours(stars: list[int]) -> None:
     if any(hours <= 0 for hours in stars) or len(set(stars)) != len(stars):
         raise ValidationError("Use distinct whole hours above 0, such as 100,300,600.")
 
 
-def _must_be_a_word(partition: str) -> None:
+def _validate_partition(partition: str) -> None:
     if not re.fullmatch(r"[a-z0-9-]{0,20}", partition):
         raise ValidationError("Use at most 20 lower-case letters, digits and hyphens.")
 
 
-def _must_be_rules(values: Any) -> None:
+def _validate_rules(values: Any) -> None:
     """Validate as for an organisation's rules, but reject null: there is nothing to inherit."""
     if not isinstance(values, dict) or None in values.values():
         raise ValidationError('Use a JSON object of rules, such as {"day_limit": 600}.')
     try:
-        checked(values)
+        validate_rules(values)
     except RulesEmpty:
         return
     except Invalid as error:
         raise ValidationError(f"{error.field}: {error}") from None
 
 
-def _must_be_limits(values: Any) -> None:
-    if not isinstance(values, dict) or not all(sensible(*item) for item in values.items()):
+def _validate_limits(values: Any) -> None:
+    if not isinstance(values, dict) or not all(
+        is_valid_threshold(*item) for item in values.items()
+    ):
         raise ValidationError('Use a JSON object of whole numbers, such as {"back_entries": 40}.')

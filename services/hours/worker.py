@@ -1,6 +1,6 @@
 """Entry point of the hours worker: event consumers, outbox publishing and periodic jobs."""
 
-from shared.worker import Parts, owner, run  # isort: skip  (first: it prepares for eventlet)
+from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it prepares for eventlet)
 
 
 from services.hours import settings
@@ -9,12 +9,12 @@ from services.hours.context import Context
 from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
 from services.hours.operations.findings.detect import detect
 from services.hours.operations.late.clear_proofs import clear_proofs
-from services.hours.operations.late.seal_proofs import seal_proofs
+from services.hours.operations.late.encrypt_proofs import seal_proofs
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.finalise_notices import settle_notices
+from services.hours.operations.notice.open_notices import list_credits
 from services.hours.operations.notice.remind_of_duties import remind_of_duties
-from services.hours.operations.notice.settle_notices import settle_notices
 from services.hours.operations.rewards.expire_reservations import expire_reservations
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
 from services.hours.store import OUTBOXES, Store
@@ -25,11 +25,11 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 
 
-def build(general: Settings) -> Parts:
+def build(general: Settings) -> WorkerConfig:
     """Assemble the worker's handlers, outboxes and jobs on one database connection."""
     hours_settings, database = settings.read(), connect(general)
-    partition = hours_settings.partition or partitions.take(database, owner())
-    context = Context.of(
+    partition = hours_settings.partition or partitions.acquire_partition(database, owner())
+    context = Context.from_settings(
         general,
         Store(
             database, hours_settings.master_keys, partition=partition, rules=hours_settings.rules
@@ -38,7 +38,7 @@ def build(general: Settings) -> Parts:
     )
     context.store.prepare()
     context.store.rules.book(fresh=True)  # preload: batches do not load the rules
-    return Parts(
+    return WorkerConfig(
         database=database,
         handlers=handlers(context),
         outboxes=OUTBOXES,

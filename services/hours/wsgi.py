@@ -28,7 +28,7 @@ def create(
     # A separate ledger partition keeps web requests from contending with the worker's batches.
     partition = own.partition or "web"
     store = Store(connect(settings), own.master_keys, partition=partition, rules=own.rules)
-    context = Context.of(settings, store, own, clock)
+    context = Context.from_settings(settings, store, own, clock)
     app = create_app(
         settings,
         title="Hours",

@@ -36,7 +36,7 @@ def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict
     return {
         "notifications.end_access": keeps(partial(endings.keep, context.store.database)),
         "notifications.keep_phone": keeps(context.store.phones.keep),
-        "notifications.keep_site": keeps(site.copy(context.store.database).keep),
+        "notifications.keep_site": keeps(site.create_replica(context.store.database).keep),
         "notifications.keep_volunteer": keeps(context.store.people.keep),
         "notifications.send_code": Handler(
             lambda batch: send_code(batch.events, store=context.store, by=by())

@@ -8,12 +8,12 @@ from marshmallow import Schema, fields, validate
 
 from services.notifications import views
 from services.notifications.context import Context
+from services.notifications.domain.formatting import LANGUAGES
 from services.notifications.domain.people import Preferences
-from services.notifications.domain.phrases import LANGUAGES
 from services.notifications.domain.words import KINDS
-from services.notifications.operations.choose_preferences import choose_preferences
 from services.notifications.operations.mark_all_read import mark_all_read
 from services.notifications.operations.mark_read import mark_read
+from services.notifications.operations.save_preferences import save_preferences
 from services.notifications.store import Store
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -72,10 +72,10 @@ class PreferencesAnswer(ChosenAnswer):
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
-    return [_messages(context), _preferences(context.store)]
+    return [_message_routes(context), _preference_routes(context.store)]
 
 
-def _messages(context: Context) -> Blueprint:
+def _message_routes(context: Context) -> Blueprint:
     routes = Blueprint("messages", __name__, url_prefix="/api/v1/messages")
 
     @routes.get("")
@@ -84,15 +84,15 @@ def _messages(context: Context) -> Blueprint:
     @routes.response(200, MessagesAnswer())
     def messages(args: Plain) -> Plain:
         """List your messages, newest first."""
-        query = views.PageWanted(args["unread"], args["cursor"], args["limit"])
-        return views.messages(current().volunteer_id, query, store=context.store)
+        query = views.InboxQuery(args["unread"], args["cursor"], args["limit"])
+        return views.list_messages(current().volunteer_id, query, store=context.store)
 
     @routes.get("/unread")
     @allow("volunteer")
     @routes.response(200, UnreadAnswer())
     def unread() -> Plain:
         """Count your unread messages."""
-        return views.unread(current().volunteer_id, store=context.store)
+        return views.count_unread(current().volunteer_id, store=context.store)
 
     @routes.post("/<string:message_id>/read")
     @allow("volunteer", provisional=True)
@@ -100,7 +100,7 @@ def _messages(context: Context) -> Blueprint:
     def read(message_id: str) -> Plain:
         """Mark a message as read, keeping the time it was first read."""
         message = mark_read(message_id, current().volunteer_id, context=context)
-        return views.message(message, store=context.store)
+        return views.serialise_message(message, store=context.store)
 
     @routes.post("/read-all")
     @allow("volunteer", provisional=True)
@@ -112,11 +112,11 @@ def _messages(context: Context) -> Blueprint:
     return routes
 
 
-def _preferences(store: Store) -> Blueprint:
+def _preference_routes(store: Store) -> Blueprint:
     routes = Blueprint("preferences", __name__, url_prefix="/api/v1/preferences")
 
     def load() -> Plain:
-        return views.preferences(current().volunteer_id, store=store)
+        return views.get_preferences(current().volunteer_id, store=store)
 
     @routes.route("")
     class OwnPreferences(MethodView):
@@ -135,7 +135,7 @@ def _preferences(store: Store) -> Blueprint:
             """Replace your notification settings."""
             volunteer_id = current().volunteer_id
             updated = Preferences(body["language"], body["email"], body["sms"])
-            choose_preferences(volunteer_id, updated, store=store)
+            save_preferences(volunteer_id, updated, store=store)
             preferences = load()
             return preferences, etag(preferences)
 

@@ -5,11 +5,11 @@ from datetime import timedelta
 
 from environs import Env, validate
 
-from services.notifications.domain.sending import robot_key
-from shared.settings import Keys, environment, keys_in
+from services.notifications.domain.channel_config import parse_bot_key
+from shared.settings import Keys, environment, read_keys
 
 # Duplicate events must be ignored for at least 30 days, so their messages are kept that long.
-SHORTEST_KEEP_DAYS = 35
+MIN_RETENTION_DAYS = 35
 GROUP_ADDRESS = "https://qyapi.weixin.qq.com/cgi-bin/webhook/send"
 
 
@@ -52,7 +52,7 @@ class Group:
     timeout_seconds: float = 10.0
 
 
-Means = Mail | Sms | Group
+ChannelConfig = Mail | Sms | Group
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,8 +93,8 @@ def read() -> NotificationSettings:
     )
     group_address = env.str("GROUP_ADDRESS", GROUP_ADDRESS)
     sms, group = _sms(env, sms_address), _group(env, group_address)
-    keys = keys_in(env, "SENDING_KEYS")
-    min_retention = validate.Range(min=SHORTEST_KEEP_DAYS)
+    keys = read_keys(env, "SENDING_KEYS")
+    min_retention = validate.Range(min=MIN_RETENTION_DAYS)
     messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=min_retention)
     deliveries_days = env.int("DELIVERIES_KEPT_DAYS", 90, validate=min_retention)
     env.seal()
@@ -130,6 +130,6 @@ def _sms(env: Env, address: str) -> Sms | None:
 
 def _group(env: Env, address: str) -> Group | None:
     """Read the WeCom settings, or return None without GROUP_KEY."""
-    key = robot_key(env.str("GROUP_KEY", ""))
+    key = parse_bot_key(env.str("GROUP_KEY", ""))
     language = env.str("GROUP_LANGUAGE", "zh", validate=validate.OneOf(("zh", "en")))
     return Group(key, address, language) if key else None

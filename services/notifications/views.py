@@ -14,7 +14,7 @@ Plain = dict[str, Any]
 
 
 @dataclass(frozen=True)
-class PageWanted:
+class InboxQuery:
     """A request for one inbox page; ``cursor`` is None for the first page."""
 
     unread: bool
@@ -22,32 +22,32 @@ class PageWanted:
     limit: int
 
 
-def messages(
-    volunteer_id: str, query: PageWanted, *, store: Store, language: str | None = None
+def list_messages(
+    volunteer_id: str, query: InboxQuery, *, store: Store, language: str | None = None
 ) -> Plain:
     """Return {language, items, next_cursor}, newest first, by default in the user's language."""
-    after = _after(query.cursor) if query.cursor else None
+    after = _decode_cursor(query.cursor) if query.cursor else None
     rows = store.inbox.page(volunteer_id, unread=query.unread, after=after, limit=query.limit + 1)
     page, has_more = rows[: query.limit], len(rows) > query.limit
     language = language or _language(volunteer_id, store)
     return {
         "language": language,
-        "items": [_item(row, language) for row in page],
+        "items": [_serialise(row, language) for row in page],
         "next_cursor": paging.encode([page[-1]["at"], page[-1]["_id"]]) if has_more else None,
     }
 
 
-def message(row: Document, *, store: Store, language: str | None = None) -> Plain:
+def serialise_message(row: Document, *, store: Store, language: str | None = None) -> Plain:
     """Serialise one message."""
-    return _item(row, language or _language(row["volunteer_id"], store))
+    return _serialise(row, language or _language(row["volunteer_id"], store))
 
 
-def unread(volunteer_id: str, *, store: Store) -> Plain:
+def count_unread(volunteer_id: str, *, store: Store) -> Plain:
     """Return {unread: count}."""
     return {"unread": store.inbox.count_unread(volunteer_id)}
 
 
-def preferences(volunteer_id: str, *, store: Store) -> Plain:
+def get_preferences(volunteer_id: str, *, store: Store) -> Plain:
     """Return the effective settings, with the volunteer's explicit choices under ``chosen``.
 
     ``address`` and ``usual_email`` (the default for email notifications) come from the
@@ -72,13 +72,13 @@ def _language(volunteer_id: str, store: Store) -> str:
     return language_of(*store.people.look_up([volunteer_id])[volunteer_id])
 
 
-def _after(cursor: str) -> tuple[datetime, str]:
+def _decode_cursor(cursor: str) -> tuple[datetime, str]:
     at, last = paging.decode(cursor, 2)
     if not isinstance(at, datetime) or not isinstance(last, str) or not last.isalnum():
         raise paging.CursorInvalid(field="cursor")
     return at, last
 
 
-def _item(row: Document, language: str) -> Plain:
+def _serialise(row: Document, language: str) -> Plain:
     header = {"id": row["_id"], "kind": row["kind"], "at": row["at"], "read_at": row["read_at"]}
     return {**header, **row["texts"][language], "about": row["about"]}

@@ -24,7 +24,7 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests pass a clock and the service's settings."""
     own = own or read_own()
-    context = Context.of(settings, Store(connect(settings), own), own, clock)
+    context = Context.from_settings(settings, Store(connect(settings), own), own, clock)
     app = create_app(
         settings,
         title="Notifications",

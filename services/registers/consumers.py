@@ -34,7 +34,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "registers.end_access": keeps(partial(endings.keep, context.store.database)),
         "registers.keep_volunteer": keeps(replicas["people"].keep),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),
-        "registers.keep_site": keeps(site.copy(context.store.database).keep),
+        "registers.keep_site": keeps(site.create_replica(context.store.database).keep),
         "registers.keep_team": Handler(partial(unit, what="team")),
         "registers.count_activity": counting(count_activity),
         "registers.count_attendance": counting(count_attendance),

@@ -1,6 +1,6 @@
 """Entry point of the registers worker: consume events, maintain fact rows, send reminders."""
 
-from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
+from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
 
 
 import os
@@ -10,7 +10,7 @@ from services.registers.consumers import handlers
 from services.registers.context import Context
 from services.registers.operations.count_cases import count_cases
 from services.registers.operations.follow_moves import follow_moves
-from services.registers.operations.remind_of_quiet import remind_of_quiet
+from services.registers.operations.send_reminders import send_reminders
 from services.registers.store import OUTBOXES, Store
 from services.registers.store.format import FORMAT
 from shared.jobs import Job
@@ -18,16 +18,16 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 
 
-def build(general: Settings) -> Parts:
+def build(general: Settings) -> WorkerConfig:
     """Build the worker's handlers and jobs on one database connection."""
-    context = Context.of(general, Store(connect(general)), settings.read())
+    context = Context.from_settings(general, Store(connect(general)), settings.read())
     context.store.prepare()
-    return Parts(
+    return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context),
         outboxes=OUTBOXES,
         jobs=(
-            Job("remind_of_quiet", 600, lambda: remind_of_quiet(context=context), rest=3600),
+            Job("remind_of_quiet", 600, lambda: send_reminders(context=context), rest=3600),
             Job("follow_moves", 30, lambda: follow_moves(context=context), rest=30),
             Job("count_cases", 3600, lambda: count_cases(context=context)),
         ),

@@ -23,7 +23,7 @@ def create(
     settings: Settings, *, clock: Clock | None = None, own: RegistersSettings | None = None
 ) -> Flask:
     """Create the Flask app. Tests pass a clock and the service's settings."""
-    context = Context.of(settings, Store(connect(settings)), own or read_own(), clock)
+    context = Context.from_settings(settings, Store(connect(settings)), own or read_own(), clock)
     app = create_app(
         settings,
         title="Registers",

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from environs import Env, validate
 
-from shared.settings import Keys, environment, keys_in
+from shared.settings import Keys, environment, read_keys
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,15 +52,15 @@ def read() -> VolunteerSettings:
     profiles = validate.OneOf(("standard", "quick"))
     settings = VolunteerSettings(
         token_private_key=env.str("TOKEN_PRIVATE_KEY"),
-        identity_keys=keys_in(env, "IDENTITY_KEYS"),
-        blind_index_keys=keys_in(env, "BLIND_INDEX_KEYS"),
+        identity_keys=read_keys(env, "IDENTITY_KEYS"),
+        blind_index_keys=read_keys(env, "BLIND_INDEX_KEYS"),
         password_profile=env.str("PASSWORD_PROFILE", "standard", validate=profiles),
         password_workers=env.int("PASSWORD_WORKERS", 2, validate=validate.Range(min=1)),
         access_token_minutes=env.int("ACCESS_TOKEN_MINUTES", 15),
         session_days=env.int("SESSION_DAYS", 30),
         office_idle_hours=env.int("OFFICE_IDLE_HOURS", 12, validate=validate.Range(min=0)),
         sign_in_code_days=env.int("SIGN_IN_CODE_DAYS", 7),
-        codes_by=_codes_by(env),
+        codes_by=_read_code_channels(env),
         consent_version=env.str("CONSENT_VERSION", "1"),
         consent_changes={
             "zh": env.str("CONSENT_CHANGES_ZH", ""),
@@ -79,7 +79,7 @@ def read() -> VolunteerSettings:
     return settings
 
 
-def _codes_by(env: Env) -> dict[str, bool]:
+def _read_code_channels(env: Env) -> dict[str, bool]:
     channels = {}
     if env.str("SMS_APP_ID", ""):
         channels["sms"] = bool(env.str("SMS_CODE_TEMPLATE", ""))

@@ -1,6 +1,6 @@
 """Background worker entry point: ``python -m services.volunteers.worker``."""
 
-from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
+from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
 
 from services.volunteers import settings
 from services.volunteers.consumers import handlers
@@ -18,14 +18,14 @@ from shared.settings import Settings
 from shared.storage.mongo import connect
 
 
-def build(general: Settings) -> Parts:
+def build(general: Settings) -> WorkerConfig:
     """Assemble the service's event handlers, outboxes and scheduled jobs."""
     config = settings.read()
-    context = Context.of(general, Store(connect(general), config), config)
+    context = Context.from_settings(general, Store(connect(general), config), config)
     context.store.prepare()
     if link := issue_setup_link(general.public_url, context=context):
         logger().info("no administrator yet: open this link to set up Kindhours", setup_link=link)
-    return Parts(
+    return WorkerConfig(
         database=context.store.database,
         handlers=handlers(context),
         outboxes=OUTBOXES,

@@ -25,7 +25,7 @@ def create(
 ) -> Flask:
     """Create the Flask app. Tests can inject a clock and service settings (``own``)."""
     own = own or read_own()
-    context = Context.of(settings, Store(connect(settings), own), own, clock)
+    context = Context.from_settings(settings, Store(connect(settings), own), own, clock)
     app = create_app(
         settings,
         title="Volunteers",

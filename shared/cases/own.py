@@ -11,7 +11,7 @@ from marshmallow import Schema, ValidationError, post_load
 
 from shared.cases.kind import Field, Kind, Record
 from shared.ids import id_from
-from shared.web.described import Made, taken
+from shared.web.schema_fields import SchemaField, input_field
 from shared.web.schemas import Input
 
 
@@ -54,9 +54,9 @@ def form_of(kind: Kind, paths: Iterable[str], context: Any) -> OfficeForm:
 
 def schema_of(own: Iterable[Field], *, typed: bool = False) -> Schema:
     """``typed``: in a form."""
-    made: dict[str, Made] = {}
+    made: dict[str, SchemaField] = {}
     for number, one in enumerate(own):
-        made[f"own{number}"] = field = taken(one)
+        made[f"own{number}"] = field = input_field(one)
         field.data_key = _input(one) if typed else one.name
         field.metadata = {"name": one.name}
     return _Own.from_dict(made)()

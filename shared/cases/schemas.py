@@ -10,7 +10,7 @@ from marshmallow import Schema, fields, validate
 from shared.cases.kind import Field, Kind, Step
 from shared.cases.own import schema_of
 from shared.cases.steps import asks_of
-from shared.web.described import Made, answered, taken
+from shared.web.schema_fields import SchemaField, input_field, response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, QueryNumber, Text
 
 
@@ -25,7 +25,9 @@ def changing(kind: Kind, own: Sequence[Field] | None = None) -> Schema:
     return _body(f"Changed_{kind.name}", _said(kind, kind.changed, own))
 
 
-def _said(kind: Kind, described: Sequence[Field], own: Sequence[Field] | None) -> dict[str, Made]:
+def _said(
+    kind: Kind, described: Sequence[Field], own: Sequence[Field] | None
+) -> dict[str, SchemaField]:
     found = _asked(described) | ({} if own is None else _numbers(described))
     if kind.form:
         more: dict[str, Any] = {"load_default": None, "metadata": {"description": _OWN}}
@@ -37,9 +39,9 @@ def _said(kind: Kind, described: Sequence[Field], own: Sequence[Field] | None) -
 _OWN = "Custom field values by field name. If omitted, they are left unchanged."
 
 
-def _numbers(described: Iterable[Field]) -> dict[str, Made]:
+def _numbers(described: Iterable[Field]) -> dict[str, SchemaField]:
     """People as they are named by who types."""
-    found: dict[str, Made] = {}
+    found: dict[str, SchemaField] = {}
     for one in (one for one in described if one.kind == "person"):
         more = {"required": True} if one.needed else {"load_default": None, "allow_none": True}
         found[one.name] = _kept(Text(max=40, **more), one)
@@ -57,14 +59,14 @@ def taking(kind: Kind, steps: Sequence[Step]) -> Schema:
 
 def paging(lines: int) -> Schema:
     """How many are asked for, and from where on."""
-    found: dict[str, Made] = {"limit": QueryNumber(load_default=lines, min=1, max=200)}
+    found: dict[str, SchemaField] = {"limit": QueryNumber(load_default=lines, min=1, max=200)}
     return CursorArgs.from_dict(found, name=f"Pages{lines}")()
 
 
 def listing(kind: Kind, lines: int) -> Schema:
     """Which cases are asked for; those in the first state where none is named."""
     states = validate.OneOf(tuple(kind.states))
-    found: dict[str, Made] = {
+    found: dict[str, SchemaField] = {
         "organisation_id": Id(load_default=None),
         "status": fields.String(load_default=kind.first, validate=states),
     }
@@ -82,7 +84,7 @@ def answer(kind: Kind) -> Schema:
         "at": Instant(),
     }
     for mark, steps in kind.marks().items():
-        inner: dict[str, Made] = {"at": Instant(), **_told(asks_of(steps))}
+        inner: dict[str, SchemaField] = {"at": Instant(), **_told(asks_of(steps))}
         made = Schema.from_dict(inner, name=_name(f"{kind.name}_{mark}"))
         found[mark] = fields.Nested(made(), allow_none=True)
     return Schema.from_dict(found, name=_name(kind.name))()
@@ -97,21 +99,21 @@ def page(one: Schema) -> Schema:
     return Schema.from_dict(found, name=f"{type(one).__name__}s")()
 
 
-def _told(described: Iterable[Field]) -> dict[str, Made]:
+def _told(described: Iterable[Field]) -> dict[str, SchemaField]:
     several = (replace(one, blank="") if one.filled else one for one in described)
-    return {one.name: _kept(answered(one), one) for one in several}
+    return {one.name: _kept(response_field(one), one) for one in several}
 
 
-def _asked(described: Iterable[Field]) -> dict[str, Made]:
-    return {one.name: _kept(taken(one), one) for one in described}
+def _asked(described: Iterable[Field]) -> dict[str, SchemaField]:
+    return {one.name: _kept(input_field(one), one) for one in described}
 
 
-def _kept(made: Made, one: Field) -> Made:
+def _kept(made: SchemaField, one: Field) -> SchemaField:
     made.attribute = one.key or None
     return made
 
 
-def _body(name: str, found: Mapping[str, Made]) -> Schema:
+def _body(name: str, found: Mapping[str, SchemaField]) -> Schema:
     return Input.from_dict(dict(found), name=_name(name))()
 
 

@@ -19,8 +19,8 @@ from shared.cases.standing import found, must_be_hers, place_of, rows_of
 from shared.contracts.envelope import Contract
 from shared.ids import command_id
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, Fact, fact
-from shared.storage.repeats import is_repeat, marked, marking
+from shared.storage.outbox import FIELD, OutboxEntry, fact
+from shared.storage.repeats import command_id_field, is_repeat, marking
 from shared.storage.rows import Rows
 
 
@@ -39,7 +39,7 @@ class Case:
     context: Any
     session: ClientSession
     rows: Rows
-    facts: list[Fact] = field(default_factory=list)
+    facts: list[OutboxEntry] = field(default_factory=list)
 
     @property
     def today(self) -> date:
@@ -92,7 +92,7 @@ def file_in(
     case.record |= kept(kind, typed, case.record[f"{kind.place}_path"], context)
     kind.then(case)
     facts = {FIELD: case.facts} if case.facts else {}
-    return rows.add({**case.record, **facts, **marked()}, session)
+    return rows.add({**case.record, **facts, **command_id_field()}, session)
 
 
 def change(

@@ -2,11 +2,11 @@
 
 from marshmallow import Schema, fields, validate
 
-from shared.contracts.activity_fields import GIVES
-from shared.contracts.envelope import Contract, Instant, text, whole
+from shared.contracts.activity_fields import CREDIT_TYPES
+from shared.contracts.envelope import Contract, Instant, integer, text
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
-CHECK_WAYS = (
+CHECK_METHODS = (
     "code", "qr", "roll_call", "location", "system", "correction", "walk_in", "offline",
 )  # fmt: skip
 
@@ -16,7 +16,7 @@ class ShiftTimes(Schema):
     start = Instant(required=True)
     end = Instant(required=True)
     gives = fields.List(
-        fields.String(validate=validate.OneOf(GIVES)),
+        fields.String(validate=validate.OneOf(CREDIT_TYPES)),
         metadata={
             "description": ("What the shift's roles count as; absent if all count as service.")
         },
@@ -28,28 +28,28 @@ class PlaceOnEarth(Schema):
 
     latitude = fields.Float(required=True)
     longitude = fields.Float(required=True)
-    radius = whole(allow_none=True)
+    radius = integer(allow_none=True)
 
 
 class CourseTerms(Schema):
     """A course's required attendance, the qualification it awards and how long that is valid."""
 
     qualification = fields.String(required=True, allow_none=True)
-    share = whole(metadata={"description": "Percentage of lessons required to pass."})
-    months = whole(allow_none=True, metadata={"description": "Null if it never expires."})
+    share = integer(metadata={"description": "Percentage of lessons required to pass."})
+    months = integer(allow_none=True, metadata={"description": "Null if it never expires."})
 
 
 class Results(Schema):
     """The results that the organiser entered when closing the activity."""
 
-    guests = whole(metadata={"description": "People reached who had no sign-up."})
+    guests = integer(metadata={"description": "People reached who had no sign-up."})
     goods = fields.Dict(
         keys=fields.String(),
         values=fields.Integer(strict=True),
         required=True,
         metadata={"description": "Quantity of goods distributed, by item name."},
     )
-    fen = whole(metadata={"description": "Money distributed, in fen (0.01 yuan)."})
+    fen = integer(metadata={"description": "Money distributed, in fen (0.01 yuan)."})
 
 
 class ActivityState(Contract):
@@ -72,7 +72,7 @@ class ActivityState(Contract):
         metadata={"description": "The date of an imported activity that has no shifts."},
     )
     place = fields.Nested(PlaceOnEarth(), allow_none=True)
-    revision = whole()
+    revision = integer()
     belongs_to = fields.List(
         fields.String(), metadata={"description": "Case ids of linked plan items and projects."}
     )
@@ -179,8 +179,8 @@ class AttendanceRecorded(Contract):
     shift_end = Instant(required=True)
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
-    checked_in_by = fields.String(required=True, validate=validate.OneOf(CHECK_WAYS))
-    checked_out_by = fields.String(required=True, validate=validate.OneOf(CHECK_WAYS))
+    checked_in_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
+    checked_out_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
     recorded_by = fields.String(required=True, allow_none=True)
     reason = fields.String(required=True, allow_none=True)
     void = fields.Boolean(required=True)
@@ -196,10 +196,10 @@ class AttendanceRecorded(Contract):
         metadata={"description": "Metres from the activity, for a check-in by location."},
     )
     gives = fields.String(
-        validate=validate.OneOf([*GIVES]),
+        validate=validate.OneOf([*CREDIT_TYPES]),
         metadata={"description": "What the role counts as; service if absent."},
     )
     team_ids = fields.List(
         fields.String(), metadata={"description": "The volunteer's teams at the time."}
     )
-    revision = whole()
+    revision = integer()

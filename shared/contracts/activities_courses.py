@@ -2,7 +2,7 @@
 
 from marshmallow import fields
 
-from shared.contracts.envelope import Contract, text, whole
+from shared.contracts.envelope import Contract, integer, text
 
 
 class CoursePassed(Contract):
@@ -21,9 +21,9 @@ class CoursePassed(Contract):
     organisation_path = text()
     unit = text(metadata={"description": "The organisation that ran the course."})
     date = text(metadata={"description": "Date of the last lesson, YYYY-MM-DD."})
-    lessons = whole()
-    attended = whole(metadata={"description": "Number of lessons attended."})
-    minutes = whole(metadata={"description": "Minutes of training attended."})
+    lessons = integer()
+    attended = integer(metadata={"description": "Number of lessons attended."})
+    minutes = integer(metadata={"description": "Minutes of training attended."})
     qualification = fields.String(required=True, allow_none=True)
     until = fields.String(
         required=True,
@@ -32,7 +32,7 @@ class CoursePassed(Contract):
     )
     void = fields.Boolean(required=True)
     revoked = fields.Boolean(metadata={"description": "The office has revoked the training."})
-    revision = whole()
+    revision = integer()
 
 
 class QualificationDue(Contract):

@@ -2,10 +2,10 @@
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, Instant, text, whole
+from shared.contracts.envelope import Contract, Instant, integer, text
 
 # Who or what changed a sign-up. ``suspension`` and ``leaving`` refer to the volunteer's status.
-DOERS = ("volunteer", "organiser", "activity", "suspension", "leaving")
+ACTORS = ("volunteer", "organiser", "activity", "suspension", "leaving")
 
 
 class SignUpFact(Contract):
@@ -25,12 +25,12 @@ class SignUpFact(Contract):
     volunteer_id = text()
     start = Instant(required=True)
     end = Instant(required=True)
-    revision = whole()
+    revision = integer()
     withdraw_until = Instant(
         metadata={"description": "The cancellation deadline of an accepted sign-up."}
     )
     done_by = fields.String(
-        validate=validate.OneOf(DOERS),
+        validate=validate.OneOf(ACTORS),
         metadata={"description": "Who or what made the change, if it may not be the volunteer."},
     )
     done_by_name = fields.String(metadata={"description": "The organiser's name."})
@@ -62,7 +62,7 @@ class SignUpWaitlisted(SignUpFact):
     """A volunteer signed up for a full role and joined the waitlist at ``position``."""
 
     type = "activities.sign_up_waitlisted"
-    position = whole()
+    position = integer()
 
 
 class SignUpMovedUp(SignUpFact):

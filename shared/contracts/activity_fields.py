@@ -93,24 +93,24 @@ FIELDS = (
     RecordField(name="course", zh="课程要求", en="course requirements", kind="other", blank=None),
     RecordField(name="shifts", zh="场次时间", en="shift times", kind="other", blank=[]),
 )  # fmt: skip
-GIVES = {
+CREDIT_TYPES = {
     "service": ("服务时长", "service hours"),
     "training": ("培训", "training"),
     "nothing": ("不计时长", "no hours"),
 }
 """What attendance in a role counts as. Only service is credited as hours."""
-BY_NAME = {field.name: field for field in FIELDS}
+FIELDS_BY_NAME = {field.name: field for field in FIELDS}
 ON_ROSTER = tuple(field for field in FIELDS if field.on_roster)
-_OTHERS = {
+_SHIFT_LABELS = {
     "start": ("开始时间", "start"),
     "end": ("结束时间", "end"),
     "role": ("岗位", "role"),
     "roles": ("岗位", "roles"),
 }
 """Labels of shift fields that a change notification can also name."""
-NAMES = {field.name: (field.zh, field.en) for field in FIELDS} | _OTHERS
+FIELD_LABELS = {field.name: (field.zh, field.en) for field in FIELDS} | _SHIFT_LABELS
 
 
-def whole(record: Mapping[str, Any]) -> dict[str, Any]:
+def with_defaults(record: Mapping[str, Any]) -> dict[str, Any]:
     """Return the record with default values for any missing fields."""
     return {**record, **said(FIELDS, record)}

@@ -17,7 +17,7 @@ from shared.contracts import (
 )
 from shared.contracts.envelope import Contract
 
-_SIGN_UP_FACTS: tuple[type[Contract], ...] = (
+_SIGN_UP_EVENTS: tuple[type[Contract], ...] = (
     activities_sign_ups.SignUpReceived,
     activities_sign_ups.SignUpAccepted,
     activities_sign_ups.SignUpWaitlisted,
@@ -31,37 +31,37 @@ _SIGN_UP_FACTS: tuple[type[Contract], ...] = (
     activities_sign_ups.NoShowMarked,
     activities.MessageSent,
 )
-_COURSE_FACTS: tuple[type[Contract], ...] = (
+_COURSE_EVENTS: tuple[type[Contract], ...] = (
     activities_courses.CoursePassed,
     activities_courses.QualificationDue,
 )
-_TRAINING_FACTS: tuple[type[Contract], ...] = (
+_TRAINING_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.TrainingRevoked,
     hours_rewards.TrainingReinstated,
 )
-_VOLUNTEER_FACTS: tuple[type[Contract], ...] = (
+_VOLUNTEER_EVENTS: tuple[type[Contract], ...] = (
     volunteers.VolunteerRegistered,
     volunteers.VolunteerChanged,
 )
-_ACCOUNT_FACTS: tuple[type[Contract], ...] = (
+_ACCOUNT_EVENTS: tuple[type[Contract], ...] = (
     volunteers.SignInCodeIssued,
     volunteers.RenewalReused,
     volunteers.SignInChanged,
 )
-_ACTIVITY_FACTS: tuple[type[Contract], ...] = (
+_ACTIVITY_EVENTS: tuple[type[Contract], ...] = (
     activities.ActivityPublished,
     activities.ActivityChanged,
     activities.ActivityCancelled,
     activities.ActivityClosed,
 )
-_HOURS_FACTS: tuple[type[Contract], ...] = (
+_HOURS_EVENTS: tuple[type[Contract], ...] = (
     hours.HoursCredited,
     hours.HoursCorrected,
     hours.StarReached,
     hours.CertificateSuperseded,
     hours.CertificateRevoked,
 )
-_RECORD_FACTS: tuple[type[Contract], ...] = (
+_RECORD_EVENTS: tuple[type[Contract], ...] = (
     hours_people.CreditHeld,
     hours_people.HeldCreditDecided,
     hours_people.ObjectionDecided,
@@ -76,7 +76,7 @@ _RECORD_FACTS: tuple[type[Contract], ...] = (
     hours_people.MinutesReceived,
     hours_people.BackEntryDeclined,
 )
-_REWARD_FACTS: tuple[type[Contract], ...] = (
+_REWARD_EVENTS: tuple[type[Contract], ...] = (
     hours_rewards.OfferReserved,
     hours_rewards.OfferFetched,
     hours_rewards.OfferReturned,
@@ -84,7 +84,7 @@ _REWARD_FACTS: tuple[type[Contract], ...] = (
     hours_rewards.HonourRevoked,
     hours_rewards.StarDeclined,
 )
-_OFFICE_FACTS: tuple[type[Contract], ...] = (
+_OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.TasksDue,
     registers.ProjectsDue,
     registers.CallsDue,
@@ -95,7 +95,7 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
-    "activities.keep_volunteer": _VOLUNTEER_FACTS,
+    "activities.keep_volunteer": _VOLUNTEER_EVENTS,
     "activities.end_access": (volunteers.AccessEnded,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
     "activities.keep_site": (volunteers.SiteChanged,),
@@ -105,19 +105,19 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
     "activities.accept_correction": (hours_people.CorrectionAccepted,),
     "activities.keep_case": (registers.CaseChanged,),
     "activities.settle_course": (activities.AttendanceRecorded, activities.ActivityClosed),
-    "activities.keep_revocation": _TRAINING_FACTS,
+    "activities.keep_revocation": _TRAINING_EVENTS,
     "activities.keep_credit": (hours.HoursCredited, hours.HoursCorrected),
-    "hours.keep_volunteer": _VOLUNTEER_FACTS,
+    "hours.keep_volunteer": _VOLUNTEER_EVENTS,
     "hours.end_access": (volunteers.AccessEnded,),
     "hours.keep_organisation": (volunteers.OrganisationChanged,),
     "hours.keep_site": (volunteers.SiteChanged,),
     "hours.keep_team": (volunteers.TeamChanged,),
-    "hours.keep_activity": _ACTIVITY_FACTS,
+    "hours.keep_activity": _ACTIVITY_EVENTS,
     "hours.credit_attendance": (activities.AttendanceRecorded,),
     "hours.keep_training": (activities_courses.CoursePassed,),
     "hours.supersede_certificates": (hours.HoursCorrected,),
-    "notifications.keep_volunteer": _VOLUNTEER_FACTS,
-    "notifications.keep_phone": _VOLUNTEER_FACTS,
+    "notifications.keep_volunteer": _VOLUNTEER_EVENTS,
+    "notifications.keep_phone": _VOLUNTEER_EVENTS,
     "notifications.keep_site": (volunteers.SiteChanged,),
     "notifications.send_code": (volunteers.PasswordCodeRequested,),
     "notifications.end_access": (volunteers.AccessEnded,),
@@ -127,21 +127,21 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
         activities.ActivityCancelled,
     ),
     "notifications.tell_volunteer": (
-        *_ACCOUNT_FACTS,
-        *_SIGN_UP_FACTS,
-        *_COURSE_FACTS,
-        *_TRAINING_FACTS,
-        *_HOURS_FACTS,
-        *_RECORD_FACTS,
-        *_REWARD_FACTS,
-        *_OFFICE_FACTS,
+        *_ACCOUNT_EVENTS,
+        *_SIGN_UP_EVENTS,
+        *_COURSE_EVENTS,
+        *_TRAINING_EVENTS,
+        *_HOURS_EVENTS,
+        *_RECORD_EVENTS,
+        *_REWARD_EVENTS,
+        *_OFFICE_EVENTS,
     ),
     "registers.end_access": (volunteers.AccessEnded,),
-    "registers.keep_volunteer": _VOLUNTEER_FACTS,
+    "registers.keep_volunteer": _VOLUNTEER_EVENTS,
     "registers.keep_organisation": (volunteers.OrganisationChanged,),
     "registers.keep_site": (volunteers.SiteChanged,),
     "registers.keep_team": (volunteers.TeamChanged,),
-    "registers.count_activity": _ACTIVITY_FACTS,
+    "registers.count_activity": _ACTIVITY_EVENTS,
     "registers.count_attendance": (activities.AttendanceRecorded,),
     "registers.count_hours": (hours.HoursCredited, hours.HoursCorrected),
     "registers.count_honour": (hours_rewards.HonourAwarded, hours_rewards.HonourRevoked),
@@ -171,17 +171,17 @@ CONTRACTS: dict[str, Contract] = {
 SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
 
 
-def exchange_of(event_type: str) -> str:
+def exchange_name(event_type: str) -> str:
     """Return the topic exchange of an event type, such as ``activities.events``."""
     return event_type.split(".", 1)[0] + ".events"
 
 
-def dead_letters_of(handler: str) -> str:
+def dead_letter_queue_name(handler: str) -> str:
     """Return the name of the handler's dead-letter queue: ``hours.credit_attendance.dead``."""
     return handler + ".dead"
 
 
-def heard(event_type: str) -> bool:
+def has_subscribers(event_type: str) -> bool:
     """Return whether any handler subscribes to this type. Other types only go to the history."""
     return any(kind.type == event_type for kinds in HEARS.values() for kind in kinds)
 
@@ -191,7 +191,7 @@ def handlers_of(service: str) -> tuple[str, ...]:
     return tuple(name for name in HEARS if name.startswith(service + "."))
 
 
-def fault_of(handler: str, event: object) -> str | None:
+def find_event_error(handler: str, event: object) -> str | None:
     """Return why ``event`` is invalid or not meant for ``handler``, or None if it is valid."""
     if not isinstance(event, dict) or not isinstance(event.get("id"), str):
         return "not an event: no id"

@@ -24,14 +24,14 @@ from typing import Any, ClassVar
 import orjson
 from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
 
-from shared.contracts.quick import looks_at
+from shared.contracts.fast_validation import compile_validator
 
 Event = dict[str, Any]
 CONTENT_TYPE = "application/cloudevents-batch+json"
-EVENTS_A_MESSAGE = 100
+EVENTS_PER_MESSAGE = 100
 CONTENT_ENCODING = "deflate"
-PACKED = b"x"  # first byte of a zlib stream; JSON never starts with it
-_LONGEST_BYTES = 64 * 2**20
+ZLIB_PREFIX = b"x"  # first byte of a zlib stream; JSON never starts with it
+_MAX_BODY_BYTES = 64 * 2**20
 
 
 class ContractError(ValueError):
@@ -52,7 +52,7 @@ class Contract(Schema):
 
     def __init__(self) -> None:
         super().__init__()
-        self._fast_check = looks_at(self, Instant)
+        self._fast_check = compile_validator(self, Instant)
 
     def fault(self, data: Any) -> str | None:
         """Return the validation errors of ``data`` as text, or None if it is valid."""
@@ -80,12 +80,12 @@ def text(**options: Any) -> fields.String:
     return fields.String(required=True, validate=validate.Length(max=2000), **options)
 
 
-def whole(**options: Any) -> fields.Integer:
+def integer(**options: Any) -> fields.Integer:
     """Return a required integer field that rejects 2.5 and "3"."""
     return fields.Integer(required=True, strict=True, **options)
 
 
-def instant(moment: datetime) -> str:
+def format_instant(moment: datetime) -> str:
     """Format as RFC 3339 in UTC with milliseconds, the precision MongoDB stores."""
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")
 
@@ -95,16 +95,16 @@ def written(events: Sequence[Event]) -> bytes:
     return orjson.dumps(events)
 
 
-def packed(batch: bytes) -> bytes:
+def compress_batch(batch: bytes) -> bytes:
     return zlib.compress(batch, 1)
 
 
-def read(body: bytes | str) -> Any:
+def parse_body(body: bytes | str) -> Any:
     """Parse a compressed or plain message body.
 
     Raises ValueError if it is not JSON, or is nested too deeply to be serialised as a dead letter.
     """
-    payload = orjson.loads(opened(body))
+    payload = orjson.loads(decode_body(body))
     try:
         orjson.dumps(payload)
     except orjson.JSONEncodeError as error:
@@ -112,14 +112,14 @@ def read(body: bytes | str) -> Any:
     return payload
 
 
-def opened(body: bytes | str) -> str:
+def decode_body(body: bytes | str) -> str:
     """Decode a compressed or plain body. Raises ValueError if it is corrupt or too long."""
     if isinstance(body, str):
         return body
-    if body.startswith(PACKED):
+    if body.startswith(ZLIB_PREFIX):
         decompressor = zlib.decompressobj()
         try:
-            body = decompressor.decompress(body, _LONGEST_BYTES)
+            body = decompressor.decompress(body, _MAX_BODY_BYTES)
         except zlib.error as error:
             raise ValueError(str(error)) from None
         if not decompressor.eof:
@@ -147,7 +147,7 @@ def new_event(
         "source": "/" + contract.type.split(".", 1)[0],
         "type": contract.type,
         "specversion": "1.0",
-        "time": instant(at),
+        "time": format_instant(at),
         "subject": subject,
         "dataversion": contract.version,
         "requestid": request_id,

@@ -2,7 +2,7 @@
 
 from marshmallow import Schema, fields
 
-from shared.contracts.envelope import Contract, Instant, text, whole
+from shared.contracts.envelope import Contract, Instant, integer, text
 
 
 class Explanation(Schema):
@@ -25,7 +25,7 @@ class HoursFact(Contract):
     organisation_path = text()
     check_in_at = Instant(required=True)
     check_out_at = Instant(required=True)
-    minutes = whole(metadata={"description": "Minutes now credited for this attendance."})
+    minutes = integer(metadata={"description": "Minutes now credited for this attendance."})
     explanation = fields.Nested(Explanation(), required=True)
     attendance_revision = fields.Integer(
         strict=True, metadata={"description": "The attendance revision that was credited."}
@@ -43,7 +43,7 @@ class HoursCorrected(HoursFact):
     """A credit was reversed or recalculated. ``minutes`` is the new amount, which may be 0."""
 
     type = "hours.hours_corrected"
-    minutes_before = whole()
+    minutes_before = integer()
     reason = text()
 
 
@@ -52,8 +52,8 @@ class StarReached(Contract):
 
     type = "hours.star_reached"
     volunteer_id = text()
-    star = whole()
-    minutes = whole(metadata={"description": "Total minutes volunteered at that time."})
+    star = integer()
+    minutes = integer(metadata={"description": "Total minutes volunteered at that time."})
 
 
 class CertificateFact(Contract):

@@ -2,7 +2,7 @@
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, Instant, text, whole
+from shared.contracts.envelope import Contract, Instant, integer, text
 
 
 class CreditFact(Contract):
@@ -19,7 +19,7 @@ class CreditHeld(CreditFact):
     """Someone objected to a credit during public notice, so it is on hold until a decision."""
 
     type = "hours.credit_held"
-    minutes = whole()
+    minutes = integer()
 
 
 class ObjectionFact(CreditFact):
@@ -125,7 +125,7 @@ class MinutesReceived(Contract):
     type = "hours.minutes_received"
     volunteer_id = text(metadata={"description": "The recipient."})
     number = text(metadata={"description": "The sender's volunteer number."})
-    minutes = whole()
+    minutes = integer()
     reason = fields.String(required=True, allow_none=True)
 
 

@@ -2,7 +2,7 @@
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, text, whole
+from shared.contracts.envelope import Contract, integer, text
 
 LEVELS = ("village", "town", "county", "city", "province", "nation")
 
@@ -14,7 +14,7 @@ class ReservationFact(Contract):
     volunteer_id = text()
     title = text()
     place = text()
-    minutes = whole()
+    minutes = integer()
 
 
 class OfferReserved(ReservationFact):
@@ -78,7 +78,7 @@ class TrainingDecision(Contract):
     volunteer_id = text()
     title = text()
     reason = text()
-    decision = whole(metadata={"description": "Counts the decisions on this record, from 1."})
+    decision = integer(metadata={"description": "Counts the decisions on this record, from 1."})
 
 
 class TrainingRevoked(TrainingDecision):
@@ -98,5 +98,5 @@ class StarDeclined(Contract):
 
     type = "hours.star_declined"
     volunteer_id = text()
-    star = whole()
+    star = integer()
     reason = text()

@@ -2,7 +2,7 @@
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, text, whole
+from shared.contracts.envelope import Contract, integer, text
 
 
 class SendingChanged(Contract):
@@ -15,4 +15,4 @@ class SendingChanged(Contract):
         metadata={"description": "Whether the channel can deliver password reset codes."},
     )
     by = text(metadata={"description": "Id of the editor, who could read the messages sent."})
-    revision = whole()
+    revision = integer()

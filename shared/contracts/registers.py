@@ -3,7 +3,7 @@
 from marshmallow import fields, validate
 
 from shared.contracts.activities import PlaceOnEarth
-from shared.contracts.envelope import Contract, text, whole
+from shared.contracts.envelope import Contract, integer, text
 
 CASE_KINDS = ("task", "project", "place")
 
@@ -32,7 +32,7 @@ class CaseChanged(Contract):
     )
     address = fields.String(allow_none=True, metadata={"description": "A venue's address."})
     place = fields.Nested(PlaceOnEarth(), allow_none=True)
-    revision = whole()
+    revision = integer()
 
 
 class Reminder(Contract):
@@ -79,4 +79,4 @@ class PlacesUnused(Reminder):
     """
 
     type = "registers.places_unused"
-    days = whole(metadata={"description": "Minimum number of days without an activity."})
+    days = integer(metadata={"description": "Minimum number of days without an activity."})

@@ -4,7 +4,7 @@ from typing import ClassVar
 
 from marshmallow import fields, validate
 
-from shared.contracts.envelope import Contract, Instant, text, whole
+from shared.contracts.envelope import Contract, Instant, integer, text
 from shared.contracts.volunteer_fields import ON_ROSTER
 
 LANGUAGES = ("zh", "en")
@@ -44,7 +44,7 @@ class VolunteerState(Contract):
             )
         }
     )
-    revision = whole()
+    revision = integer()
 
 
 class VolunteerRegistered(VolunteerState):
@@ -139,7 +139,7 @@ class OrganisationChanged(Contract):
     parent_id = fields.String(required=True, allow_none=True)
     path = text()
     status = fields.String(required=True, validate=validate.OneOf(("active", "closed")))
-    revision = whole()
+    revision = integer()
 
 
 class SiteChanged(Contract):
@@ -158,7 +158,7 @@ class SiteChanged(Contract):
         required=True, allow_none=True, metadata={"description": "PNG, base64, a few kilobytes"}
     )
     logo_version = fields.String(required=True)
-    revision = whole()
+    revision = integer()
 
 
 class TeamChanged(Contract):
@@ -171,4 +171,4 @@ class TeamChanged(Contract):
     organisation_path = text()
     leader_ids = fields.List(fields.String(), required=True)
     status = fields.String(required=True, validate=validate.OneOf(("active", "dissolved")))
-    revision = whole()
+    revision = integer()

@@ -13,13 +13,13 @@ from shared.refusal import Invalid
 from shared.text import clean_text
 
 Parse = Callable[[str, Sequence[str]], Any]
-_MOST = 100_000
+_MAX_COUNT = 100_000
 _YES = ("yes", "y", "true", "1", "是", "有", "同意", "已同意", "已签", "√", "✓", "✔", "☑")
 _NO = ("no", "n", "false", "0", "否", "无", "不同意", "未同意", "未签", "×", "x", "✗", "☐")
-_NOTHING = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
+_PLACEHOLDER = re.compile(r"[-‐-―－/／\\、.·\s]+|[(（](?:空|跳过)[)）]")
 _NONE = re.compile(r"(?:暂?无|暂?没有|空|未填写?|不适用|n/a|none)[。.]?", re.I)
 _AGREEMENT = re.compile(r"是的|(?:我|本人)?(?:已经?(?:阅读|知晓|知悉|了解)[并且]?)?(不)?同意")
-_FAILED = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
+_FORMULA_ERROR = re.compile(r"#(?:N/A|DIV/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)")
 _EXACT_DIGITS = 15  # numeric precision of spreadsheets
 
 
@@ -56,17 +56,17 @@ class CellTooLong(Invalid):
     zh, en = "最多{most}个字。", "Enter {most} characters or fewer."
 
 
-def folded(text: str) -> str:
+def normalise_code(text: str) -> str:
     """Normalise a code or number (NFKC), such as full-width digits. Do not use for free text."""
     return unicodedata.normalize("NFKC", text).strip()
 
 
 def has_text(text: str) -> bool:
     """Return whether a cell has content. Placeholders such as / and - count as empty."""
-    return bool(text) and not _NOTHING.fullmatch(text)
+    return bool(text) and not _PLACEHOLDER.fullmatch(text)
 
 
-def up_to(max_length: int) -> Parse:
+def text_up_to(max_length: int) -> Parse:
     """Return a parser that accepts text up to the given length, unchanged."""
 
     def parse(text: str, _formats: Sequence[str]) -> str:
@@ -77,9 +77,9 @@ def up_to(max_length: int) -> Parse:
     return parse
 
 
-def a_code(text: str, _formats: Sequence[str] = ()) -> str:
+def parse_code(text: str, _formats: Sequence[str] = ()) -> str:
     """Parse an ID number, phone number or area code. Raises CellShortened if truncated."""
-    code = folded(text).lstrip("'’")
+    code = normalise_code(text).lstrip("'’")
     if match := re.fullmatch(r"(\d)(?:[.,](\d+))?[eE]\+?(\d{1,2})", code):
         digits = match[1] + (match[2] or "")
         if len(digits) != int(match[3]) + 1:
@@ -107,7 +107,7 @@ class Column:
     en: str
     zh_help: str
     en_help: str
-    parse: Parse = field(default=up_to(200))
+    parse: Parse = field(default=text_up_to(200))
     required: bool = False
     secret: bool = False
     listed: bool = True
@@ -119,20 +119,20 @@ class Column:
 
     @property
     def has_options(self) -> bool:
-        return bool(self.choices) or self.parse in (yes_or_no, words)
+        return bool(self.choices) or self.parse in (parse_yes_no, parse_list)
 
     def value(self, text: str, dates: Sequence[str]) -> Any:
         """Parse a cell, returning None if it is empty. Raises Invalid, naming this column."""
         text = clean_text(text).strip()
-        is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not yes_or_no
+        is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not parse_yes_no
         try:
-            if _FAILED.fullmatch(text):
+            if _FORMULA_ERROR.fullmatch(text):
                 raise CellFailed
             if is_none or not has_text(text):
                 if self.required and not self.unless:
                     raise CellMissing
                 return None
-            return self._choice(folded(text)) if self.choices else self.parse(text, dates)
+            return self._choice(normalise_code(text)) if self.choices else self.parse(text, dates)
         except Invalid as error:
             error.field = self.name
             raise
@@ -146,39 +146,39 @@ class Column:
         raise CellUnreadable(zh=zh, en=en)
 
 
-def a_number(text: str, _formats: Sequence[str] = ()) -> float:
+def parse_number(text: str, _formats: Sequence[str] = ()) -> float:
     """Parse a decimal such as 2.5 or 2,5. The ambiguous form 1,234 is rejected."""
     match = re.fullmatch(
-        r"([+-]?\d+)(?:\.(\d+)|,(\d{1,2}|\d{4,}))?(?:[eE]([+-]?\d\d?))?", folded(text)
+        r"([+-]?\d+)(?:\.(\d+)|,(\d{1,2}|\d{4,}))?(?:[eE]([+-]?\d\d?))?", normalise_code(text)
     )
     if match is None:
         raise CellUnreadable(zh="数字，如 2.5", en="a number such as 2.5")
     return float(f"{match[1]}.{match[2] or match[3] or 0}e{match[4] or 0}")
 
 
-def a_count(text: str, _formats: Sequence[str] = ()) -> int:
+def parse_count(text: str, _formats: Sequence[str] = ()) -> int:
     """Parse a non-negative integer such as 20, 20人 or 1,000."""
     amount = number_in(text)
     try:
-        number = a_number(text) if amount is None else float(amount)  # a spreadsheet's 1.2E+01
+        number = parse_number(text) if amount is None else float(amount)  # a spreadsheet's 1.2E+01
     except CellUnreadable:
         number = -1
-    if not 0 <= number <= _MOST or not number.is_integer():
+    if not 0 <= number <= _MAX_COUNT or not number.is_integer():
         raise CellUnreadable(zh="非负整数", en="a whole number, 0 or more")
     return int(number)
 
 
-def words(text: str, _formats: Sequence[str] = ()) -> list[str]:
+def parse_list(text: str, _formats: Sequence[str] = ()) -> list[str]:
     """Parse a list in one cell, such as "急救、手语; driving"."""
     items = (item for option in split_list(text) for item in split_list(option_text(option)))
     return [item for item in items if not _NONE.fullmatch(item)]
 
 
-def yes_or_no(text: str, _formats: Sequence[str] = ()) -> bool:
+def parse_yes_no(text: str, _formats: Sequence[str] = ()) -> bool:
     """Read 是, √ or "是，我同意"; all parts must agree. Raises CellUnreadable."""
     answers = {
         _is_yes(part.casefold())
-        for part in split_list(option_text(folded(text)).rstrip("。.!\ufe0f"))
+        for part in split_list(option_text(normalise_code(text)).rstrip("。.!\ufe0f"))
     }
     if answers not in ({True}, {False}):
         raise CellUnreadable(zh="是/否", en="yes/no")

@@ -92,7 +92,7 @@ class Job(Input):
     )
     problems = fields.Function(lambda job: job["problems"][:100])
     mistakes = fields.Function(
-        lambda job: sheets.said_once(job["problems"])[:100],
+        lambda job: sheets.group_problems(job["problems"])[:100],
         metadata={"description": "identical errors grouped, with their rows"},
     )
     created_at = Instant()
@@ -104,8 +104,8 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
     name = importer.name
     routes = Routes(f"imports_{name}", __name__, url_prefix=f"/api/v1/imports/{name}")
-    routes.before_request(_widen)
-    _reading(routes, importer, database)
+    routes.before_request(_raise_upload_limit)
+    _add_read_routes(routes, importer, database)
 
     @routes.post("")
     @allow("coordinator")
@@ -132,18 +132,20 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     @routes.response(202, Job())
     def decide(args: dict[str, bool], job_id: str) -> Document:
         """Confirm a previewed import. Repeating this has no effect."""
-        _visible(database, name, job_id)
+        _get_authorised_job(database, name, job_id)
         by, now = current().volunteer_id, clock()
-        return jobs.decide(job_id, args["accept_valid"], by, name=name, database=database, now=now)
+        return jobs.confirm_preview(
+            job_id, args["accept_valid"], by, name=name, database=database, now=now
+        )
 
     return routes
 
 
-def _widen() -> None:
+def _raise_upload_limit() -> None:
     request.max_content_length = MAX_UPLOAD_BYTES
 
 
-def _reading(routes: Blueprint, importer: Importer, database: Db) -> None:
+def _add_read_routes(routes: Blueprint, importer: Importer, database: Db) -> None:
     """Add the read-only routes: template, job status and error report."""
 
     @routes.get("/template")
@@ -153,14 +155,14 @@ def _reading(routes: Blueprint, importer: Importer, database: Db) -> None:
     def template(args: dict[str, str]) -> Response:
         """Download the import template."""
         data = sheets.template(importer.columns, language(), args["format"])
-        return _file(data, importer.name, args["format"])
+        return _file_response(data, importer.name, args["format"])
 
     @routes.get("/<job_id>")
     @allow("coordinator")
     @routes.response(200, Job())
     def one(job_id: str) -> Document:
         """Get the progress and result of an import."""
-        return _visible(database, importer.name, job_id)
+        return _get_authorised_job(database, importer.name, job_id)
 
     @routes.get("/<job_id>/problems")
     @allow("coordinator")
@@ -168,19 +170,19 @@ def _reading(routes: Blueprint, importer: Importer, database: Db) -> None:
     @sends(routes, sheets.CSV, sheets.XLSX)
     def problems(args: dict[str, str], job_id: str) -> Response:
         """Download the error report."""
-        job = _visible(database, importer.name, job_id)
-        data = sheets.problem_sheet(job["problems"], args["format"])
-        return _file(data, f"{importer.name}-problems", args["format"])
+        job = _get_authorised_job(database, importer.name, job_id)
+        data = sheets.build_error_report(job["problems"], args["format"])
+        return _file_response(data, f"{importer.name}-problems", args["format"])
 
 
-def _visible(database: Db, name: str, job_id: str) -> Document:
+def _get_authorised_job(database: Db, name: str, job_id: str) -> Document:
     """Return the job if the caller coordinates its organisation. Raises NotFound, OutOfScope."""
     job = jobs.get(database, name, job_id)
     current().must_reach("coordinator", job["organisation_path"])
     return job
 
 
-def _file(data: bytes, name: str, kind: str) -> Response:
+def _file_response(data: bytes, name: str, kind: str) -> Response:
     response = Response(data, mimetype=sheets.CSV if kind == "csv" else sheets.XLSX)
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
     return response

@@ -9,7 +9,7 @@ from shared.imports.columns import Column
 from shared.storage.mongo import Document
 
 
-class Given(NamedTuple):
+class ParsedRow(NamedTuple):
     """A parsed row: its number in the file and its values by column name (None if empty)."""
 
     number: int
@@ -39,10 +39,10 @@ class Importer(Protocol):
     @property
     def group_by(self) -> str | None: ...
 
-    def look_up(self, rows: Sequence[Given]) -> None:
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Prefetch the data needed to build the entries for these rows."""
 
-    def entry(self, rows: Sequence[Given], job: Document) -> Entry:
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build the record for these rows. Raises a Refusal whose field names a column."""
 
     def known(self, keys: Sequence[str]) -> set[str]:

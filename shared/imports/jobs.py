@@ -30,21 +30,21 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 
 from shared.context import request_id
 from shared.ids import command_id
+from shared.imports.extraction import extract_table
 from shared.imports.importer import Importer
-from shared.imports.listing import read_list
 from shared.refusal import Conflict, NotFound
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "imports"
 STAGED = "imports_staged"
-_KEEP_SECONDS = 90 * 24 * 3600
-PREVIEW_KEPT = timedelta(days=1)
-_UNSEEN = {"file": 0, "mapping": 0}
+_RETENTION_SECONDS = 90 * 24 * 3600
+PREVIEW_LIFETIME = timedelta(days=1)
+_WITHOUT_FILES = {"file": 0, "mapping": 0}
 INDEXES: Indexes = {
     COLLECTION: [
         IndexModel([("name", ASCENDING), ("state", ASCENDING), ("_id", ASCENDING)]),
-        IndexModel([("created_at", ASCENDING)], expireAfterSeconds=_KEEP_SECONDS),
+        IndexModel([("created_at", ASCENDING)], expireAfterSeconds=_RETENTION_SECONDS),
         IndexModel([("kept_until", ASCENDING)], sparse=True),
     ],
     STAGED: [IndexModel([("job_id", ASCENDING), ("_id", ASCENDING)])],
@@ -74,7 +74,7 @@ def start(
     A retried command returns the original job. An unreadable file is rejected immediately with
     NotATable, TableTooLarge, BadMapping or ColumnsMissing.
     """
-    table = read_list(importer.columns, mapping, file)
+    table = extract_table(importer.columns, mapping, file)
     job_id = command_id()
     job = {
         "_id": job_id,
@@ -101,13 +101,13 @@ def start(
 
 def get(database: Db, name: str, job_id: str) -> Document:
     """Return a job without its file. Raises NotFound."""
-    job = database[COLLECTION].find_one({"_id": job_id, "name": name}, _UNSEEN)
+    job = database[COLLECTION].find_one({"_id": job_id, "name": name}, _WITHOUT_FILES)
     if job is None:
         raise NotFound
     return job
 
 
-def decide(
+def confirm_preview(
     job_id: str, accept_valid: bool, by: str, *, name: str, database: Db, now: datetime
 ) -> Document:
     """Confirm a preview and queue it for import. Repeating this has no effect.
@@ -122,7 +122,7 @@ def decide(
             | {"done": 0, "tries": 0, "accepted": 0},
             "$unset": {"kept_until": ""},
         },
-        _UNSEEN,
+        _WITHOUT_FILES,
         return_document=ReturnDocument.AFTER,
     )
     job = job or get(database, name, job_id)
@@ -131,26 +131,26 @@ def decide(
     return job
 
 
-def latest(database: Db, name: str, scopes: Sequence[str], limit: int = 20) -> list[Document]:
+def list_recent(database: Db, name: str, scopes: Sequence[str], limit: int = 20) -> list[Document]:
     """Return the newest jobs in these subtrees, without their files and errors."""
-    query = {"name": name, "$or": _within(scopes)}
+    query = {"name": name, "$or": _subtree_conditions(scopes)}
     if not scopes:
         return []
-    cursor = database[COLLECTION].find(query, {**_UNSEEN, "problems": 0}, limit=limit)
+    cursor = database[COLLECTION].find(query, {**_WITHOUT_FILES, "problems": 0}, limit=limit)
     return list(cursor.sort("created_at", DESCENDING))
 
 
-def undecided(database: Db, name: str, scopes: Sequence[str], now: datetime) -> int:
+def count_pending_previews(database: Db, name: str, scopes: Sequence[str], now: datetime) -> int:
     """Count the previews in these subtrees that await confirmation."""
-    query = {"kept_until": {"$gt": now}, "name": name, "$or": _within(scopes)}
+    query = {"kept_until": {"$gt": now}, "name": name, "$or": _subtree_conditions(scopes)}
     return database[COLLECTION].count_documents(query) if scopes else 0
 
 
-def _within(scopes: Sequence[str]) -> list[Document]:
+def _subtree_conditions(scopes: Sequence[str]) -> list[Document]:
     return [{"organisation_path": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
 
 
-def forget_previews(database: Db, now: datetime) -> None:
+def expire_previews(database: Db, now: datetime) -> None:
     """Delete the files of expired previews."""
     expired = {"kept_until": {"$lte": now}}
-    database[COLLECTION].update_many(expired, {"$unset": {**_UNSEEN, "kept_until": ""}})
+    database[COLLECTION].update_many(expired, {"$unset": {**_WITHOUT_FILES, "kept_until": ""}})

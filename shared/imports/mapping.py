@@ -24,12 +24,12 @@ from itertools import chain
 from typing import Any
 
 from shared.imports.columns import Column, has_text
+from shared.imports.headings import index_headings, normalise_heading
 from shared.imports.surveys import QUESTION_NUMBER, WENJUANXING_CHANNEL, WENJUANXING_MARK
-from shared.imports.titles import folded_title, words_of
 from shared.refusal import Invalid
 
 _UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
-_PLACE = re.compile(r"\{([^{}]+)\}")
+_PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 
 
 class BadMapping(Invalid):
@@ -56,13 +56,15 @@ class FieldMap:
     repeats: Mapping[str, str] = field(default_factory=dict)
     """Survey questions that repeat an earlier one, each with the heading of that one."""
 
-    def takes(self, cells: Mapping[str, str]) -> bool:
+    def includes_row(self, cells: Mapping[str, str]) -> bool:
         """Return whether the row passes the ``where`` filter."""
         return all(cells[n] in ws or (cells[n] and "*" in ws) for n, ws in self.where.items())
 
     def names(self, name: str) -> list[str]:
         """Return the source columns of the import column ``name``."""
-        return [heading for source in self.fields.get(name, ()) for heading in _places(source)]
+        return [
+            heading for source in self.fields.get(name, ()) for heading in _source_columns(source)
+        ]
 
     @cached_property
     def used(self) -> set[str]:
@@ -74,29 +76,29 @@ class FieldMap:
         for heading in self.names(name):
             for repeat, first in self.repeats.items():
                 if first == heading and has_text(cells[repeat]) and cells[repeat] != cells[heading]:
-                    raise TwinsDiffer(field=name, name=folded_title(heading))
+                    raise TwinsDiffer(field=name, name=normalise_heading(heading))
             occurrence = 2
             while (duplicate := f"{heading} ({occurrence})") in cells:
                 if cells[duplicate] != cells[heading]:
                     raise TwinsDiffer(field=name, name=heading)
                 occurrence += 1
-        texts = (_fill(source, cells) for source in self.fields.get(name, ()))
+        texts = (_evaluate_source(source, cells) for source in self.fields.get(name, ()))
         value = next(filter(None, texts), "")
         return self.values.get(name, {}).get(value.casefold(), value)
 
 
-def by_titles(columns: Sequence[Column], header: Sequence[str]) -> FieldMap:
+def map_by_headings(columns: Sequence[Column], header: Sequence[str]) -> FieldMap:
     """Build a mapping by matching headings in either language, including known synonyms.
 
     Raises ColumnsMissing.
     """
-    headings = words_of(columns)
+    headings = index_headings(columns)
     matches: dict[str, tuple[int, str]] = {}
     repeats: dict[str, str] = {}
     for title in header:
         if title == WENJUANXING_CHANNEL and WENJUANXING_MARK in header:
             continue
-        rank, name = headings.get(folded_title(title), (0, ""))
+        rank, name = headings.get(normalise_heading(title), (0, ""))
         if name and (name not in matches or rank < matches[name][0]):
             matches[name] = (rank, title)
         elif name and rank == matches[name][0] and QUESTION_NUMBER.match(matches[name][1]):
@@ -147,7 +149,7 @@ def _parse(data: bytes) -> tuple[FieldMap, set[str]]:
         for part in (config.pop("fields"), config.pop("where", {}))
     )
     for source in chain.from_iterable(fields.values()):
-        _places(source)
+        _source_columns(source)
     values = {
         name: {str(old).casefold(): str(new) for old, new in replacements.items()}
         for name, replacements in config.pop("values", {}).items()
@@ -156,7 +158,7 @@ def _parse(data: bytes) -> tuple[FieldMap, set[str]]:
     return FieldMap(fields, values, dates, where), set(config)
 
 
-def _places(source: Any) -> list[str]:
+def _source_columns(source: Any) -> list[str]:
     if isinstance(source, dict):
         texts = all(isinstance(text, str) and text for text in source.values())
         if not texts or source.keys() - {"in", "after", "before"}:
@@ -164,10 +166,10 @@ def _places(source: Any) -> list[str]:
         return [source["in"]]
     if not isinstance(source, str):
         raise TypeError(f"{source!r} is not a string")
-    return _PLACE.findall(source)
+    return _PLACEHOLDER.findall(source)
 
 
-def _fill(source: Any, cells: Mapping[str, str]) -> str:
+def _evaluate_source(source: Any, cells: Mapping[str, str]) -> str:
     """Evaluate one source for a row.
 
     A template whose placeholders are all empty gives "". A single cell is returned unchanged.
@@ -176,9 +178,9 @@ def _fill(source: Any, cells: Mapping[str, str]) -> str:
         piece = cells[source["in"]]
         _, mark, rest = piece.partition(source["after"]) if "after" in source else ("", "x", piece)
         return (rest.partition(source["before"])[0] if "before" in source else rest) if mark else ""
-    headings = _PLACE.findall(source)
+    headings = _PLACEHOLDER.findall(source)
     if headings and not any(cells[heading] for heading in headings):
         return ""
     if headings == [source[1:-1]]:
         return cells[headings[0]]
-    return " ".join(_PLACE.sub(lambda match: cells[match[1]], source).split())
+    return " ".join(_PLACEHOLDER.sub(lambda match: cells[match[1]], source).split())

@@ -10,8 +10,8 @@ from shared.clock import Clock
 from shared.imports import jobs, sheets
 from shared.imports.importer import Importer
 from shared.pages.forms import Form
+from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
-from shared.pages.showing import done, show
 from shared.pages.words import Both, t
 from shared.storage.mongo import Db, Document
 from shared.tables.sheets import MAX_UPLOAD_BYTES
@@ -19,7 +19,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input
 
-_FORMS = ("xlsx", "csv")
+_FORMATS = ("xlsx", "csv")
 STATES = {
     "waiting": Both("正在检查", "Checking"),
     "writing": Both("正在导入", "Importing"),
@@ -36,7 +36,7 @@ class Begin(Input):
 
 
 @dataclass(frozen=True)
-class Desk:
+class ImportPageConfig:
     """The configuration and dependencies of one importer's pages.
 
     ``scope_of`` returns an organisation's path or raises NotFound. ``organisations`` lists the (id,
@@ -58,7 +58,7 @@ class Desk:
         current().must_reach("coordinator", job["organisation_path"])
         return job
 
-    def begin(self, form: Form) -> Document:
+    def start_preview(self, form: Form) -> Document:
         """Queue a preview of the uploaded file. Raises Invalid if the file is unreadable."""
         values = form.load(Begin())
         path, caller = self.scope_of(values["organisation_id"]), current()
@@ -75,21 +75,21 @@ class Desk:
         )
 
 
-def pages(config: Desk) -> Pages:
+def pages(config: ImportPageConfig) -> Pages:
     """Build the upload page at ``href`` and the template, job and error report pages below it."""
     routes = Pages(f"imports_{config.importer.name}", __name__, url_prefix=config.href)
     # Must run before the CSRF check, which reads the form.
-    routes.before_request_funcs.setdefault(None, []).insert(0, _widen)
-    _uploading(routes, config)
-    _deciding(routes, config)
+    routes.before_request_funcs.setdefault(None, []).insert(0, _raise_upload_limit)
+    _add_upload_routes(routes, config)
+    _add_job_routes(routes, config)
     return routes
 
 
-def _widen() -> None:
+def _raise_upload_limit() -> None:
     request.max_content_length = MAX_UPLOAD_BYTES
 
 
-def _uploading(routes: Pages, config: Desk) -> None:
+def _add_upload_routes(routes: Pages, config: ImportPageConfig) -> None:
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def begin() -> Response:
@@ -97,23 +97,25 @@ def _uploading(routes: Pages, config: Desk) -> None:
         form = Form({"organisation_id": organisations[0][0]} if organisations else {})
         if form.sent and not (request.files.get("file") and request.files["file"].filename):
             form.wrong("file", t("请选择要导入的表格。", "Choose a file to import."))
-        elif form.sent and form.attempt(lambda: config.begin(form)):
+        elif form.sent and form.attempt(lambda: config.start_preview(form)):
             return done(f"{config.href}/{form.result['_id']}", "已上传。", "File uploaded.")
-        latest = jobs.latest(config.database, config.importer.name, current().paths("coordinator"))
+        latest = jobs.list_recent(
+            config.database, config.importer.name, current().paths("coordinator")
+        )
         return show(
             "imports/begin.html", title=str(config.title), status=form.status, form=form,
-            units=organisations, jobs=latest, desk=config, states=STATES, back=_back(config.back),
+            units=organisations, jobs=latest, desk=config, states=STATES, back=_back_link(config.back),
         )  # fmt: skip
 
     @routes.get("/template.<string:kind>")
     @allow("coordinator")
     def template(kind: str) -> Response:
-        kind = kind if kind in _FORMS else "xlsx"
+        kind = kind if kind in _FORMATS else "xlsx"
         data = sheets.template(config.importer.columns, language(), kind)
-        return _file(data, config.importer.name, kind)
+        return _file_response(data, config.importer.name, kind)
 
 
-def _deciding(routes: Pages, config: Desk) -> None:
+def _add_job_routes(routes: Pages, config: ImportPageConfig) -> None:
     @routes.get("/<string:job_id>")
     @allow("coordinator")
     def one(job_id: str) -> Response:
@@ -121,15 +123,15 @@ def _deciding(routes: Pages, config: Desk) -> None:
         running = job["state"] in ("waiting", "writing")
         undecided = bool(job.get("kept_until", config.clock()) > config.clock())
         view: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
-        view |= {"mistakes": sheets.said_once(job["problems"]), "job": job, "desk": config}
-        title, back = f"{config.title}：{job['file_name']}", _back((config.href, config.title))
+        view |= {"mistakes": sheets.group_problems(job["problems"]), "job": job, "desk": config}
+        title, back = f"{config.title}：{job['file_name']}", _back_link((config.href, config.title))
         return show("imports/job.html", title=title, back=back, **view)
 
     @routes.post("/<string:job_id>/decide")
     @allow("coordinator")
     def decide(job_id: str) -> Response:
         config.job(job_id)
-        jobs.decide(
+        jobs.confirm_preview(
             job_id, request.form.get("accept_valid") == "on", current().volunteer_id,
             name=config.importer.name, database=config.database, now=config.clock(),
         )  # fmt: skip
@@ -139,16 +141,16 @@ def _deciding(routes: Pages, config: Desk) -> None:
     @allow("coordinator")
     def problems(job_id: str, kind: str) -> Response:
         job = config.job(job_id)
-        kind = kind if kind in _FORMS else "xlsx"
-        data = sheets.problem_sheet(job["problems"], kind)
-        return _file(data, f"{config.importer.name}-problems", kind)
+        kind = kind if kind in _FORMATS else "xlsx"
+        data = sheets.build_error_report(job["problems"], kind)
+        return _file_response(data, f"{config.importer.name}-problems", kind)
 
 
-def _back(link: tuple[str, Both]) -> tuple[str, str]:
+def _back_link(link: tuple[str, Both]) -> tuple[str, str]:
     return link[0], str(link[1])
 
 
-def _file(data: bytes, name: str, kind: str) -> Response:
+def _file_response(data: bytes, name: str, kind: str) -> Response:
     response = Response(data, mimetype=sheets.CSV if kind == "csv" else sheets.XLSX)
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
     return response

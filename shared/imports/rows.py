@@ -12,7 +12,7 @@ from shared.tables import Line
 _TOTAL = re.compile(
     r"(合计|总计|小计|共计|总数|(sub|grand )?total\b|sum\b)\s*([:：\d(（].*)?", re.I
 )
-_A_FEW = 3
+_NARROW_TABLE_COLUMNS = 3
 _LONG_NUMBER = re.compile(r"\d[\dxX \-]{10,}(?=[\dxX]{2})")
 _LABEL = re.compile(r"注|备注|说明|note\b|[^:：\d]{1,20}[:：]|.*(签字|签名|盖章|公章)[)）]?$", re.I)
 
@@ -24,8 +24,8 @@ HIDDEN = ("被隐藏或筛选掉", "hidden or filtered out")
 ABOVE = ("在表头上方", "above the header")
 _BELOW = ("在名单下方", "below the list")
 _SUM = ("合计行", "total row")
-_AGAIN = ("重复的表头", "repeated header")
-_ELSEWHERE = ("仅未使用的列有内容", "only unused columns are filled in")
+_REPEATED_HEADER = ("重复的表头", "repeated header")
+_UNMAPPED_ONLY = ("仅未使用的列有内容", "only unused columns are filled in")
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +51,7 @@ class Row:
 
     def nearly_empty(self) -> bool:
         """Return whether only one of several mapped cells is filled in."""
-        return len(self.said()) == 1 and len(self.field_map.used) > _A_FEW
+        return len(self.said()) == 1 and len(self.field_map.used) > _NARROW_TABLE_COLUMNS
 
     def said(self) -> dict[str, str]:
         """Return the non-empty cells of mapped columns."""
@@ -63,19 +63,19 @@ class Row:
         return next(filter(None, self.cells.values()))
 
 
-def row_of(sheet: str, line: Line, names: Sequence[str], field_map: FieldMap) -> Row:
+def build_row(sheet: str, line: Line, names: Sequence[str], field_map: FieldMap) -> Row:
     """Build a row by pairing the line's cells with the headings."""
     cells = dict(zip_longest(names, line.cells[: len(names)], fillvalue=""))
     beyond = " ".join(filter(None, line.cells[len(names) :]))
     return Row(sheet, line.number, cells | ({"": beyond} if beyond else {}), field_map)
 
 
-def masked(text: str) -> str:
+def mask_long_numbers(text: str) -> str:
     """Mask all but the last two digits of long numbers, which may be ID numbers."""
     return _LONG_NUMBER.sub(lambda match: "*" * len(match[0]), text)
 
 
-def without_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reason]]]:
+def separate_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reason]]]:
     """Return the data rows, and the other rows with the reason for skipping each.
 
     A doubtful row counts as data, so that it is reported as invalid instead of being dropped.
@@ -83,7 +83,7 @@ def without_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reaso
     notes: list[tuple[Row, Reason]] = []
     records: list[Row] = []
     for row in rows:
-        if reason := _reason(row):
+        if reason := _skip_reason(row):
             notes.append((row, reason))
         elif any(map(has_text, row.cells.values())):
             records.append(row)
@@ -92,13 +92,17 @@ def without_notes(rows: Sequence[Row]) -> tuple[list[Row], list[tuple[Row, Reaso
     return records, sorted(notes, key=lambda note: note[0].number)
 
 
-def _reason(row: Row) -> Reason | None:
+def _skip_reason(row: Row) -> Reason | None:
     filled = row.said()
     if not filled:
-        return _ELSEWHERE if row.field_map.used and any(map(has_text, row.cells.values())) else None
+        return (
+            _UNMAPPED_ONLY
+            if row.field_map.used and any(map(has_text, row.cells.values()))
+            else None
+        )
     if _TOTAL.fullmatch(next(iter(filled.values()))):
         return _SUM
-    return _AGAIN if all(name == text for name, text in filled.items()) else None
+    return _REPEATED_HEADER if all(name == text for name, text in filled.items()) else None
 
 
 def _is_note(row: Row, first: Row) -> bool:
@@ -110,7 +114,7 @@ def _is_note(row: Row, first: Row) -> bool:
     return row.nearly_empty() or 4 * len(values) <= len(first.said())
 
 
-def ranges(numbers: Iterable[int]) -> str:
+def format_ranges(numbers: Iterable[int]) -> str:
     """Format numbers as ranges: "5–7, 9"."""
     runs: list[list[int]] = []
     for number in sorted(numbers):

@@ -4,7 +4,7 @@ import io
 from collections.abc import Sequence
 
 from shared.imports.columns import Column
-from shared.imports.rows import ranges
+from shared.imports.rows import format_ranges
 from shared.storage.mongo import Document
 from shared.tables import fill_sheet, workbook, write_csv, write_xlsx
 from shared.tables.sheets import MAX_ROWS
@@ -53,7 +53,7 @@ def _guide(columns: Sequence[Column], language: str) -> list[list[str]]:
     ]
 
 
-def said_once(problems: Sequence[Document]) -> list[Document]:
+def group_problems(problems: Sequence[Document]) -> list[Document]:
     """Group identical errors as {rows, count, column, value, zh, en}, using the first value."""
     groups: dict[tuple[str, ...], list[Document]] = {}
     for problem in problems:
@@ -61,7 +61,7 @@ def said_once(problems: Sequence[Document]) -> list[Document]:
         groups.setdefault(key, []).append(problem)
     return [
         {
-            "rows": f"{sheet} {ranges(problem['row'] for problem in group)}".strip(),
+            "rows": f"{sheet} {format_ranges(problem['row'] for problem in group)}".strip(),
             "count": len(group),
             **{key: group[0][key] for key in ("column", "value", "zh", "en")},
         }
@@ -69,7 +69,7 @@ def said_once(problems: Sequence[Document]) -> list[Document]:
     ]
 
 
-def problem_sheet(problems: Sequence[Document], kind: str) -> bytes:
+def build_error_report(problems: Sequence[Document], kind: str) -> bytes:
     """Build the error report: row, column, masked value and the reason in both languages.
 
     A sheet column is added if the file had several sheets.

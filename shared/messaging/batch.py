@@ -11,14 +11,14 @@ from bson.errors import BSONError
 from pymongo.errors import PyMongoError
 
 from shared.contracts.envelope import Event
-from shared.messaging.heard import Heard, hear
+from shared.messaging.incoming import ReceivedEvent, validate_event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import NotYet, Refusal, TooMany
-from shared.storage.faults import is_of_the_data
+from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
 
 # Exceptions that indicate a bad event rather than an infrastructure failure.
-_OF_AN_EVENT = (
+_EVENT_ERRORS = (
     Refusal,
     ValueError,
     TypeError,
@@ -55,17 +55,17 @@ class Handler:
 
 def settle(name: str, handler: Handler, events: list[Event]) -> list[Outcome]:
     """Validate and process events, returning one outcome each. Raises Hold to retry the batch."""
-    return settle_heard(handler, [hear(name, event) for event in events])
+    return settle_heard(handler, [validate_event(name, event) for event in events])
 
 
-def settle_heard(handler: Handler, received: list[Heard]) -> list[Outcome]:
+def settle_heard(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
     """Process already validated events. Invalid ones become Poison. Raises Hold."""
     valid = [item for item in received if not item.fault]
     outcomes = iter(_isolate(handler, valid) if valid else ())
     return [Poison(item.fault) if item.fault else next(outcomes) for item in received]
 
 
-def _isolate(handler: Handler, received: list[Heard]) -> list[Outcome]:
+def _isolate(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
     """Run the handler, bisecting the batch on failure until the poison event is isolated.
 
     A batch that is too large for one transaction is split in the same way.
@@ -74,17 +74,17 @@ def _isolate(handler: Handler, received: list[Heard]) -> list[Outcome]:
         batch = Batch([item.event for item in received])
         return handler.work(batch) or [Done()] * len(received)
     except Exception as error:
-        if len(received) == 1 and _is_its_own(error):
+        if len(received) == 1 and _is_event_error(error):
             return [Poison(f"{type(error).__name__}: {error}"[:500])]
-        if len(received) == 1 or not (_is_its_own(error) or isinstance(error, Busy)):
+        if len(received) == 1 or not (_is_event_error(error) or isinstance(error, Busy)):
             raise Hold(f"{type(error).__name__}: {error}") from error
     half = len(received) // 2
     return _isolate(handler, received[:half]) + _isolate(handler, received[half:])
 
 
-def _is_its_own(error: Exception) -> bool:
+def _is_event_error(error: Exception) -> bool:
     """Return whether the event itself caused the error. Other errors are treated as transient."""
     if isinstance(error, PyMongoError):
-        return is_of_the_data(error)
+        return is_data_error(error)
     is_transient = isinstance(error, NotYet | TooMany | OSError)
-    return isinstance(error, _OF_AN_EVENT) and not is_transient
+    return isinstance(error, _EVENT_ERRORS) and not is_transient

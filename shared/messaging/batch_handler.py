@@ -15,14 +15,14 @@ from shared.contracts.envelope import Event
 from shared.logs import logger
 from shared.messaging.batch import Handler, settle_heard
 from shared.messaging.consumer import BatchConsumer, Launch
-from shared.messaging.heard import Heard, hear
+from shared.messaging.incoming import ReceivedEvent, validate_event
 from shared.messaging.outcomes import Hold, Outcome, Poison
-from shared.metrics import BATCH, HELD, SETTLED, STOPPED
+from shared.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
 
-_MOST_REQUEST_IDS_LOGGED = 20
-_MANY_HOLDS = 9
+_MAX_REQUEST_IDS_LOGGED = 20
+_STALLED_AFTER_RETRIES = 9
 _GATHER_SECONDS = 0.5
-_MANY_EVENTS = 50  # a batch this large suggests a backlog, so do not pause
+_LARGE_BATCH = 50  # a batch this large suggests a backlog, so do not pause
 _CONSUMERS: list[BatchConsumer] = []
 
 
@@ -32,7 +32,7 @@ def health() -> tuple[list[str], list[str], bool]:
     A handler is stalled once its batch has been retried for about half a minute.
     """
     stopped = [consumer.handler for consumer in _CONSUMERS if consumer.stopped_because]
-    held = [consumer.handler for consumer in _CONSUMERS if consumer.holds >= _MANY_HOLDS]
+    held = [consumer.handler for consumer in _CONSUMERS if consumer.holds >= _STALLED_AFTER_RETRIES]
     return (
         stopped,
         held,
@@ -40,7 +40,7 @@ def health() -> tuple[list[str], list[str], bool]:
     )
 
 
-class Running(Protocol):
+class BackgroundLoop(Protocol):
     """A background loop that supports graceful shutdown."""
 
     @property
@@ -56,7 +56,7 @@ class Running(Protocol):
 class Runs(Entrypoint):  # type: ignore[misc]
     """An entrypoint that runs a loop in a green thread. ``stop`` waits for work in progress."""
 
-    def __init__(self, what: Running | None = None, **kwargs: Any) -> None:
+    def __init__(self, what: BackgroundLoop | None = None, **kwargs: Any) -> None:
         super().__init__(**kwargs)
         self._loop: Any = what
         self._thread: Any
@@ -93,22 +93,22 @@ class Hears(Runs):
         if self._consumer.stopped_because:
             STOPPED.labels(self._consumer.handler).set(1)
 
-    def _launch(self, received: list[Heard]) -> None:
+    def _launch(self, received: list[ReceivedEvent]) -> None:
         self.container.spawn_worker(self, (received,), {}, handle_result=self._settle)
 
     def _settle(self, _: Any, outcomes: Any, failure: Any) -> tuple[Any, Any]:
         """Acknowledge or retry the batch. Must not raise, as that would kill the container."""
         if failure:
-            HELD.labels(self._consumer.handler).set(self._consumer.holds + 1)
+            BATCH_RETRIES.labels(self._consumer.handler).set(self._consumer.holds + 1)
             if received := self._consumer.hold(str(failure[1])):
                 self._launch(received)
         else:
-            HELD.labels(self._consumer.handler).set(0)
+            BATCH_RETRIES.labels(self._consumer.handler).set(0)
             self._consumer.settle(outcomes)
         return outcomes, None
 
 
-def hears(
+def consumer_method(
     name: str,
     handler: Handler,
     connect: Callable[[], Connection],
@@ -121,27 +121,27 @@ def hears(
     """
     log = logger().bind(handler=name)
 
-    def method(_: object, received: list[Heard]) -> list[Outcome]:
+    def method(_: object, received: list[ReceivedEvent]) -> list[Outcome]:
         started = time.monotonic()
         outcomes = settle_heard(handler, received)
         settled()
         poison = sum(isinstance(item, Poison) for item in outcomes)
-        SETTLED.labels(name, "done").inc(len(outcomes) - poison)
-        SETTLED.labels(name, "poison").inc(poison)
+        EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)
+        EVENTS_PROCESSED.labels(name, "poison").inc(poison)
         BATCH.labels(name).observe(len(received))
         log.info(
             "batch settled",
             events=len(received),
             poison=poison,
             milliseconds=round((time.monotonic() - started) * 1000, 1),
-            request_ids=_request_ids([item.event for item in received[:_MOST_REQUEST_IDS_LOGGED]]),
+            request_ids=_request_ids([item.event for item in received[:_MAX_REQUEST_IDS_LOGGED]]),
         )
-        if handler.gathers and len(received) < _MANY_EVENTS:
+        if handler.gathers and len(received) < _LARGE_BATCH:
             time.sleep(_GATHER_SECONDS)
         return outcomes
 
     def make(launch: Launch) -> BatchConsumer:
-        read = partial(hear, name)
+        read = partial(validate_event, name)
         return BatchConsumer(connect(), name, read, launch, most_events=most_events)
 
     method.__name__ = name.split(".", 1)[1]

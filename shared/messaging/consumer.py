@@ -16,20 +16,20 @@ from kombu import Connection, Consumer
 from kombu.message import Message
 from kombu.mixins import ConsumerMixin
 
-from shared.contracts.envelope import Event, read
+from shared.contracts.envelope import Event, parse_body
 from shared.logs import logger
 from shared.messaging import dead_letters
-from shared.messaging.heard import Heard
+from shared.messaging.incoming import ReceivedEvent
 from shared.messaging.outcomes import Outcome, Poison
 from shared.messaging.topology import queue_of
 
-Hear = Callable[[Event], Heard]
-Launch = Callable[[list[Heard]], object]
+Validate = Callable[[Event], ReceivedEvent]
+Launch = Callable[[list[ReceivedEvent]], object]
 DEAD_WINDOW_SECONDS = 60.0
-_MOST_DEAD = 200
+_MAX_DEAD_LETTERS = 200
 _PREFETCH_MESSAGES = 50
-_LONGEST_HOLD_SECONDS = 10.0
-_LOOK_SECONDS = 10  # idle wait between heartbeat checks
+_MAX_BACKOFF_SECONDS = 10.0
+_POLL_SECONDS = 10  # idle wait between heartbeat checks
 
 
 @dataclass(slots=True)
@@ -37,7 +37,7 @@ class Delivery:
     """One AMQP message with the events in it."""
 
     message: Message
-    heard: list[Heard]
+    heard: list[ReceivedEvent]
 
 
 class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
@@ -55,7 +55,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         self,
         connection: Connection,
         handler: str,
-        validate: Hear,
+        validate: Validate,
         launch: Launch,
         *,
         most_events: int,
@@ -87,7 +87,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
 
     def _hear(self, message: Message) -> None:
         try:
-            payload = read(message.body)
+            payload = parse_body(message.body)
         except ValueError as error:
             self._bury([(message.body, f"not JSON: {error}")])
             message.ack()
@@ -99,7 +99,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def _next(self) -> None:
         if self._current_batch or self._finishing:
             return
-        received: list[Heard] = []
+        received: list[ReceivedEvent] = []
         while self._waiting and len(received) < self._max_events:
             delivery = self._waiting.popleft()
             self._current_batch.append(delivery)
@@ -107,13 +107,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         if self._current_batch:
             self._launch(received)
 
-    def hold(self, reason: str) -> list[Heard]:
+    def hold(self, reason: str) -> list[ReceivedEvent]:
         """Wait with exponential backoff, then return the current batch for a retry.
 
         Returns an empty list during shutdown; the broker redelivers the batch to another worker.
         """
         self.holds += 1
-        pause = min(0.1 * 2 ** min(self.holds, 10), _LONGEST_HOLD_SECONDS)
+        pause = min(0.1 * 2 ** min(self.holds, 10), _MAX_BACKOFF_SECONDS)
         self._log.warning("batch held", reason=reason[:300], seconds=pause)
         until = time.monotonic() + pause
         while time.monotonic() < until and not self._finishing:
@@ -168,7 +168,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
 
     def run(self, **options: Any) -> None:
         """Consume, reconnecting whenever the connection is lost."""
-        super().run(safety_interval=_LOOK_SECONDS, **options)
+        super().run(safety_interval=_POLL_SECONDS, **options)
 
     @contextmanager
     def establish_connection(self) -> Iterator[Connection]:
@@ -186,12 +186,12 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
     def _bury(self, dead: Sequence[tuple[bytes | str, str]]) -> None:
         for _, reason in dead:
             self._log.error("dead letter", reason=reason)
-        dead_letters.bury(self.connection.clone(), self.handler, dead)
+        dead_letters.publish_dead_letters(self.connection.clone(), self.handler, dead)
         now = time.monotonic()
         self._dead_letter_times.extend([now] * len(dead))
         while self._dead_letter_times and self._dead_letter_times[0] < now - DEAD_WINDOW_SECONDS:
             self._dead_letter_times.popleft()
-        if len(self._dead_letter_times) > _MOST_DEAD:
+        if len(self._dead_letter_times) > _MAX_DEAD_LETTERS:
             self.stopped_because = f"{len(self._dead_letter_times)} dead letters within a minute"
             self._log.critical("consumer stopped", reason=self.stopped_because)
             self.finish()

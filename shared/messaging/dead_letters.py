@@ -8,16 +8,16 @@ from typing import Any
 from kombu import Connection
 
 from shared.clock import system_clock
-from shared.contracts.catalogue import HEARS, dead_letters_of
-from shared.contracts.envelope import Event, instant, opened
-from shared.contracts.envelope import read as read_body
+from shared.contracts.catalogue import HEARS, dead_letter_queue_name
+from shared.contracts.envelope import Event, decode_body, format_instant
+from shared.contracts.envelope import parse_body as read_body
 from shared.messaging.publisher import Publisher, encode
 from shared.messaging.topology import dead_exchange
 
-MOST_READ = 10_000
+MAX_READ = 10_000
 # Reading a dead letter requeues it, and RabbitMQ 4 drops a message after 20 redeliveries. A message
 # is republished at this count, which resets it.
-_LOOKS = 10
+_REPUBLISH_AFTER = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,20 +31,22 @@ class DeadLetter:
     event: Event | None
 
 
-def bury(connection: Connection, handler: str, dead: Sequence[tuple[bytes | str, str]]) -> None:
+def publish_dead_letters(
+    connection: Connection, handler: str, dead: Sequence[tuple[bytes | str, str]]
+) -> None:
     """Publish (body, reason) pairs to the handler's dead-letter queue and wait for confirmation."""
-    at = instant(system_clock())
+    at = format_instant(system_clock())
     with connection:
-        Publisher(connection).publish([_buried(handler, *entry, at) for entry in dead])
+        Publisher(connection).publish([_dead_letter_message(handler, *entry, at) for entry in dead])
 
 
-def _buried(
+def _dead_letter_message(
     handler: str, body: bytes | str, reason: str, at: str
 ) -> tuple[str, str, bytes, dict[str, Any]]:
     exchange = dead_exchange(handler.split(".", 1)[0]).name
     payload = body.encode() if isinstance(body, str) else bytes(body)
     headers = {"reason": reason, "at": at, "handler": handler}
-    return exchange, dead_letters_of(handler), payload, headers
+    return exchange, dead_letter_queue_name(handler), payload, headers
 
 
 def count(connection: Connection) -> dict[str, int]:
@@ -52,7 +54,7 @@ def count(connection: Connection) -> dict[str, int]:
     counts = {}
     with connection, connection.channel() as channel:
         for handler in HEARS:
-            declared = channel.queue_declare(dead_letters_of(handler), passive=True)
+            declared = channel.queue_declare(dead_letter_queue_name(handler), passive=True)
             counts[handler] = int(declared.message_count)
     return counts
 
@@ -64,7 +66,7 @@ def read(connection: Connection, handler: str, limit: int = 100) -> list[DeadLet
 
 
 def resend(
-    connection: Connection, handler: str, limit: int = MOST_READ, event_id: str | None = None
+    connection: Connection, handler: str, limit: int = MAX_READ, event_id: str | None = None
 ) -> int:
     """Resend dead letters to their handler, removing each once the broker confirms it.
 
@@ -75,7 +77,7 @@ def resend(
         publisher = Publisher(other)
         for letter, message in entries:
             if letter.event and event_id in (None, letter.event.get("id")):
-                publisher.publish([_again(handler, letter.event)])
+                publisher.publish([_resend_message(handler, letter.event)])
                 message.ack()
                 sent += 1
     return sent
@@ -84,10 +86,10 @@ def resend(
 def send(connection: Connection, handler: str, events: Sequence[Event]) -> None:
     """Send events to a single handler."""
     with connection:
-        Publisher(connection).publish([_again(handler, event) for event in events])
+        Publisher(connection).publish([_resend_message(handler, event) for event in events])
 
 
-def _again(handler: str, event: Event) -> tuple[str, str, bytes, dict[str, Any]]:
+def _resend_message(handler: str, event: Event) -> tuple[str, str, bytes, dict[str, Any]]:
     """Build a resend via the service's own exchange; it may not use the default exchange."""
     exchange = dead_exchange(handler.split(".", 1)[0]).name
     return exchange, handler, encode([event]), {"resent": True}
@@ -103,34 +105,38 @@ def letters(
     """
     channel = connection.channel()
     try:
-        queue_length = channel.queue_declare(dead_letters_of(handler), passive=True).message_count
-        yield _each(connection, channel, handler, min(limit, MOST_READ, int(queue_length)))
+        queue_length = channel.queue_declare(
+            dead_letter_queue_name(handler), passive=True
+        ).message_count
+        yield _iterate_queue(connection, channel, handler, min(limit, MAX_READ, int(queue_length)))
     finally:
         channel.close()
 
 
-def _each(
+def _iterate_queue(
     connection: Connection, channel: Any, handler: str, limit: int
 ) -> Iterator[tuple[DeadLetter, Any]]:
     publisher = None
     for _ in range(limit):
-        raw = channel.basic_get(dead_letters_of(handler), no_ack=False)
+        raw = channel.basic_get(dead_letter_queue_name(handler), no_ack=False)
         if raw is None:
             return
         message = channel.message_to_python(raw)
-        letter = _letter(handler, message)
+        letter = _parse_dead_letter(handler, message)
         yield letter, message
         deliveries = (message.headers or {}).get("x-delivery-count", 0)
-        if deliveries >= _LOOKS and not message.acknowledged:
+        if deliveries >= _REPUBLISH_AFTER and not message.acknowledged:
             publisher = publisher or Publisher(connection)
-            publisher.publish([_buried(handler, message.body, letter.reason, letter.at)])
+            publisher.publish(
+                [_dead_letter_message(handler, message.body, letter.reason, letter.at)]
+            )
             message.ack()
 
 
-def _letter(handler: str, message: Any) -> DeadLetter:
+def _parse_dead_letter(handler: str, message: Any) -> DeadLetter:
     headers, body = message.headers or {}, message.body
     try:
-        body = opened(body)
+        body = decode_body(body)
         event = read_body(body)
     except ValueError:
         body = body if isinstance(body, str) else bytes(body).decode("utf-8", "replace")

@@ -6,7 +6,14 @@ from typing import Any
 from amqp.basic_message import Message
 from kombu import Connection
 
-from shared.contracts.envelope import CONTENT_ENCODING, CONTENT_TYPE, PACKED, Event, packed, written
+from shared.contracts.envelope import (
+    CONTENT_ENCODING,
+    CONTENT_TYPE,
+    ZLIB_PREFIX,
+    Event,
+    compress_batch,
+    written,
+)
 
 CONFIRM_SECONDS = 30.0
 
@@ -75,7 +82,7 @@ def _message(body: bytes, headers: dict[str, Any]) -> Message:
     return Message(
         body,
         content_type=CONTENT_TYPE,
-        content_encoding=CONTENT_ENCODING if body.startswith(PACKED) else "utf-8",
+        content_encoding=CONTENT_ENCODING if body.startswith(ZLIB_PREFIX) else "utf-8",
         delivery_mode=2,
         application_headers=headers,
     )
@@ -83,4 +90,4 @@ def _message(body: bytes, headers: dict[str, Any]) -> Message:
 
 def encode(events: Sequence[Event]) -> bytes:
     """Serialise and compress events of one type into a message body."""
-    return packed(written(events))
+    return compress_batch(written(events))

@@ -9,9 +9,9 @@ from typing import Any
 from kombu import Connection, Exchange, Queue, binding
 from kombu.transport.base import StdChannel
 
-from shared.contracts.catalogue import HEARS, SERVICES, dead_letters_of, exchange_of
+from shared.contracts.catalogue import HEARS, SERVICES, dead_letter_queue_name, exchange_name
 
-LONGEST_QUEUE_MESSAGES = 1_000_000
+MAX_QUEUE_LENGTH = 1_000_000
 
 
 def exchange(service: str) -> Exchange:
@@ -27,7 +27,7 @@ def dead_exchange(service: str) -> Exchange:
 def queue_of(handler: str) -> Queue:
     """Return the handler's queue with all its bindings."""
     bindings = [
-        binding(exchange(exchange_of(kind.type).split(".")[0]), routing_key=kind.type)
+        binding(exchange(exchange_name(kind.type).split(".")[0]), routing_key=kind.type)
         for kind in HEARS[handler]
     ]
     # This binding lets the service resend dead letters to the handler.
@@ -37,7 +37,7 @@ def queue_of(handler: str) -> Queue:
 
 def dead_queue_of(handler: str) -> Queue:
     """Return the handler's dead-letter queue."""
-    name = dead_letters_of(handler)
+    name = dead_letter_queue_name(handler)
     bound = binding(dead_exchange(handler.split(".", 1)[0]), routing_key=name)
     return Queue(name, bindings=[bound], queue_arguments={"x-queue-type": "quorum"})
 
@@ -46,10 +46,10 @@ def _work_arguments(handler: str) -> dict[str, Any]:
     return {
         "x-queue-type": "quorum",
         "x-dead-letter-exchange": "",
-        "x-dead-letter-routing-key": dead_letters_of(handler),
+        "x-dead-letter-routing-key": dead_letter_queue_name(handler),
         "x-dead-letter-strategy": "at-least-once",
         "x-overflow": "reject-publish",
-        "x-max-length": LONGEST_QUEUE_MESSAGES,
+        "x-max-length": MAX_QUEUE_LENGTH,
     }
 
 

@@ -2,9 +2,9 @@
 
 from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form
-from shared.pages.putting_up import put_up
+from shared.pages.registration import put_up
+from shared.pages.rendering import answer, done, fragment, show
 from shared.pages.routes import Pages
-from shared.pages.showing import answer, done, fragment, show
 from shared.pages.words import Both, now, t, zone
 
 __all__ = [

@@ -7,11 +7,11 @@ from pathlib import Path
 import flask_bootstrap
 from flask import Blueprint, Response, abort, current_app
 
-from shared.site import logo_of
+from shared.site import load_logo
 
-_OURS = Path(__file__).parent / "static"
+_SHARED_FOLDER = Path(__file__).parent / "static"
 _BOOTSTRAP = Path(flask_bootstrap.__file__).parent / "static/bootstrap5/css/bootstrap.min.css"
-_KINDS = {
+_MIME_TYPES = {
     ".css": "text/css",
     ".js": "text/javascript",
     ".svg": "image/svg+xml",
@@ -26,17 +26,17 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
 
     @routes.get("/assets/<string:version>/<string:name>")
     def common(version: str, name: str) -> Response:
-        return _served(_common(name), version)
+        return _file_response(_find_shared_file(name), version)
 
     @routes.get("/assets/<string:_>/logo.png")
     def logo(_: str) -> Response:
         """Serve the office's logo. Its URL changes with each version (shared/site.py)."""
-        image = logo_of(current_app.extensions["kindhours"].database)
-        return _lasting(Response(image, mimetype="image/png")) if image else abort(404)
+        image = load_logo(current_app.extensions["kindhours"].database)
+        return _cache_for_a_year(Response(image, mimetype="image/png")) if image else abort(404)
 
     @routes.get(f"/{service}/assets/<string:version>/<string:name>")
     def particular(version: str, name: str) -> Response:
-        return _served(_within(service_folder, name), version)
+        return _file_response(_find_file(service_folder, name), version)
 
     return routes
 
@@ -44,22 +44,22 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
 def asset(name: str) -> str:
     """Return a static file's URL, preferring the service's own file to the shared one."""
     service, service_folder = current_app.extensions["pages"]
-    path = _within(service_folder, name)
+    path = _find_file(service_folder, name)
     if path:
         return f"/{service}/assets/{_hash(path)}/{name}"
-    shared = _common(name)
+    shared = _find_shared_file(name)
     if not shared:
         raise LookupError(f"no such asset: {name}")
     return f"/assets/{_hash(shared)}/{name}"
 
 
-def _common(name: str) -> Path | None:
-    return _BOOTSTRAP if name == _BOOTSTRAP.name else _within(_OURS, name)
+def _find_shared_file(name: str) -> Path | None:
+    return _BOOTSTRAP if name == _BOOTSTRAP.name else _find_file(_SHARED_FOLDER, name)
 
 
-def _within(folder: Path, name: str) -> Path | None:
+def _find_file(folder: Path, name: str) -> Path | None:
     path = folder / name
-    return path if path.suffix in _KINDS and path.parent == folder and path.is_file() else None
+    return path if path.suffix in _MIME_TYPES and path.parent == folder and path.is_file() else None
 
 
 @lru_cache(maxsize=200)
@@ -72,17 +72,17 @@ def _hash(path: Path) -> str:
     return hashlib.sha256(_read(path)).hexdigest()[:12]
 
 
-def _served(path: Path | None, version: str) -> Response:
+def _file_response(path: Path | None, version: str) -> Response:
     """Serve the file, cached for a year if the hash matches and uncached otherwise."""
     if path is None:
         abort(404)
-    response = Response(_read(path), mimetype=_KINDS[path.suffix])
+    response = Response(_read(path), mimetype=_MIME_TYPES[path.suffix])
     if version == _hash(path):
-        return _lasting(response)
+        return _cache_for_a_year(response)
     response.headers["Cache-Control"] = "no-cache"
     return response
 
 
-def _lasting(response: Response) -> Response:
+def _cache_for_a_year(response: Response) -> Response:
     response.headers["Cache-Control"] = "public, max-age=31536000, immutable"
     return response

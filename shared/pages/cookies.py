@@ -2,7 +2,7 @@
 
 from flask import Response, current_app, request
 
-from shared.web.door import is_https
+from shared.web.middleware import is_https
 
 SESSION = "session"  # the access token: site-wide, kept while it can be renewed
 RENEWAL = "renewal"  # the refresh token: sent to /session only
@@ -19,51 +19,53 @@ _PREFIXES = {
     RENEWAL: "__Secure-",  # __Host- requires the path "/"
 }
 _YEAR = 365 * 24 * 3600
-_CHOICES = {LANGUAGE: ("zh", "en"), SIZE: ("normal", "large")}
+_PREFERENCES = {LANGUAGE: ("zh", "en"), SIZE: ("normal", "large")}
 
 
 def get(name: str) -> str | None:
     """Return a cookie, falling back to the unprefixed name used by earlier releases."""
-    return request.cookies.get(_known_as(name)) or request.cookies.get(name)
+    return request.cookies.get(_prefixed_name(name)) or request.cookies.get(name)
 
 
 def put(
     response: Response, name: str, value: str, *, seconds: int | None = None, path: str = "/"
 ) -> None:
     """Set an HttpOnly, SameSite=Lax cookie."""
-    if _known_as(name) != name and name in request.cookies:
+    if _prefixed_name(name) != name and name in request.cookies:
         response.delete_cookie(name, path=path)
     response.set_cookie(
-        _known_as(name),
+        _prefixed_name(name),
         value,
         max_age=seconds,
         path=path,
         httponly=True,
         samesite="Lax",
-        secure=secure(),
+        secure=is_secure(),
     )
 
 
 def drop(response: Response, name: str, *, path: str = "/") -> None:
     """Delete a cookie under both its prefixed and unprefixed names."""
-    for variant in {name, _known_as(name)}:
-        response.delete_cookie(variant, path=path, httponly=True, samesite="Lax", secure=secure())
+    for variant in {name, _prefixed_name(name)}:
+        response.delete_cookie(
+            variant, path=path, httponly=True, samesite="Lax", secure=is_secure()
+        )
 
 
-def secure() -> bool:
+def is_secure() -> bool:
     """Return whether the site is served over HTTPS, according to PUBLIC_URL or nginx."""
     return is_https(current_app, request.environ)
 
 
-def _known_as(name: str) -> str:
+def _prefixed_name(name: str) -> str:
     """Return the cookie name with its security prefix under HTTPS (RFC 6265bis, 4.1.3)."""
-    return _PREFIXES.get(name, "") + name if secure() else name
+    return _PREFIXES.get(name, "") + name if is_secure() else name
 
 
-def choice(name: str) -> str | None:
+def get_preference(name: str) -> str | None:
     """Return a language or text size preference from the query string, or else the cookie."""
     for value in (request.args.get({LANGUAGE: "lang"}.get(name, name)), request.cookies.get(name)):
-        if value in _CHOICES[name]:
+        if value in _PREFERENCES[name]:
             return value
     return None
 
@@ -73,9 +75,9 @@ def remember_language(response: Response, language: str) -> None:
     put(response, LANGUAGE, language, seconds=_YEAR)
 
 
-def keep_choices(response: Response) -> None:
+def save_preferences(response: Response) -> None:
     """Store the preferences given in the query string for a year."""
-    for name in _CHOICES:
-        chosen = choice(name)
+    for name in _PREFERENCES:
+        chosen = get_preference(name)
         if chosen and chosen != request.cookies.get(name):
             put(response, name, chosen, seconds=_YEAR)

@@ -10,7 +10,7 @@ from flask import Response, current_app, g, make_response, redirect, request
 
 from shared.auth import Identity
 from shared.pages import cookies
-from shared.pages.showing import show
+from shared.pages.rendering import show
 from shared.pages.words import t
 from shared.refusal import NotFound
 from shared.storage import downloads

@@ -24,7 +24,7 @@ from urllib.parse import quote, unquote
 
 from werkzeug.datastructures import MultiDict
 
-from shared.pages.filling import flat
+from shared.pages.form_data import flatten_record
 from shared.pages.forms import Form
 from shared.pages.words import t
 from shared.storage.repeats import is_repeat
@@ -73,7 +73,7 @@ class _Values:
             texts = [str(item).replace("\r\n", "\n").strip() for item in items if item is not False]
             self._by_pattern.setdefault(_pattern(name), {})[name] = [*filter(None, texts)]
 
-    def of(self, field: _Field) -> dict[str, list[str]]:
+    def for_field(self, field: _Field) -> dict[str, list[str]]:
         """Return the field's non-empty values by name; numbered rows have several names."""
         values = {k: v for k, v in self._by_pattern.get(field.pattern, {}).items() if v}
         if field.control == "box":
@@ -101,7 +101,7 @@ class EditForm(Form):
         self.sent = self.sent if sent is None else sent
         self.has_conflict = False
         self._record = record or {}
-        self._stored = _Values(flat(values))
+        self._stored = _Values(flatten_record(values))
         self._entered = _Values(self.submitted.to_dict(flat=False) if self.sent else {})
         self._rendered: dict[str, _Field] = {}
         self._labels: dict[str, _Label] = {}
@@ -144,7 +144,7 @@ class EditForm(Form):
         if self.sent and not self.has_conflict and "revision" in self.submitted:
             return self.submitted["revision"]  # the user has not seen any newer values
         return ",".join(
-            f"{quote(field.pattern, safe='*')}:{field.control}:{digest(self._stored.of(field))}"
+            f"{quote(field.pattern, safe='*')}:{field.control}:{digest(self._stored.for_field(field))}"
             for field in self._rendered.values()
         )
 
@@ -155,7 +155,7 @@ class EditForm(Form):
             field = self._rendered.get(pattern)
             if field is None or field.group in self._unchanged:
                 continue
-            stored, entered = self._stored.of(field), self._entered.of(field)
+            stored, entered = self._stored.for_field(field), self._entered.for_field(field)
             for name in stored | entered:
                 if stored.get(name) != entered.get(name):
                     row = ".".join(str(int(number) + 1) for number in _ROW_NUMBER.findall(name))
@@ -180,8 +180,8 @@ class EditForm(Form):
             return False
         groups = _parse_revision(revision or "")
         for group, opened in groups.items():
-            stored = {field: digest(self._stored.of(field)) for field in opened}
-            entered = {field: digest(self._entered.of(field)) for field in opened}
+            stored = {field: digest(self._stored.for_field(field)) for field in opened}
+            entered = {field: digest(self._entered.for_field(field)) for field in opened}
             is_omitted = _Field(group, "text") in opened and group not in self.submitted
             if stored in (opened, entered) or is_omitted:
                 self._unchanged.add(group)
@@ -195,7 +195,7 @@ class EditForm(Form):
         for field in fields:
             for name in [name for name in merged if _pattern(name) == field.pattern]:
                 del merged[name]
-            merged.update(self._stored.of(field))
+            merged.update(self._stored.for_field(field))
         self.submitted = merged
 
 

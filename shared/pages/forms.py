@@ -7,8 +7,8 @@ from flask import request
 from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
-from shared.pages.filling import filled, flat
-from shared.pages.refused import status_of
+from shared.pages.error_pages import status_of
+from shared.pages.form_data import flatten_record, form_to_json
 from shared.pages.words import t
 from shared.refusal import Refusal
 from shared.tokens import NotSignedIn
@@ -25,7 +25,7 @@ class Form:
 
     def __init__(self, values: Mapping[str, Any] | None = None, name: str = "") -> None:
         self.name = name
-        self.first = flat(values or {})
+        self.first = flatten_record(values or {})
         self.submitted: MultiDict[str, str] = request.form
         is_this_form = not name or request.form.get("form") == name
         self.sent = request.method == "POST" and is_this_form
@@ -37,7 +37,7 @@ class Form:
 
     def load(self, schema: Schema) -> dict[str, Any]:
         """Validate the submitted data with ``schema``. Raises marshmallow's ValidationError."""
-        loaded: dict[str, Any] = schema.load(filled(schema, self.submitted))
+        loaded: dict[str, Any] = schema.load(form_to_json(schema, self.submitted))
         return loaded
 
     def attempt(self, action: Callable[[], Any]) -> bool:

@@ -12,13 +12,13 @@ from werkzeug.exceptions import HTTPException
 
 from shared.context import command_key
 from shared.ids import id_from
-from shared.pages import cookies, downloads, refused
-from shared.pages.addresses import inside
+from shared.pages import cookies, downloads, error_pages
+from shared.pages.return_urls import quote_local_url
 from shared.refusal import Forbidden, Refusal
 from shared.tokens import NotSignedIn
 from shared.web import problems
-from shared.web.access import holder
-from shared.web.door import LARGEST_UPLOAD
+from shared.web.access import authenticate_token
+from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 
 _POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
@@ -43,58 +43,60 @@ class Pages(Blueprint):
 
     def __init__(self, name: str, import_name: str, url_prefix: str | None = None) -> None:
         super().__init__(f"{name}_pages", import_name, url_prefix=url_prefix)
-        self.before_request(_enter)
-        self.after_request(_leave)
+        self.before_request(_before_request)
+        self.after_request(_after_request)
         self.after_request(downloads.redirect_to_link)
-        self.teardown_request(_forget)
-        self.register_error_handler(NotSignedIn, refused.to_sign_in)
-        self.register_error_handler(Refusal, refused.on_refusal)
-        self.register_error_handler(HTTPException, refused.on_http)
-        self.register_error_handler(Exception, refused.on_fault)
+        self.teardown_request(_reset_command_key)
+        self.register_error_handler(NotSignedIn, error_pages.redirect_to_sign_in)
+        self.register_error_handler(Refusal, error_pages.on_refusal)
+        self.register_error_handler(HTTPException, error_pages.on_http)
+        self.register_error_handler(Exception, error_pages.on_unexpected_error)
 
 
-def _enter() -> Any:
+def _before_request() -> Any:
     if request.mimetype == "multipart/form-data" and cookies.get(cookies.SESSION):
-        request.max_content_length = LARGEST_UPLOAD
-    if renewal := _greet():
+        request.max_content_length = MAX_UPLOAD_BODY_BYTES
+    if renewal := _authenticate():
         return renewal
     if request.method == "POST":
-        _must_be_ours()
-        _name_command(request.form)
+        _check_csrf()
+        _set_command_key(request.form)
         return None
     return downloads.serve_link()
 
 
-def _greet() -> Response | None:
+def _authenticate() -> Response | None:
     """Set the caller's identity and language. Return a redirect if the session needs renewal."""
-    g.language_chosen = cookies.choice(cookies.LANGUAGE)
+    g.language_chosen = cookies.get_preference(cookies.LANGUAGE)
     g.identity, token = None, cookies.get(cookies.SESSION)
     if token:
         try:
-            g.identity = holder(token, current_app.extensions["kindhours"], request.environ)
+            g.identity = authenticate_token(
+                token, current_app.extensions["kindhours"], request.environ
+            )
         except NotSignedIn:
-            return _renewal()
+            return _redirect_to_renewal()
     if g.identity and not g.language_chosen:
         g.language_chosen = g.identity.language
     return None
 
 
-def nowhere(error: HTTPException) -> Any:
+def on_unrouted_error(error: HTTPException) -> Any:
     """Handle an HTTP error outside any page blueprint: HTML for browsers, otherwise JSON."""
     if request.path.startswith("/api/") or not request.accept_mimetypes.accept_html:
         return problems.on_http(error)
-    return _leave(_greet() or refused.on_http(error))
+    return _after_request(_authenticate() or error_pages.on_http(error))
 
 
-def _renewal() -> Response | None:
+def _redirect_to_renewal() -> Response | None:
     """Redirect through session renewal. Status 307 preserves submitted form data."""
     is_exempt = request.path.startswith("/session/") or "/parts/" in request.path
     if is_exempt or not cookies.get(cookies.SIGNED):
         return None
-    return redirect(f"/session/renew?next={inside(request.full_path)}", 307)  # type: ignore[return-value]
+    return redirect(f"/session/renew?next={quote_local_url(request.full_path)}", 307)  # type: ignore[return-value]
 
 
-def _must_be_ours() -> None:
+def _check_csrf() -> None:
     """Check the Origin header and the double-submit cookie (OWASP). Raises FormNotOurs."""
     origin = request.headers.get("Origin")
     if origin and urlsplit(origin).netloc != request.host:
@@ -105,7 +107,7 @@ def _must_be_ours() -> None:
         raise FormNotOurs
 
 
-def _name_command(form: MultiDict[str, str]) -> None:
+def _set_command_key(form: MultiDict[str, str]) -> None:
     """Derive the command id from the form's token and content.
 
     Submitting the same content twice is one command; changed content is a new one.
@@ -123,14 +125,14 @@ def _name_command(form: MultiDict[str, str]) -> None:
     g.command_token = command_key.set(name)
 
 
-def _forget(_: BaseException | None = None) -> None:
+def _reset_command_key(_: BaseException | None = None) -> None:
     if token := g.pop("command_token", None):
         command_key.reset(token)
 
 
-def _leave(response: Response) -> Response:
+def _after_request(response: Response) -> Response:
     for name, value in _HEADERS.items():
         response.headers.setdefault(name, value)
     if "/parts/" not in request.path:
-        cookies.keep_choices(response)
+        cookies.save_preferences(response)
     return response

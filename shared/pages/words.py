@@ -10,7 +10,7 @@ from flask import current_app, g
 
 from shared.web.problems import language
 
-_DAYS = (
+_WEEKDAYS = (
     ("周一", "Mon"),
     ("周二", "Tue"),
     ("周三", "Wed"),
@@ -37,7 +37,7 @@ def t(zh: str, en: str) -> str:
     return zh if language() == "zh" else en
 
 
-def chosen(lang: str) -> Callable[[str, str], str]:
+def translator_for(lang: str) -> Callable[[str, str], str]:
     """Return a version of ``t`` bound to one language."""
     return (lambda zh, _: zh) if lang == "zh" else (lambda _, en: en)
 
@@ -62,7 +62,7 @@ def day(at: datetime) -> str:
 def on_day(local: date | str) -> str:
     """Format a date or a YYYY-MM-DD string in the same way as ``day``."""
     value = date.fromisoformat(local) if isinstance(local, str) else local
-    weekday = t(*_DAYS[value.weekday()])
+    weekday = t(*_WEEKDAYS[value.weekday()])
     is_other_year = value.year != now().astimezone(zone()).year
     year = t(f"{value.year}年", f" {value.year}") if is_other_year else ""
     return t(

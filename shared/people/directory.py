@@ -7,7 +7,7 @@ from datetime import date
 
 from pymongo.collection import Collection
 
-from shared.copies import spellings, within
+from shared.copies import number_variants, subtree_conditions
 from shared.identity_numbers import redact
 from shared.people.details import HAN, PersonDetails, parse_person
 from shared.people.matching import (
@@ -78,7 +78,7 @@ class Directory:
 
     def holders_of(self, number: str) -> list[Document]:
         """Find the holder of a volunteer number, however it is typed."""
-        return self._find({"number": {"$in": [form for form in spellings(number) if form]}})
+        return self._find({"number": {"$in": [form for form in number_variants(number) if form]}})
 
     def is_in_scope(self, person: Document) -> bool:
         return str(person["organisation_path"]).startswith(tuple(self.paths))
@@ -86,7 +86,7 @@ class Directory:
     def _find_in_scope(self, alternatives: list[Document], limit: int = 0) -> list[Document]:
         if not (alternatives and self.paths):
             return []
-        scope = within("organisation_path", self.paths)
+        scope = subtree_conditions("organisation_path", self.paths)
         return self._find({"$and": [{"$or": scope}, {"$or": alternatives}]}, limit)
 
     def _find(self, query: Document, limit: int = 0) -> list[Document]:

@@ -40,7 +40,7 @@ def keep(
         database[COLLECTION].bulk_write(writes, session=session)
 
 
-def at_work(database: Db, now: datetime) -> dict[str, tuple[float, str]]:
+def load_active(database: Db, now: datetime) -> dict[str, tuple[float, str]]:
     """Return active revocations as {volunteer or session id: (Unix cut-off time, command id)}."""
     rows = database[COLLECTION].find({"until": {"$gt": now}}, {"before": 1, "command": 1})
     return {

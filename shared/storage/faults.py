@@ -9,7 +9,7 @@ from pymongo.errors import BulkWriteError, OperationFailure
 DUPLICATE = 11000
 # Names are from MongoDB's error_codes.yml. BadValue (2) is left out deliberately: it is also
 # reported for an index that does not exist yet.
-_OF_THE_DATA = {
+_DATA_ERROR_CODES = {
     14,  # TypeMismatch
     15,  # Overflow
     22,  # InvalidBSON
@@ -32,9 +32,9 @@ _OF_THE_DATA = {
 }
 
 
-def is_of_the_data(error: Exception) -> bool:
+def is_data_error(error: Exception) -> bool:
     """Return whether MongoDB rejected the data itself, so that a retry would fail too."""
     if isinstance(error, BulkWriteError):  # only the nested error codes are meaningful
         codes = {detail["code"] for detail in error.details["writeErrors"]}
-        return not error.details["writeConcernErrors"] and codes <= _OF_THE_DATA
-    return isinstance(error, OperationFailure) and error.code in _OF_THE_DATA
+        return not error.details["writeConcernErrors"] and codes <= _DATA_ERROR_CODES
+    return isinstance(error, OperationFailure) and error.code in _DATA_ERROR_CODES

@@ -28,11 +28,11 @@ COLLECTION = "format"
 FIRST = 1
 Progress = Callable[[int, int], None]
 """A progress callback that takes (done, total)."""
-Tell = Callable[[str], None]
+Report = Callable[[str], None]
 
 _ID = "data"
 _LEASE_SECONDS = 15.0
-_PATIENCE_SECONDS = 30.0
+_STOP_TIMEOUT_SECONDS = 30.0
 _BATCH = 1_000
 
 
@@ -89,10 +89,10 @@ def rewrite(
         raise ValueError(f"{rows.name}: an updated document still matches {old}")
 
 
-def fault(database: Db, target: Format) -> str | None:
+def find_incompatibility(database: Db, target: Format) -> str | None:
     """Return why this release cannot use the database now, or None if it can."""
-    version, towards, restoring = _read(database)
-    if blocker := _hopeless(database, towards, restoring, target):
+    version, towards, restoring = _read_state(database)
+    if blocker := _find_blocker(database, towards, restoring, target):
         return blocker
     if version < towards:
         return (
@@ -108,10 +108,10 @@ def fault(database: Db, target: Format) -> str | None:
 
 def plan(database: Db, target: Format) -> list[str]:
     """Describe the pending migrations. Raises Unfit if migration is impossible."""
-    version, towards, restoring = _read(database)
-    if blocker := _hopeless(database, towards, restoring, target):
+    version, towards, restoring = _read_state(database)
+    if blocker := _find_blocker(database, towards, restoring, target):
         raise Unfit(blocker)
-    return [_said(step) for step in _due(version, target)]
+    return [_describe(step) for step in _pending_migrations(version, target)]
 
 
 def migrate(
@@ -119,7 +119,7 @@ def migrate(
     target: Format,
     *,
     expiries: bool = True,
-    tell: Tell = lambda _: None,
+    tell: Report = lambda _: None,
     progress: Progress = lambda _, __: None,
 ) -> list[str]:
     """Migrate the data and indexes, and return the index changes. Idempotent.
@@ -127,54 +127,54 @@ def migrate(
     ``tell`` is called before each migration. With ``expiries=False`` existing indexes keep their
     TTL. Raises Unfit if the data is from a newer release or an earlier release is still running.
     """
-    version, towards, restoring = _read(database)
-    if blocker := _hopeless(database, towards, restoring, target):
+    version, towards, restoring = _read_state(database)
+    if blocker := _find_blocker(database, towards, restoring, target):
         raise Unfit(blocker)
     if 0 < version < target.version:
         with leases.held(database, COLLECTION, new_id(), _LEASE_SECONDS):
-            _go(database, target, tell, progress)
+            _run_migrations(database, target, tell, progress)
     else:
-        _write(database, target.version, target.version)
+        _write_state(database, target.version, target.version)
     return follow(database, target.indexes, expiries=expiries)
 
 
-def _go(database: Db, target: Format, tell: Tell, progress: Progress) -> None:
-    version, _, _ = _read(database)  # another process may have migrated meanwhile
-    if pending := _due(version, target):
-        _write(database, version, target.version)
-        _wait_for_the_others(database, version, tell)
+def _run_migrations(database: Db, target: Format, tell: Report, progress: Progress) -> None:
+    version, _, _ = _read_state(database)  # another process may have migrated meanwhile
+    if pending := _pending_migrations(version, target):
+        _write_state(database, version, target.version)
+        _wait_for_workers(database, version, tell)
     for step in pending:
-        tell(_said(step))
+        tell(_describe(step))
         step.work(database, progress)
-        _write(database, step.version, target.version)
-    _write(database, target.version, target.version)
+        _write_state(database, step.version, target.version)
+    _write_state(database, target.version, target.version)
 
 
-def _due(version: int, target: Format) -> Sequence[Step]:
+def _pending_migrations(version: int, target: Format) -> Sequence[Step]:
     """Return the migrations that this version needs. A new database needs none."""
     return target.steps[version - FIRST :] if version else ()
 
 
-def _said(step: Step) -> str:
+def _describe(step: Step) -> str:
     return f"format {step.version}: {step.says}"
 
 
-def _wait_for_the_others(database: Db, version: int, tell: Tell) -> None:
+def _wait_for_workers(database: Db, version: int, tell: Report) -> None:
     """Wait until the service's workers have stopped. Raises Unfit on timeout.
 
     Workers stop by themselves when a migration starts, except those of the first release.
     """
-    deadline = time.monotonic() + _PATIENCE_SECONDS
-    if kernel.beats(database):
+    deadline = time.monotonic() + _STOP_TIMEOUT_SECONDS
+    if kernel.live_workers(database):
         tell("waiting for the earlier release to stop")
-    while workers := kernel.beats(database):
+    while workers := kernel.live_workers(database):
         if time.monotonic() > deadline:
-            _write(database, version, version)
+            _write_state(database, version, version)
             raise Unfit(f"{workers[0]['_id']} of the earlier release is running: stop it first")
         time.sleep(0.5)
 
 
-def _read(database: Db) -> tuple[int, int, bool]:
+def _read_state(database: Db) -> tuple[int, int, bool]:
     """Return (version, target version, restore in progress). An empty database has version 0."""
     records = {row["_id"]: row for row in database[COLLECTION].find()}
     restoring = "restore" in records
@@ -184,12 +184,12 @@ def _read(database: Db) -> tuple[int, int, bool]:
     return first, first, restoring
 
 
-def _write(database: Db, version: int, towards: int) -> None:
+def _write_state(database: Db, version: int, towards: int) -> None:
     changes = {"version": version, "towards": towards}
     database[COLLECTION].update_one({"_id": _ID}, {"$set": changes}, upsert=True)
 
 
-def _hopeless(database: Db, towards: int, restoring: bool, target: Format) -> str | None:
+def _find_blocker(database: Db, towards: int, restoring: bool, target: Format) -> str | None:
     """Return why migration is impossible, or None."""
     if towards > target.version:
         return (

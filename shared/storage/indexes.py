@@ -13,12 +13,12 @@ Indexes = Mapping[str, Sequence[IndexModel]]
 """The indexes of each collection."""
 
 _EXPIRY = "expireAfterSeconds"
-_LONGEST_EXPIRY = 2**31 - 1
+_MAX_EXPIRY = 2**31 - 1
 _ADDED_BY_THE_SERVER = {"v", "ns", "background", "2dsphereIndexVersion"}
 _NOT_AUTHORIZED, _NOT_FOUND = 13, 27
 
 
-def together(*parts: Indexes) -> Indexes:
+def merge_indexes(*parts: Indexes) -> Indexes:
     """Merge index declarations. A collection may appear in several."""
     names = dict.fromkeys(chain.from_iterable(parts))
     return {name: [*chain.from_iterable(part.get(name, ()) for part in parts)] for name in names}
@@ -26,7 +26,7 @@ def together(*parts: Indexes) -> Indexes:
 
 def expiry(days: int) -> int:
     """Convert days to ``expireAfterSeconds``, capped at MongoDB's maximum of 68 years."""
-    return min(days * 24 * 3600, _LONGEST_EXPIRY)
+    return min(days * 24 * 3600, _MAX_EXPIRY)
 
 
 def follow(
@@ -40,7 +40,7 @@ def follow(
     return [
         f"{collection}.{change}"
         for collection, models in declared.items()
-        for change in _follow(database, collection, models, expiries, dry_run)
+        for change in _sync_collection(database, collection, models, expiries, dry_run)
     ]
 
 
@@ -49,15 +49,15 @@ def undeclared(database: Db, declared: Indexes) -> list[str]:
     return [
         f"{collection}.{name}"
         for collection in sorted(database.list_collection_names())
-        for name in _present(database, collection)
+        for name in _existing_indexes(database, collection)
         if name not in {"_id_", *_names(declared.get(collection, ()))}
     ]
 
 
-def _follow(
+def _sync_collection(
     database: Db, collection: str, models: Sequence[IndexModel], expiries: bool, dry_run: bool
 ) -> Iterator[str]:
-    present, missing = _present(database, collection), []
+    present, missing = _existing_indexes(database, collection), []
     for index in models:
         name, new = index.document["name"], _options(index.document)
         old = present.get(name, {})
@@ -65,9 +65,9 @@ def _follow(
             new[_EXPIRY] = old[_EXPIRY]
         if new == old:
             continue
-        conflicts = [name] if old else _same(present, new, _names(models))
-        yield _said(name, old, new, conflicts)
-        if dry_run or (_same_but_expiry(old, new) and _expire(database, collection, name, new)):
+        conflicts = [name] if old else _find_conflicts(present, new, _names(models))
+        yield _describe_change(name, old, new, conflicts)
+        if dry_run or (_same_but_expiry(old, new) and _update_ttl(database, collection, name, new)):
             continue
         for conflict in conflicts:
             _drop(database, collection, conflict)
@@ -76,7 +76,7 @@ def _follow(
         database[collection].create_indexes(missing)
 
 
-def _present(database: Db, collection: str) -> dict[str, Document]:
+def _existing_indexes(database: Db, collection: str) -> dict[str, Document]:
     return {index["name"]: _options(index) for index in database[collection].list_indexes()}
 
 
@@ -94,7 +94,7 @@ def _same_but_expiry(old: Document, new: Document) -> bool:
     return _EXPIRY in old and _EXPIRY in new and {**old, _EXPIRY: 0} == {**new, _EXPIRY: 0}
 
 
-def _same(present: Mapping[str, Document], new: Document, names: set[str]) -> list[str]:
+def _find_conflicts(present: Mapping[str, Document], new: Document, names: set[str]) -> list[str]:
     """Return the differently named indexes that conflict with ``new``."""
     return [
         name
@@ -103,7 +103,7 @@ def _same(present: Mapping[str, Document], new: Document, names: set[str]) -> li
     ]
 
 
-def _expire(database: Db, collection: str, name: str, new: Document) -> bool:
+def _update_ttl(database: Db, collection: str, name: str, new: Document) -> bool:
     """Change the TTL in place. Return False if not authorised, so the index must be rebuilt."""
     change = {"name": name, _EXPIRY: new[_EXPIRY]}
     try:
@@ -124,7 +124,7 @@ def _drop(database: Db, collection: str, name: str) -> None:
             raise
 
 
-def _said(name: str, old: Document, new: Document, conflicts: Sequence[str]) -> str:
+def _describe_change(name: str, old: Document, new: Document, conflicts: Sequence[str]) -> str:
     if _same_but_expiry(old, new):
         return f"{name}: expires after {new[_EXPIRY]} s instead of {old[_EXPIRY]}"
     if old:

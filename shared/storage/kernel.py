@@ -10,10 +10,10 @@ from shared.storage import downloads, endings
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
-ANSWERS = "idempotency"
-BEATS = "worker_beats"
-SEEN = "bus_seen"
-KEEP_ANSWERS_SECONDS = 24 * 3600
+RESPONSES = "idempotency"
+HEARTBEATS = "worker_beats"
+BUS_STATUS = "bus_seen"
+RESPONSE_TTL_SECONDS = 24 * 3600
 _STALE = timedelta(seconds=15)
 
 # Stored idempotent responses expire after a day. The outbox history never expires and is indexed
@@ -21,36 +21,36 @@ _STALE = timedelta(seconds=15)
 INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
     endings.COLLECTION: endings.INDEXES,
-    ANSWERS: [IndexModel([("at", ASCENDING)], expireAfterSeconds=KEEP_ANSWERS_SECONDS)],
+    RESPONSES: [IndexModel([("at", ASCENDING)], expireAfterSeconds=RESPONSE_TTL_SECONDS)],
 }
 
 
-def beat(database: Db, owner: str, state: dict[str, Any]) -> None:
+def record_heartbeat(database: Db, owner: str, state: dict[str, Any]) -> None:
     """Record a worker's heartbeat. The write need not be durable, as the next one replaces it.
 
     ``state`` holds ``broker`` (connected or not) and the ``stopped`` and ``held`` handler names.
     """
-    rows, now = database.get_collection(BEATS, write_concern=WriteConcern(1)), system_clock()
+    rows, now = database.get_collection(HEARTBEATS, write_concern=WriteConcern(1)), system_clock()
     change = {"$set": {"at": now, **state}, "$setOnInsert": {"since": now}}
     rows.update_one({"_id": owner}, change, upsert=True)
 
 
-def leads(database: Db, owner: str) -> bool:
+def is_leader(database: Db, owner: str) -> bool:
     """Return whether ``owner`` is the oldest live worker, which runs the relay and the jobs.
 
     Two workers may briefly both be leader.
     """
-    workers = beats(database)
+    workers = live_workers(database)
     oldest = min(workers, key=lambda row: (row.get("since", row["at"]), row["_id"]), default=None)
     return oldest is None or bool(oldest["_id"] == owner)
 
 
-def rest(database: Db, owner: str) -> None:
+def remove_heartbeat(database: Db, owner: str) -> None:
     """Delete the heartbeat of a worker that has stopped."""
-    database[BEATS].delete_one({"_id": owner})
+    database[HEARTBEATS].delete_one({"_id": owner})
 
 
-def beats(database: Db) -> list[Document]:
+def live_workers(database: Db) -> list[Document]:
     """Return the heartbeats within 15 seconds of now, ignoring any dated further ahead."""
     now = system_clock()
-    return list(database[BEATS].find({"at": {"$gte": now - _STALE, "$lte": now + _STALE}}))
+    return list(database[HEARTBEATS].find({"at": {"$gte": now - _STALE, "$lte": now + _STALE}}))

@@ -14,7 +14,7 @@ from shared.storage.mongo import Db
 COLLECTION = "leases"
 
 
-def hold(database: Db, name: str, owner: str, seconds: float) -> bool:
+def acquire(database: Db, name: str, owner: str, seconds: float) -> bool:
     """Acquire or renew the lease for ``seconds``. Return False if another owner holds it."""
     now = system_clock()
     try:
@@ -41,14 +41,14 @@ def release_all(database: Db, owner: str) -> None:
 @contextmanager
 def held(database: Db, name: str, owner: str, seconds: float) -> Iterator[None]:
     """Wait until the lease ``name`` is free, and hold it until the block ends."""
-    while not hold(database, name, owner, seconds):
+    while not acquire(database, name, owner, seconds):
         time.sleep(0.5)
     done = threading.Event()
 
     def renew() -> None:
         while not done.wait(seconds / 3):
             with suppress(PyMongoError):
-                hold(database, name, owner, seconds)
+                acquire(database, name, owner, seconds)
 
     renewing = threading.Thread(target=renew, daemon=True)
     renewing.start()

@@ -16,12 +16,12 @@ from shared.settings import Settings
 
 Document = dict[str, Any]
 Db = Database[Document]
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
-PATIENCE_SECONDS = 8.0
+RETRY_TIMEOUT_SECONDS = 8.0
 # TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.
-_TOO_MUCH_AT_ONCE = {290, 388}
-_LONGEST_PAUSE_SECONDS = 0.1
+_TOO_LARGE_CODES = {290, 388}
+_MAX_BACKOFF_SECONDS = 0.1
 
 # How often a blocked read wakes to check for cancellation. The driver's default of 0.5 seconds
 # accounts for a third of an idle worker's CPU time.
@@ -61,8 +61,11 @@ def connect(settings: Settings) -> Db:
 
 
 def transaction(
-    database: Db, work: Callable[[ClientSession], Found], *, patience: float = PATIENCE_SECONDS
-) -> Found:
+    database: Db,
+    work: Callable[[ClientSession], Result],
+    *,
+    patience: float = RETRY_TIMEOUT_SECONDS,
+) -> Result:
     """Run ``work`` in a transaction, retrying on transient errors such as write conflicts.
 
     ``work`` may run several times, and its exceptions propagate. Raises Busy after ``patience``
@@ -73,10 +76,10 @@ def transaction(
     with database.client.start_session() as session:
         while True:
             try:
-                return _once(session, work)
+                return _run_attempt(session, work)
             except (OperationFailure, ConnectionFailure) as error:
                 code = error.code if isinstance(error, OperationFailure) else None
-                if code in _TOO_MUCH_AT_ONCE:
+                if code in _TOO_LARGE_CODES:
                     raise Busy(seconds=2) from error
                 if not error.has_error_label("TransientTransactionError"):
                     raise
@@ -85,10 +88,10 @@ def transaction(
                         raise Busy(seconds=2) from error
                     raise
             time.sleep(random.uniform(0, pause))
-            pause = min(pause * 2, _LONGEST_PAUSE_SECONDS)
+            pause = min(pause * 2, _MAX_BACKOFF_SECONDS)
 
 
-def _once(session: ClientSession, work: Callable[[ClientSession], Found]) -> Found:
+def _run_attempt(session: ClientSession, work: Callable[[ClientSession], Result]) -> Result:
     session.start_transaction(
         read_concern=ReadConcern("snapshot"),
         write_concern=WriteConcern("majority"),

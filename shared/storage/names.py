@@ -28,18 +28,18 @@ def written(text: str) -> dict[str, str]:
     """
     if not (key := letters(text)):
         return {"$regex": re.escape(text)}
-    double_s = _BETWEEN.join([_any_form("s")] * 2)
-    pattern = _BETWEEN.join(map(_any_form, key)).replace(double_s, f"(?:{double_s}|ß)")
+    double_s = _BETWEEN.join([_letter_pattern("s")] * 2)
+    pattern = _BETWEEN.join(map(_letter_pattern, key)).replace(double_s, f"(?:{double_s}|ß)")
     return {"$regex": pattern, "$options": "i"}
 
 
-def _any_form(letter: str) -> str:
-    variants = _forms().get(letter)
+def _letter_pattern(letter: str) -> str:
+    variants = _letter_variants().get(letter)
     return f"[{letter}{variants}]" if variants else re.escape(letter)
 
 
 @cache
-def _forms() -> Mapping[str, str]:
+def _letter_variants() -> Mapping[str, str]:
     """Map each letter and digit to its accented and full-width variants."""
     variants: dict[str, str] = defaultdict(str)
     for char in map(chr, chain(*_WITH_ACCENTS)):

@@ -21,12 +21,12 @@ from pymongo.errors import BulkWriteError
 from shared.context import request_id
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import (
-    EVENTS_A_MESSAGE,
+    EVENTS_PER_MESSAGE,
     Contract,
     Event,
+    compress_batch,
     new_event,
-    packed,
-    read,
+    parse_body,
     written,
 )
 from shared.ids import id_from, new_id
@@ -34,12 +34,14 @@ from shared.storage.mongo import Db, Document
 
 FIELD = "outbox"
 HISTORY = "outbox_history"
-Fact = dict[str, Any]
+OutboxEntry = dict[str, Any]
 Message = dict[str, Any]
 _DUPLICATE = 11000
 
 
-def fact(contract: type[Contract], subject: str, data: Mapping[str, Any], *, at: datetime) -> Fact:
+def fact(
+    contract: type[Contract], subject: str, data: Mapping[str, Any], *, at: datetime
+) -> OutboxEntry:
     """Build an outbox entry with one validated event about the record ``subject``."""
     event = new_event(
         CONTRACTS[contract.type],
@@ -49,31 +51,31 @@ def fact(contract: type[Contract], subject: str, data: Mapping[str, Any], *, at:
         at=at,
         request_id=request_id.get(),
     )
-    return _seal([event])
+    return _pack_entry([event])
 
 
-def seal(events: Iterable[Event]) -> list[Fact]:
+def seal(events: Iterable[Event]) -> list[OutboxEntry]:
     """Group events into outbox entries by type, in order, up to one message's worth each."""
     by_type: dict[str, list[Event]] = {}
     for event in events:
         by_type.setdefault(event["type"], []).append(event)
     return [
-        _seal(group[start : start + EVENTS_A_MESSAGE])
+        _pack_entry(group[start : start + EVENTS_PER_MESSAGE])
         for group in by_type.values()
-        for start in range(0, len(group), EVENTS_A_MESSAGE)
+        for start in range(0, len(group), EVENTS_PER_MESSAGE)
     ]
 
 
-def _seal(events: Sequence[Event]) -> Fact:
+def _pack_entry(events: Sequence[Event]) -> OutboxEntry:
     batch = written(events)
-    body = packed(batch) if len(events) > 1 else batch[1:-1].decode()
+    body = compress_batch(batch) if len(events) > 1 else batch[1:-1].decode()
     return {"id": events[0]["id"], "type": events[0]["type"], "count": len(events), "body": body}
 
 
-def unseal(entries: Iterable[Fact]) -> list[Event]:
+def unpack_events(entries: Iterable[OutboxEntry]) -> list[Event]:
     """Return the events in these outbox entries, in order."""
     batches = (entry["body"] if entry["count"] > 1 else f"[{entry['body']}]" for entry in entries)
-    return [event for batch in batches for event in read(batch)]
+    return [event for batch in batches for event in parse_body(batch)]
 
 
 def outbox_index() -> IndexModel:
@@ -92,12 +94,12 @@ def pending(database: Db, collection: str, limit: int) -> list[Document]:
     return list(rows.find(unpublished, {FIELD: 1}, limit=limit, batch_size=limit + 1, hint=FIELD))
 
 
-def messages(records: Iterable[Document]) -> list[Message]:
+def build_messages(records: Iterable[Document]) -> list[Message]:
     """Convert the records' outbox entries to messages, with deterministic ids.
 
     An entry with several events is one message. Single events are batched by type.
     """
-    single: dict[str, list[Fact]] = {}
+    single: dict[str, list[OutboxEntry]] = {}
     result = []
     for entry in (entry for record in records for entry in record[FIELD]):
         if entry["count"] > 1:
@@ -105,22 +107,25 @@ def messages(records: Iterable[Document]) -> list[Message]:
         else:
             single.setdefault(entry["type"], []).append(entry)
     for entries in single.values():
-        for start in range(0, len(entries), EVENTS_A_MESSAGE):
-            batch = entries[start : start + EVENTS_A_MESSAGE]
+        for start in range(0, len(entries), EVENTS_PER_MESSAGE):
+            batch = entries[start : start + EVENTS_PER_MESSAGE]
             result.append(
-                _message(batch, packed(f"[{','.join(entry['body'] for entry in batch)}]".encode()))
+                _message(
+                    batch,
+                    compress_batch(f"[{','.join(entry['body'] for entry in batch)}]".encode()),
+                )
             )
     return result
 
 
-def _message(entries: Sequence[Fact], body: bytes) -> Message:
+def _message(entries: Sequence[OutboxEntry], body: bytes) -> Message:
     ids = [entry["id"] for entry in entries]
     events = sum(entry["count"] for entry in entries)
     key = f"{ids[0]}-{id_from(*ids)}"
     return {"_id": key, "type": entries[0]["type"], "count": events, "body": body}
 
 
-def remember(database: Db, published: Sequence[Message]) -> None:
+def archive_messages(database: Db, published: Sequence[Message]) -> None:
     """Add published messages to the history, ignoring duplicates."""
     try:
         database[HISTORY].insert_many(published, ordered=False)
@@ -157,7 +162,7 @@ def history(database: Db, types: Sequence[str]) -> Iterator[Event]:
     """
     seen: set[str] = set()
     for message in kept(database, types):
-        for event in read(message["body"]):
+        for event in parse_body(message["body"]):
             if event["id"] not in seen:
                 seen.add(event["id"])
                 yield event

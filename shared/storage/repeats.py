@@ -27,6 +27,6 @@ def marking() -> Document:
     return {FIELD: {"$each": [key], "$slice": -8}} if (key := command_key.get()) else {}
 
 
-def marked() -> Document:
+def command_id_field() -> Document:
     """Return the field that records the current command id in a new document."""
     return {FIELD: [key]} if (key := command_key.get()) else {}

@@ -17,8 +17,8 @@ from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_index
 
-LATEST = [("at", DESCENDING), ("_id", DESCENDING)]
-_PLAIN = {FIELD: 0}
+NEWEST_FIRST = [("at", DESCENDING), ("_id", DESCENDING)]
+_WITHOUT_OUTBOX = {FIELD: 0}
 
 
 def indexes_by(*fields: str, outbox: bool = False, **named: str) -> list[IndexModel]:
@@ -28,12 +28,12 @@ def indexes_by(*fields: str, outbox: bool = False, **named: str) -> list[IndexMo
     """
     names = {**dict(zip(fields, fields, strict=True)), **named}
     indexes = [
-        IndexModel([(field, ASCENDING), *LATEST], name=name) for name, field in names.items()
+        IndexModel([(field, ASCENDING), *NEWEST_FIRST], name=name) for name, field in names.items()
     ]
     return [*indexes, outbox_index()] if outbox else indexes
 
 
-def one_standing() -> IndexModel:
+def unique_active_index() -> IndexModel:
     """Return the unique index on ``standing``, the uniqueness key of active records."""
     return IndexModel(
         [("standing", ASCENDING)],
@@ -51,7 +51,7 @@ class Rows:
         self._missing = missing
 
     def find(self, key: str, session: ClientSession | None = None) -> Document | None:
-        return self._rows.find_one({"_id": key}, _PLAIN, session=session)
+        return self._rows.find_one({"_id": key}, _WITHOUT_OUTBOX, session=session)
 
     def get(self, key: str, session: ClientSession | None = None) -> Document:
         if record := self.find(key, session):
@@ -60,7 +60,7 @@ class Rows:
 
     def standing(self, standing: str, session: ClientSession | None = None) -> Document | None:
         """Find the active record with this uniqueness key."""
-        return self._rows.find_one({"standing": standing}, _PLAIN, session=session)
+        return self._rows.find_one({"standing": standing}, _WITHOUT_OUTBOX, session=session)
 
     def add(self, row: Document, session: ClientSession | None = None) -> Document:
         """Insert and return the record, or return the existing one with its id.
@@ -78,9 +78,11 @@ class Rows:
     def add_all(self, rows: Sequence[Document], session: ClientSession) -> None:
         self._rows.insert_many(rows, session=session)
 
-    def some(self, keys: Sequence[str], session: ClientSession | None = None) -> list[Document]:
+    def find_many(
+        self, keys: Sequence[str], session: ClientSession | None = None
+    ) -> list[Document]:
         """Return the existing records with these ids."""
-        return list(self._rows.find({"_id": {"$in": list(keys)}}, _PLAIN, session=session))
+        return list(self._rows.find({"_id": {"$in": list(keys)}}, _WITHOUT_OUTBOX, session=session))
 
     def save(
         self, key: str, writes: Document, session: ClientSession, *, only: Document | None = None
@@ -88,7 +90,7 @@ class Rows:
         """Apply an update and return the new record, or None if it does not match ``only``."""
         query = {**(only or {}), "_id": key}
         return self._rows.find_one_and_update(
-            query, writes, _PLAIN, return_document=True, session=session
+            query, writes, _WITHOUT_OUTBOX, return_document=True, session=session
         )
 
     def latest(
@@ -103,11 +105,13 @@ class Rows:
             moment, key = after
             earlier = [{"at": {"$lt": moment}}, {"at": moment, "_id": {"$lt": key}}]
             query = {"$and": [query, {"$or": earlier}]}
-        return list(self._rows.find(query, _PLAIN, limit=limit, session=session).sort(LATEST))
+        return list(
+            self._rows.find(query, _WITHOUT_OUTBOX, limit=limit, session=session).sort(NEWEST_FIRST)
+        )
 
     def page(self, query: Document, cursor: str | None, limit: int) -> dict[str, Any]:
         """Return {items, next_cursor}, newest first. Raises CursorInvalid."""
-        records = self.latest(query, paging.moment_and_key(cursor), limit + 1)
+        records = self.latest(query, paging.decode_time_cursor(cursor), limit + 1)
         items = records[:limit]
         next_cursor = (
             paging.encode([items[-1]["at"], items[-1]["_id"]]) if records[limit:] else None

@@ -8,24 +8,24 @@ from collections import Counter
 from collections.abc import Iterator
 
 from shared.cells import UnmatchedQuotes, split_rows
-from shared.tables.sheets import Line, No, Sheet, check_length, check_width
+from shared.tables.sheets import ErrorFactory, Line, Sheet, check_length, check_width
 
 _SEPARATORS = ",;\t|"
-_BEGINNING = 50_000
+_SAMPLE_LENGTH = 50_000
 # Not \a, \b, \v, \x1a, \x1e or \x1f: Word, input methods and DOS leave those in ordinary text.
 _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 
 
-def read_csv(data: bytes, make_error: No) -> list[Sheet]:
+def read_csv(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
     """Read a CSV file as one sheet. Raises NotATable (built by ``make_error``), TableTooLarge."""
-    text = _decoded(data, make_error)
+    text = _decode(data, make_error)
     if _BINARY.search(text):
         raise make_error("含有非文本内容", "it contains binary data")
     first, _, rest = text.partition("\n")
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
         separator, text = first[4:5].strip("\r") or ",", rest  # Excel's separator hint
     else:
-        separator = _separator(text)
+        separator = _detect_separator(text)
     lines: list[Line] = []
     for number, cells in enumerate(_split(text, separator, make_error), 1):
         if any(cells):
@@ -35,7 +35,7 @@ def read_csv(data: bytes, make_error: No) -> list[Sheet]:
     return [Sheet("", lines)]
 
 
-def _decoded(data: bytes, make_error: No) -> str:
+def _decode(data: bytes, make_error: ErrorFactory) -> str:
     """Decode UTF-8, UTF-16 with a BOM, or GB18030, rejecting ambiguous input.
 
     Western code pages decode as rare GB18030 characters with an ASCII second byte. If most
@@ -64,13 +64,15 @@ def _decoded(data: bytes, make_error: No) -> str:
     return text
 
 
-def _separator(text: str) -> str:
+def _detect_separator(text: str) -> str:
     """Choose the separator that yields the most cells in rows of equal width."""
 
     def score(separator: str) -> int:
         widths: Counter[int] = Counter()
         try:
-            for line in csv.reader(io.StringIO(text[:_BEGINNING], newline=""), delimiter=separator):
+            for line in csv.reader(
+                io.StringIO(text[:_SAMPLE_LENGTH], newline=""), delimiter=separator
+            ):
                 widths[len(line)] += 1
         except csv.Error:
             pass  # reported when the whole file is parsed
@@ -79,7 +81,7 @@ def _separator(text: str) -> str:
     return max(_SEPARATORS, key=score)
 
 
-def _split(text: str, separator: str, make_error: No) -> Iterator[list[str]]:
+def _split(text: str, separator: str, make_error: ErrorFactory) -> Iterator[list[str]]:
     try:
         yield from (cells for _, cells in split_rows(text, separator))
     except UnmatchedQuotes as error:

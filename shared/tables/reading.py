@@ -10,7 +10,7 @@ from shared.tables.workbook import read_workbook
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 _AS_XLSX = ("请打开后另存为 .xlsx", "open it and save it as .xlsx")
 # Signatures of files often uploaded by mistake, each with an explanation.
-_OTHERS = (
+_UNSUPPORTED_FORMATS = (
     (b"%PDF", "这是 PDF", "it is a PDF"),
     (b"\x89PNG", "这是图片", "it is an image"),
     (b"\xff\xd8\xff", "这是图片", "it is an image"),
@@ -33,26 +33,26 @@ def read_sheets(name: str, data: bytes) -> list[Sheet]:
     if len(data) > MAX_BYTES:
         raise too_large(zh="超过 10 MB", en="it is larger than 10 MB")
     if data.startswith(_ZIP):
-        if (reason := _other_archive(data)) is not None:
+        if (reason := _explain_other_zip(data)) is not None:
             raise make_error(*reason)
         return read_workbook(data, make_error)
     if data.startswith(_OLE):
-        raise make_error(*_old_office(data))
+        raise make_error(*_explain_ole_file(data))
     beginning = data[:100].lstrip(b"\xef\xbb\xbf \t\r\n")
-    for signature, zh, en in _OTHERS:
+    for signature, zh, en in _UNSUPPORTED_FORMATS:
         if beginning.startswith(signature):
             raise make_error(zh.format(_AS_XLSX[0]), en.format(_AS_XLSX[1]))
     return read_csv(data, make_error)
 
 
-def _old_office(data: bytes) -> tuple[str, str]:
+def _explain_ole_file(data: bytes) -> tuple[str, str]:
     """Explain an OLE file, which is either an old .xls or a password-protected workbook."""
     if "EncryptedPackage".encode("utf-16-le") in data:
         return "文件有密码保护，请去掉密码后再上传", "it is password-protected; remove the password"
     return f"这是旧版 Excel 格式（.xls），{_AS_XLSX[0]}", f"it is an old .xls file; {_AS_XLSX[1]}"
 
 
-def _other_archive(data: bytes) -> tuple[str, str] | None:
+def _explain_other_zip(data: bytes) -> tuple[str, str] | None:
     """Explain a ZIP file that is not XLSX. Return None if it is XLSX or is corrupt."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from shared import refusal
 from shared.refusal import Invalid
 
-MAX_BYTES, MAX_UNFOLDED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
+MAX_BYTES, MAX_UNCOMPRESSED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
 MAX_UPLOAD_BYTES = MAX_BYTES + 900_000  # with its form and mapping; refusals round down to 10 MB
-_AROUND = 200  # allowance for titles, notes, totals and signature lines
+_EXTRA_LINES = 200  # allowance for titles, notes, totals and signature lines
 
 
 class NotATable(Invalid):
@@ -18,7 +18,7 @@ class NotATable(Invalid):
     en = "“{name}” cannot be read: {en}. Use a CSV file or an Excel workbook (.xlsx)."
 
 
-No = Callable[[str, str], NotATable]
+ErrorFactory = Callable[[str, str], NotATable]
 """A function that builds NotATable from a reason in Chinese and English."""
 
 
@@ -55,7 +55,7 @@ def too_large(*, zh: str, en: str) -> TableTooLarge:
 
 def check_length(lines: int) -> None:
     """Raise TableTooLarge if there are too many lines."""
-    if lines > MAX_ROWS + _AROUND:
+    if lines > MAX_ROWS + _EXTRA_LINES:
         raise too_large(zh=f"超过 {MAX_ROWS} 行", en=f"it has more than {MAX_ROWS:,} rows")
 
 

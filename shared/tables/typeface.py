@@ -39,7 +39,7 @@ class ByCid(SubsetMap):
 
 
 @cache
-def _measures() -> TTFFont:
+def _load_metrics() -> TTFFont:
     """Load the metrics of the 30,000 glyphs. Cached, as this is slower than drawing a PDF."""
     pdf = FPDF()
     pdf.add_font(FONT, "", pylopdf_fonts_zh_cn.sans_path())
@@ -52,7 +52,7 @@ def _measures() -> TTFFont:
 
 def typeface() -> TTFFont:
     """Return a per-document copy of the font that tracks the glyphs used."""
-    face = copy(_measures())
+    face = copy(_load_metrics())
     face.desc, face.missing_glyphs = copy(face.desc), []
     face.subset = ByCid(face)
     return face
@@ -71,7 +71,7 @@ class _Outlines(DefaultTable):  # type: ignore[misc]
     subset_glyphs = prune_post_subset = prune_pre_subset
 
 
-def _cut(face: TTFFont) -> TTFont:
+def _subset_font(face: TTFFont) -> TTFont:
     """Subset the font to the glyphs used in the document."""
     options = uharfbuzz.SubsetInput()
     options.flags = uharfbuzz.SubsetFlags.NO_LAYOUT_CLOSURE | uharfbuzz.SubsetFlags.NO_HINTING
@@ -97,7 +97,7 @@ class Output(OutputProducer):
     def _add_fonts(self, *args: Any) -> Any:
         for face in self.fpdf.fonts.values():
             if isinstance(face, TTFFont):
-                face.ttfont = _cut(face)
+                face.ttfont = _subset_font(face)
         fonts = super()._add_fonts(*args)
         for font in fonts.values():
             if isinstance(font, PDFFont):
@@ -105,7 +105,7 @@ class Output(OutputProducer):
         return fonts
 
 
-def forget() -> None:
+def clear_font_caches() -> None:
     """Clear fpdf2's caches, which would otherwise keep every document in memory."""
     for cached in (SubsetMap.pick, SubsetMap.get_glyph):
         cached.cache_clear()

@@ -9,27 +9,27 @@ from python_calamine import CalamineSheet, SheetVisibleEnum, load_workbook
 
 from shared.cells import clean_cell
 from shared.tables.sheets import (
-    MAX_UNFOLDED,
+    MAX_UNCOMPRESSED,
+    ErrorFactory,
     Line,
-    No,
     Sheet,
     TableTooLarge,
     check_length,
     check_width,
     too_large,
 )
-from shared.tables.unfolding import Marks, Parts
+from shared.tables.workbook_scan import SheetFlags, WorkbookScanner
 
 
-def read_workbook(data: bytes, make_error: No) -> list[Sheet]:
+def read_workbook(data: bytes, make_error: ErrorFactory) -> list[Sheet]:
     """Read all sheets. Raises NotATable (built by ``make_error``) and TableTooLarge."""
     try:
-        unpacked, scanner = _unpacked(data)
+        unpacked, scanner = _decompress(data)
         with load_workbook(unpacked) as book:
             return [
                 Sheet(
                     sheet.name,
-                    _lines(book.get_sheet_by_name(sheet.name), scanner.marks(sheet.name)),
+                    _read_lines(book.get_sheet_by_name(sheet.name), scanner.marks(sheet.name)),
                 )
                 if sheet.visible == SheetVisibleEnum.Visible
                 else Sheet(sheet.name, [], hidden=True)
@@ -43,9 +43,9 @@ def read_workbook(data: bytes, make_error: No) -> list[Sheet]:
         raise make_error("工作簿已损坏", "the workbook is damaged") from error
 
 
-def _unpacked(data: bytes) -> tuple[io.BytesIO, Parts]:
+def _decompress(data: bytes) -> tuple[io.BytesIO, WorkbookScanner]:
     """Decompress and scan the workbook's XML. Raises TableTooLarge."""
-    book, scanner, remaining = io.BytesIO(), Parts(), MAX_UNFOLDED
+    book, scanner, remaining = io.BytesIO(), WorkbookScanner(), MAX_UNCOMPRESSED
     with zipfile.ZipFile(io.BytesIO(data)) as packed, zipfile.ZipFile(book, "w") as unpacked:
         for entry in (e for e in packed.infolist() if e.filename.endswith((".xml", ".rels"))):
             remaining -= entry.file_size
@@ -53,28 +53,28 @@ def _unpacked(data: bytes) -> tuple[io.BytesIO, Parts]:
                 zipfile.ZIP_STORED,
                 zipfile.ZIP_DEFLATED,
             ):
-                raise _unfolds()
+                raise _too_large_uncompressed()
             part = packed.read(entry)
-            scanner.look_through(entry.filename, part)
+            scanner.scan(entry.filename, part)
             unpacked.writestr(entry.filename, part)
-    if scanner.unfolded() > MAX_UNFOLDED:
-        raise _unfolds()
+    if scanner.expanded_size() > MAX_UNCOMPRESSED:
+        raise _too_large_uncompressed()
     book.seek(0)
     return book, scanner
 
 
-def _unfolds() -> TableTooLarge:
+def _too_large_uncompressed() -> TableTooLarge:
     return too_large(zh="解压后超过 50 MB", en="it is larger than 50 MB uncompressed")
 
 
-def _lines(sheet: CalamineSheet, flags: Marks) -> list[Line]:
+def _read_lines(sheet: CalamineSheet, flags: SheetFlags) -> list[Line]:
     rows: list[list[object]] = [[*row] for row in sheet.to_python(skip_empty_area=False)]
     for (row, column), error in flags.errors.items():  # the reader returns these cells empty
         rows[row][column] = error
     _fill_down(rows, sheet.merged_cell_ranges or ())
     lines: list[Line] = []
     for index, values in enumerate(rows):
-        cells = [_cell(value) for value in values]
+        cells = [_cell_text(value) for value in values]
         if any(cells):
             check_width(len(cells))
             check_length(len(lines))
@@ -91,7 +91,7 @@ def _fill_down(rows: list[list[object]], merged: Sequence[tuple[tuple[int, int],
                 rows[row][left] = rows[top][left]
 
 
-def _cell(value: object) -> str:
+def _cell_text(value: object) -> str:
     match value:
         case bool():
             return str(value).lower()
@@ -102,14 +102,14 @@ def _cell(value: object) -> str:
         case datetime() if value.time() == time():
             return value.date().isoformat()
         case datetime():
-            return f"{value.date()} {_clock(value.time())}"
+            return f"{value.date()} {_format_time(value.time())}"
         case time():
-            return _clock(value)
+            return _format_time(value)
         case timedelta():
             return "{}:{:02}".format(*divmod(round(value.total_seconds() / 60), 60))
     return clean_cell(str(value))
 
 
-def _clock(value: time) -> str:
+def _format_time(value: time) -> str:
     """Format without zero padding (9:30), since 2:00 may mean the afternoon."""
     return f"{value.hour}:{value.minute:02}"

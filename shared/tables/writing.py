@@ -13,19 +13,19 @@ from shared.cells import FORMULA_STARTS
 from shared.text import clean_text
 
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
-_LONGEST_CELL = 32_767  # Excel's limit
+_MAX_CELL_LENGTH = 32_767  # Excel's limit
 
 
-def _plain(value: object) -> object:
+def _cell_value(value: object) -> object:
     if isinstance(value, datetime):
         return value.isoformat(sep=" ", timespec="minutes")
     if value is None or isinstance(value, bool | int | float):
         return value
-    return clean_text(str(value))[:_LONGEST_CELL]
+    return clean_text(str(value))[:_MAX_CELL_LENGTH]
 
 
-def _guarded(value: object) -> object:
-    text = _plain(value)
+def _escape_for_csv(value: object) -> object:
+    text = _cell_value(value)
     if not isinstance(text, str):
         return text
     if text.startswith(FORMULA_STARTS):
@@ -40,7 +40,9 @@ def write_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes
     3.77E+11, or strip of a leading zero, are prefixed with a tab.
     """
     out = io.StringIO(newline="")
-    csv.writer(out).writerows([_guarded(value) for value in line] for line in (columns, *rows))
+    csv.writer(out).writerows(
+        [_escape_for_csv(value) for value in line] for line in (columns, *rows)
+    )
     return out.getvalue().encode("utf-8-sig")
 
 
@@ -70,7 +72,7 @@ def fill_sheet(
     widths = [8] * len(columns)
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
-            cell = _plain(value)
+            cell = _cell_value(value)
             write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
             write(number, column, cell, bold if number == 0 else None)
             display_width = sum(1 + (letter > "\u2e7f") for letter in str(cell)[:60])

@@ -8,8 +8,8 @@ from typing import Any
 from shared.pages import Both
 from shared.storage.mongo import Document
 
-SILENT_AFTER = timedelta(seconds=150)
-MANY_WAITING = 1_000
+UNRESPONSIVE_AFTER = timedelta(seconds=150)
+BACKLOG_THRESHOLD = 1_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,8 +24,8 @@ class State:
 _GREEN = Both("正常", "Healthy")
 _YELLOW = Both("注意", "Warning")
 _RED = Both("故障", "Error")
-WELL = State("success", _GREEN, Both("消息均已送达。", "All messages have been delivered."))
-SILENT = State(
+HEALTHY = State("success", _GREEN, Both("消息均已送达。", "All messages have been delivered."))
+UNRESPONSIVE = State(
     "danger",
     _RED,
     Both(
@@ -34,7 +34,7 @@ SILENT = State(
         "queued so none are lost. Ask the administrator to restart it.",
     ),
 )
-CUT_OFF = State(
+BROKER_UNREACHABLE = State(
     "danger",
     _RED,
     Both(
@@ -51,7 +51,7 @@ STOPPED = State(
         "A task stopped after too many failures in one minute. Contact the administrator.",
     ),
 )
-HELD = State(
+RETRYING = State(
     "warning",
     _YELLOW,
     Both(
@@ -62,7 +62,7 @@ HELD = State(
         "administrator to check the log.",
     ),
 )
-DEAD = State(
+HAS_DEAD_LETTERS = State(
     "warning",
     _YELLOW,
     Both(
@@ -70,7 +70,7 @@ DEAD = State(
         "Some messages failed and need to be reviewed. Other messages are not affected.",
     ),
 )
-BEHIND = State(
+BACKLOGGED = State(
     "warning", _YELLOW, Both("消息有积压，正在处理。", "A backlog of messages is being processed.")
 )
 _REASONS: Sequence[tuple[str, Both]] = (
@@ -87,20 +87,20 @@ def state_of(
     snapshot: Mapping[str, Any] | None, heartbeats: Sequence[Document], now: datetime
 ) -> State:
     """Return the most severe status that applies."""
-    if not heartbeats or snapshot is None or now - snapshot["at"] > SILENT_AFTER:
-        return SILENT
+    if not heartbeats or snapshot is None or now - snapshot["at"] > UNRESPONSIVE_AFTER:
+        return UNRESPONSIVE
     if snapshot["trouble"] or not any(worker.get("broker") for worker in heartbeats):
-        return CUT_OFF
+        return BROKER_UNREACHABLE
     if any(worker.get("stopped") for worker in heartbeats):
         return STOPPED
     if any(worker.get("held") for worker in heartbeats):
-        return HELD
+        return RETRYING
     if any(queue["dead"] for queue in snapshot["queues"]):
-        return DEAD
+        return HAS_DEAD_LETTERS
     waiting = sum(queue["waiting"] for queue in snapshot["queues"])
-    return BEHIND if max(waiting, snapshot["unsent"]) >= MANY_WAITING else WELL
+    return BACKLOGGED if max(waiting, snapshot["unsent"]) >= BACKLOG_THRESHOLD else HEALTHY
 
 
-def reason_in_words(reason: str) -> Both:
+def explain_reason(reason: str) -> Both:
     """Return a non-technical explanation of a dead letter's reason."""
     return next((text for prefix, text in _REASONS if reason.startswith(prefix)), _FAILED)

@@ -11,7 +11,7 @@ from shared.tokens import NotSignedIn, verify
 from shared.web import idempotency
 
 View = TypeVar("View", bound=Callable[..., Any])
-_COMMANDS = {"POST", "PUT", "PATCH", "DELETE"}
+_WRITE_METHODS = {"POST", "PUT", "PATCH", "DELETE"}
 _POLICY = "__policy__"
 KEY = "HTTP_IDEMPOTENCY_KEY"
 
@@ -36,11 +36,11 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
                 identity = current()
                 if not identity.has(role):
                     raise RoleMissing(role=role)
-                if identity.provisional and request.method in _COMMANDS and not provisional:
+                if identity.provisional and request.method in _WRITE_METHODS and not provisional:
                     raise NotVouched
             key = request.environ.get(KEY)
-            if key and request.method in _COMMANDS:
-                run = idempotency.named if secret else idempotency.once
+            if key and request.method in _WRITE_METHODS:
+                run = idempotency.run_with_command_id if secret else idempotency.run_once
                 return run(key, lambda: view(*args, **kwargs))
             return view(*args, **kwargs)
 
@@ -70,21 +70,25 @@ def _identify() -> Identity | None:
     if scheme.lower() != "bearer" or not token:
         return None
     try:
-        return holder(token.strip(), current_app.extensions["kindhours"], request.environ)
+        return authenticate_token(
+            token.strip(), current_app.extensions["kindhours"], request.environ
+        )
     except NotSignedIn:
         return None
 
 
-def holder(token: str, kernel: Any, environ: Mapping[str, Any]) -> Identity:
+def authenticate_token(token: str, kernel: Any, environ: Mapping[str, Any]) -> Identity:
     """Return the token's identity. Raises NotSignedIn if it is invalid, expired or revoked."""
     identity = verify(token, kernel.settings.token_public_key, kernel.clock())
     # A revoked token may only retry the API command that revoked it: never a read or a page.
-    is_api_command = environ.get("REQUEST_METHOD") in _COMMANDS and environ["PATH_INFO"].startswith(
-        "/api/"
-    )
+    is_api_command = environ.get("REQUEST_METHOD") in _WRITE_METHODS and environ[
+        "PATH_INFO"
+    ].startswith("/api/")
     key = environ.get(KEY) if is_api_command else None
     command = (
-        idempotency.command_of(identity.volunteer_id, environ["PATH_INFO"], key) if key else ""
+        idempotency.derive_command_id(identity.volunteer_id, environ["PATH_INFO"], key)
+        if key
+        else ""
     )
     if kernel.endings.over(identity, command):
         raise NotSignedIn
@@ -99,7 +103,7 @@ def policy_of(app: Flask, endpoint: str, method: str) -> str | None:
     return cast("str | None", getattr(handler, _POLICY, None))
 
 
-def refuse_unguarded(app: Flask) -> None:
+def require_access_policies(app: Flask) -> None:
     """Raise RuntimeError if an API route has no access policy."""
     for rule in app.url_map.iter_rules():
         if not rule.rule.startswith("/api/v1/"):

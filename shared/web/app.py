@@ -13,11 +13,11 @@ from shared.settings import Settings
 from shared.storage.format import Format
 from shared.storage.mongo import Db
 from shared.web import access, docs, health, problems, revisions
-from shared.web.door import LARGEST_BODY, Door
-from shared.web.endings import Endings
-from shared.web.gate import Gate
+from shared.web.format_guard import FormatGuard
+from shared.web.middleware import MAX_BODY_BYTES, RequestMiddleware
 from shared.web.openapi import Documented
 from shared.web.quick_json import QuickJson
+from shared.web.revocation_cache import RevocationCache
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,8 +27,8 @@ class Kernel:
     settings: Settings
     database: Db
     clock: Clock
-    gate: Gate
-    endings: Endings
+    gate: FormatGuard
+    endings: RevocationCache
 
 
 def create_app(
@@ -47,8 +47,10 @@ def create_app(
     app = Flask(settings.service, static_folder=None)
     app.config.update(_config(settings.service, title))
     app.json = QuickJson(app)
-    gate = Gate(database)
-    app.extensions["kindhours"] = Kernel(settings, database, clock, gate, Endings(database, clock))
+    gate = FormatGuard(database)
+    app.extensions["kindhours"] = Kernel(
+        settings, database, clock, gate, RevocationCache(database, clock)
+    )
     app.before_request(gate.check)
     app.teardown_request(revisions.release_edit_lock)
     api = Documented(app)
@@ -58,8 +60,8 @@ def create_app(
     problems.register(app)
     app.register_blueprint(health.blueprint(settings.service))
     app.register_blueprint(docs.blueprint(settings.service, title))
-    access.refuse_unguarded(app)
-    app.wsgi_app = Door(app)  # type: ignore[method-assign]
+    access.require_access_policies(app)
+    app.wsgi_app = RequestMiddleware(app)  # type: ignore[method-assign]
     return app
 
 
@@ -85,8 +87,8 @@ def _config(service: str, title: str) -> dict[str, Any]:
         "OPENAPI_VERSION": "3.1.0",
         "OPENAPI_URL_PREFIX": f"/api/{service}",
         "OPENAPI_JSON_PATH": "openapi.json",
-        "MAX_CONTENT_LENGTH": LARGEST_BODY,
-        "MAX_FORM_MEMORY_SIZE": LARGEST_BODY,
+        "MAX_CONTENT_LENGTH": MAX_BODY_BYTES,
+        "MAX_FORM_MEMORY_SIZE": MAX_BODY_BYTES,
         "API_SPEC_OPTIONS": {
             "components": {"securitySchemes": {"bearer": {"type": "http", "scheme": "bearer"}}},
             "security": [{"bearer": []}],

@@ -5,7 +5,7 @@ from ipaddress import IPv6Address, ip_address, ip_network
 from flask import request
 
 
-def household() -> str:
+def client_network() -> str:
     """Return the client's IP address, or its /64 network for IPv6, as one client can own a /64."""
     remote = request.remote_addr or ""
     try:

@@ -28,7 +28,7 @@ def _readyz() -> tuple[Response, int]:
     """Report ready if MongoDB responds and one of the service's workers has a broker connection."""
     database: Db = current_app.extensions["kindhours"].database
     try:
-        workers = kernel.beats(database)
+        workers = kernel.live_workers(database)
         mongo = True
     except PyMongoError:
         workers, mongo = [], False

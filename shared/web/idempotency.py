@@ -17,14 +17,14 @@ from pymongo.errors import DuplicateKeyError
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Conflict, Invalid
-from shared.storage.kernel import ANSWERS as COLLECTION
+from shared.storage.kernel import RESPONSES as COLLECTION
 from shared.storage.mongo import Db
 
 # An attempt without a response after this long is presumed dead; a phone waits no longer. If it is
 # still running, the record's id or state lets only one of the two attempts succeed.
-_GIVEN_UP_AFTER = timedelta(seconds=15)
-_KEPT_HEADERS = ("Location", "ETag")
-_LONGEST_KEY = 200
+_CLAIM_TIMEOUT = timedelta(seconds=15)
+_STORED_HEADERS = ("Location", "ETag")
+_MAX_KEY_LENGTH = 200
 
 
 class KeyReused(Invalid):
@@ -48,40 +48,40 @@ class StillRunning(Conflict):
     en = "The first request with this key is still running. Try again in a moment."
 
 
-def once(key: str, view: Callable[[], Any]) -> Any:
+def run_once(key: str, view: Callable[[], Any]) -> Any:
     """Run ``view``, or replay the stored response if the caller has sent ``key`` before."""
-    scoped_key = _name(key)
+    scoped_key = _scope_key(key)
     kernel = current_app.extensions["kindhours"]
     fingerprint = _fingerprint()
     earlier = _claim(kernel.database, scoped_key, fingerprint, kernel.clock())
     if earlier is not None:
-        return _answer(earlier, fingerprint)
-    response = named(key, lambda: _run(view))
-    _keep(kernel.database, scoped_key, response)
+        return _replay_response(earlier, fingerprint)
+    response = run_with_command_id(key, lambda: _run(view))
+    _store_response(kernel.database, scoped_key, response)
     return response
 
 
-def named(key: str, view: Callable[[], Any]) -> Any:
+def run_with_command_id(key: str, view: Callable[[], Any]) -> Any:
     """Run ``view`` with the command id set, storing neither fingerprint nor response.
 
     A stored hash of a body with a password or ID number would allow guessing attacks. Such
     operations must handle retries themselves.
     """
-    token = command_key.set(id_from("command", _name(key)))
+    token = command_key.set(id_from("command", _scope_key(key)))
     try:
         return view()
     finally:
         command_key.reset(token)
 
 
-def command_of(caller_id: str, path: str, key: str) -> str:
+def derive_command_id(caller_id: str, path: str, key: str) -> str:
     """Derive the command id from the caller, the path and the key."""
     return id_from("command", f"{caller_id}:{path}:{key}")
 
 
-def _name(key: str) -> str:
+def _scope_key(key: str) -> str:
     """Scope the key to the caller and the path. Raises KeyTooLong."""
-    if len(key) > _LONGEST_KEY:
+    if len(key) > _MAX_KEY_LENGTH:
         raise KeyTooLong(field="Idempotency-Key")
     identity = g.get("identity")
     return f"{identity.volunteer_id if identity else 'public'}:{request.path}:{key}"
@@ -108,14 +108,14 @@ def _claim(database: Db, scoped_key: str, fingerprint: str, now: datetime) -> di
             "_id": scoped_key,
             "fingerprint": fingerprint,
             "answer": None,
-            "at": {"$lt": now - _GIVEN_UP_AFTER},
+            "at": {"$lt": now - _CLAIM_TIMEOUT},
         },
         {"$set": {"at": now}},
     )
     return None if reclaimed else database[COLLECTION].find_one({"_id": scoped_key}) or claim
 
 
-def _answer(earlier: dict[str, Any], fingerprint: str) -> Response:
+def _replay_response(earlier: dict[str, Any], fingerprint: str) -> Response:
     if earlier["fingerprint"] != fingerprint:
         raise KeyReused(field="Idempotency-Key")
     stored = earlier["answer"]
@@ -136,12 +136,12 @@ def _run(view: Callable[[], Any]) -> Response:
         return current_app.make_response(current_app.handle_user_exception(error))
 
 
-def _keep(database: Db, scoped_key: str, response: Response) -> None:
+def _store_response(database: Db, scoped_key: str, response: Response) -> None:
     """Store the response. After a 401, 429 or 5xx, release the key instead."""
     if response.status_code >= 500 or response.status_code in (401, 429):
         database[COLLECTION].delete_one({"_id": scoped_key, "answer": None})
         return
-    headers = {key: response.headers[key] for key in _KEPT_HEADERS if key in response.headers}
+    headers = {key: response.headers[key] for key in _STORED_HEADERS if key in response.headers}
     headers["Content-Type"] = response.headers.get("Content-Type", "application/json")
     stored = {
         "status": response.status_code,

@@ -13,7 +13,7 @@ from shared.web.access import policy_of
 Plain = dict[str, Any]
 View = TypeVar("View", bound=Callable[..., Any])
 PROBLEM = "application/problem+json"
-_WHO = {"public": "No sign-in required.", "volunteer": "Requires sign-in."}
+_ACCESS_DESCRIPTIONS = {"public": "No sign-in required.", "volunteer": "Requires sign-in."}
 _IF_MATCH = {
     "in": "header",
     "name": "If-Match",
@@ -67,7 +67,7 @@ class Documented(Api):  # type: ignore[misc]
 
     def _init_spec(self, **kwargs: Any) -> None:
         super()._init_spec(**kwargs)
-        self.ma_plugin.converter.add_attribute_function(_no_default_of_a_file)
+        self.ma_plugin.converter.add_attribute_function(_drop_file_default)
 
     def _register_responses(self) -> None:
         """Register error responses as problem+json; the framework has one type for all."""
@@ -90,12 +90,12 @@ class _Truth(BasePlugin):
     ) -> None:
         for method, operation in (operations or {}).items():
             role = policy_of(self._app, kwargs["rule"].endpoint, method) or ""
-            requirement = _WHO.get(role, f"Requires the {role} role or higher.")
+            requirement = _ACCESS_DESCRIPTIONS.get(role, f"Requires the {role} role or higher.")
             operation["description"] = f"{requirement} {operation.get('description', '')}".strip()
             if role == "public":
                 operation["security"] = []
             for parameter in operation.get("parameters", ()):
-                _without_null(parameter.get("schema", {}))
+                _remove_null(parameter.get("schema", {}))
             if operation.pop("if_match", False):
                 operation["parameters"] = [*operation.get("parameters", ()), dict(_IF_MATCH)]
             if "requestBody" in operation:
@@ -112,14 +112,14 @@ class _Truth(BasePlugin):
         return resolved
 
 
-def _no_default_of_a_file(_: Any, __: Any, *, ret: Plain) -> Plain:
+def _drop_file_default(_: Any, __: Any, *, ret: Plain) -> Plain:
     """Remove the null default of optional file fields."""
     if ret.get("format") == "binary":
         ret.pop("default", None)
     return {}
 
 
-def _without_null(schema: Plain) -> None:
+def _remove_null(schema: Plain) -> None:
     """Remove null from a parameter's schema, since a URL cannot express it."""
     if "null" in schema.get("type", ()):
         schema["type"] = next(kind for kind in schema["type"] if kind != "null")

@@ -13,10 +13,10 @@ from werkzeug.exceptions import HTTPException
 from shared import refusal
 from shared.context import request_id
 from shared.logs import logger
-from shared.storage.faults import is_of_the_data
+from shared.storage.faults import is_data_error
 from shared.tokens import NotSignedIn
-from shared.web.door import LARGEST_BODY
 from shared.web.messages import TITLES, translate
+from shared.web.middleware import MAX_BODY_BYTES
 
 STATUS: tuple[tuple[type[refusal.Refusal], int], ...] = (
     (NotSignedIn, 401),
@@ -88,7 +88,7 @@ def on_http(error: HTTPException) -> Response:
     slug = re.sub(r"[^a-z]+", "-", (error.name or "problem").lower()).strip("-")
     detail = translate(TITLES["en"].get(status, str(error.description)), language())
     if status == 413:
-        megabytes = (request.max_content_length or LARGEST_BODY) // 1_000_000
+        megabytes = (request.max_content_length or MAX_BODY_BYTES) // 1_000_000
         detail += {"zh": f"最多 {megabytes} MB。", "en": f" The limit is {megabytes} MB."}[
             language()
         ]
@@ -97,26 +97,26 @@ def on_http(error: HTTPException) -> Response:
     return problem(status, slug, detail, errors or None)
 
 
-def on_wrong(error: ValidationError) -> Response:
+def on_validation_error(error: ValidationError) -> Response:
     """Convert a validation error raised inside an operation, such as for custom fields."""
     errors = list(islice(flat_messages(error.messages), 100))
     return problem(422, "unprocessable-entity", errors[0]["message"], errors)
 
 
-def on_database(error: PyMongoError) -> Response:
+def on_database_error(error: PyMongoError) -> Response:
     """Respond 503 to a transient MongoDB error, or 500 if MongoDB rejected the data."""
-    if is_of_the_data(error):
-        return on_fault(error)
+    if is_data_error(error):
+        return on_unexpected_error(error)
     logger().warning("database trouble", reason=str(error)[:300])
     return problem(503, "database-away", TITLES[language()][503], retry_after=2)
 
 
-def on_depth(_: RecursionError) -> Response:
+def on_recursion_error(_: RecursionError) -> Response:
     """Respond 400 to a body that is nested too deeply to parse."""
     return problem(400, "nested-too-deep", TITLES[language()][400])
 
 
-def on_fault(error: Exception) -> Response:
+def on_unexpected_error(error: Exception) -> Response:
     """Log an unexpected exception with its traceback and respond with a generic 500."""
     logger().error("fault", exc_info=error, path=request.path)
     return problem(500, "fault", TITLES[language()][500])
@@ -126,10 +126,10 @@ def register(app: Flask) -> None:
     """Register the problem+json error handlers."""
     app.register_error_handler(refusal.Refusal, on_refusal)
     app.register_error_handler(HTTPException, on_http)
-    app.register_error_handler(ValidationError, on_wrong)
-    app.register_error_handler(PyMongoError, on_database)
-    app.register_error_handler(RecursionError, on_depth)
-    app.register_error_handler(Exception, on_fault)
+    app.register_error_handler(ValidationError, on_validation_error)
+    app.register_error_handler(PyMongoError, on_database_error)
+    app.register_error_handler(RecursionError, on_recursion_error)
+    app.register_error_handler(Exception, on_unexpected_error)
 
 
 def flat_messages(messages: Any, path: tuple[str, ...] = ()) -> Any:

@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 from flask.json.provider import DefaultJSONProvider
 
-_WRITING = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_NON_STR_KEYS
+_DUMP_OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_NON_STR_KEYS
 
 
 class QuickJson(DefaultJSONProvider):
@@ -13,7 +13,7 @@ class QuickJson(DefaultJSONProvider):
 
     def dumps(self, obj: Any, **kwargs: Any) -> str:
         try:
-            return orjson.dumps(obj, default=self.default, option=_WRITING).decode()
+            return orjson.dumps(obj, default=self.default, option=_DUMP_OPTIONS).decode()
         except TypeError:
             return super().dumps(obj, **kwargs)
 

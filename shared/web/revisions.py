@@ -17,7 +17,7 @@ from pymongo.errors import PyMongoError
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.storage import leases, outbox, repeats
-from shared.storage.mongo import PATIENCE_SECONDS, Busy
+from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy
 from shared.web.openapi import documents_if_match
 
 View = TypeVar("View", bound=Callable[..., Any])
@@ -75,8 +75,8 @@ def lock_for_edit(key: str) -> None:
         return
     database = current_app.extensions["kindhours"].database
     name, owner = f"edit:{digest(key)}", new_id()
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not leases.hold(database, name, owner, _LOCK_SECONDS):
+    deadline = time.monotonic() + RETRY_TIMEOUT_SECONDS
+    while not leases.acquire(database, name, owner, _LOCK_SECONDS):
         if time.monotonic() > deadline:
             raise Busy(seconds=2)
         time.sleep(0.02)

@@ -10,7 +10,7 @@ from marshmallow import RAISE, Schema, ValidationError, fields, pre_load, valida
 from shared.numbers import COUNT
 from shared.text import clean_text, has_control_characters
 
-_LARGEST = 2**53 - 1
+_MAX_INTEGER = 2**53 - 1
 
 
 class Input(Schema):
@@ -114,8 +114,8 @@ class WholeNumber(fields.Integer):
     def __init__(
         self,
         *,
-        min: int = -_LARGEST,  # noqa: A002
-        max: int = _LARGEST,  # noqa: A002
+        min: int = -_MAX_INTEGER,  # noqa: A002
+        max: int = _MAX_INTEGER,  # noqa: A002
         unit: str = COUNT,
         **kwargs: Any,
     ) -> None:

@@ -19,15 +19,15 @@ import psutil
 
 from deploy.local import keys
 from deploy.local.embedded import temporary_mongo
-from deploy.verify.messages import TOLD
-from deploy.verify.reading import open_databases
+from deploy.verify.messages import NOTIFIED_TYPES
+from deploy.verify.readers import open_databases
 from services.notifications.operations.tell_volunteer import tell_volunteer
 from services.notifications.store import Store
 from shared.clock import system_clock
 from shared.contracts.catalogue import HEARS, SERVICES
-from shared.contracts.envelope import read
+from shared.contracts.envelope import parse_body
 from shared.storage import outbox
-from shared.watch import notes
+from shared.watch import store
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.job import attendance, growing
 from tests.benchmarks.parts import ROOT
@@ -46,19 +46,21 @@ def fill(uri: str, journals: int) -> None:
         if not bank.credit(events):
             raise RuntimeError(f"the batch at {first} was not credited")
         found.activities["sign_ups"].insert_many([_attended(event["data"]) for event in events])
-        outbox.remember(found.activities, outbox.messages([{outbox.FIELD: outbox.seal(events)}]))
+        outbox.archive_messages(
+            found.activities, outbox.build_messages([{outbox.FIELD: outbox.seal(events)}])
+        )
         records = outbox.pending(found.hours, "journals", _BATCH)
-        lots = outbox.messages(records)
+        lots = outbox.build_messages(records)
         for number, lot in enumerate(lots, first):
-            told = read(lot["body"]) if lot["type"] in TOLD else []
+            told = parse_body(lot["body"]) if lot["type"] in NOTIFIED_TYPES else []
             tell_volunteer(told, context=context_of(store=messages, zone=UTC), by=())
             lot["_id"] = growing("0d", number)
-        outbox.remember(found.hours, lots)
+        outbox.archive_messages(found.hours, lots)
         outbox.clear(found.hours, "journals", records)
     for service in SERVICES:
         mine = [one for one in HEARS if one.startswith(f"{service}.")]
         queues = [{"handler": one, "waiting": 0, "dead": 0, "letters": []} for one in mine]
-        notes.write_seen(found.of(service), {"trouble": None, "queues": queues}, system_clock())
+        store.save_snapshot(found.of(service), {"trouble": None, "queues": queues}, system_clock())
 
 
 def _attended(data: dict[str, Any]) -> dict[str, Any]:
@@ -109,7 +111,7 @@ def main(sizes: tuple[int, ...]) -> None:
     for journals in sizes:
         with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
             folder, file = Path(name), Path(name, "one.kindhours")
-            keys.keys_of(folder)
+            keys.load_or_generate(folder)
             with temporary_mongo(cache="1", durable=False) as uri:
                 fill(uri, journals)
                 took = timed(folder, "backup", str(file), MONGO_URI=uri, AMQP_URI="amqp://")

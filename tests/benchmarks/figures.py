@@ -19,8 +19,8 @@ from services.registers.domain.lines import Line
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from services.registers.store.lines import COLLECTION
-from services.registers.store.sums import sums_of
-from services.registers.views.papers import FILES
+from services.registers.store.rollups import rollup_deltas
+from services.registers.views.papers import FILE_FORMATS
 from services.registers.views.plan import plan_of
 from services.registers.views.report import Report
 from shared.auth import Grant, Identity
@@ -87,7 +87,7 @@ def plant(store: Store, count: int) -> None:
     planted = list(lines(count))
     plan(store, planted)
     _insert(store, COLLECTION, planted)
-    for name, sums in sums_of((), planted).items():
+    for name, sums in rollup_deltas((), planted).items():
         rows = [{"_id": key, **one["of"], **one["sums"]} for key, one in sums.items()]
         _insert(store, name, rows)
 
@@ -114,18 +114,18 @@ def main(count: int) -> None:
 
         worst: dict[str, float] = {}
         for name, (figure, _) in report().figures.items():
-            worst[name] = _milliseconds(lambda one=figure: report().asked.natural(one))
+            worst[name] = _milliseconds(lambda one=figure: report().scope.compute(one))
         of_kind = Figure("different:who", {"what": "presence", "kind": KINDS[0]})
-        worst["people of a kind"] = _milliseconds(lambda: report().asked.natural(of_kind))
+        worst["people of a kind"] = _milliseconds(lambda: report().scope.compute(of_kind))
         listed = Figure(of={"what": "presence"})
-        worst["a page of its list"] = _milliseconds(lambda: report().asked.page(listed, None, 50))
+        worst["a page of its list"] = _milliseconds(lambda: report().scope.page(listed, None, 50))
         for name, took in sorted(worst.items(), key=lambda one: -one[1])[:5]:
             click.echo(f"{took:7.0f} ms  {name}")
         took = _milliseconds(lambda: plan_of(county, YEAR, by=by, context=context))
         click.echo(f"{took:7.0f} ms  a plan of {_ITEMS} items")
         click.echo(f"{_milliseconds(lambda: report().said('zh')):7.0f} ms  the sentences")
-        for kind in FILES:
-            took = _milliseconds(lambda one=kind: FILES[one].write(report(), "zh"))
+        for kind in FILE_FORMATS:
+            took = _milliseconds(lambda one=kind: FILE_FORMATS[one].write(report(), "zh"))
             click.echo(f"{took:7.0f} ms  the whole report as {kind}")
         period = period_of(YEAR)
         click.echo(f"{period.first} to {period.last}: {report().said('zh')[1]['text']}")

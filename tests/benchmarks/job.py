@@ -10,7 +10,7 @@ from typing import Any
 from pymongo import MongoClient
 from pymongo.database import Database
 
-from shared.contracts.envelope import Event, instant
+from shared.contracts.envelope import Event, format_instant
 
 Db = Database[dict[str, Any]]
 REPEATS = 0.01
@@ -34,7 +34,7 @@ def attendance(
         "source": "/activities",
         "type": "activities.attendance_recorded",
         "specversion": "1.0",
-        "time": instant(start),
+        "time": format_instant(start),
         "subject": data["attendance_id"],
         "dataversion": 1,
         "requestid": growing("0f", number),
@@ -62,10 +62,10 @@ def _data(
         "shift_id": f"{turn:024x}",
         "role": "引导员",
         "volunteer_id": f"{volunteer:024x}",
-        "shift_start": instant(start),
-        "shift_end": instant(start + timedelta(minutes=MINUTES)),
-        "check_in_at": instant(start),
-        "check_out_at": instant(start + timedelta(minutes=MINUTES)),
+        "shift_start": format_instant(start),
+        "shift_end": format_instant(start + timedelta(minutes=MINUTES)),
+        "check_in_at": format_instant(start),
+        "check_out_at": format_instant(start + timedelta(minutes=MINUTES)),
         "checked_in_by": "qr",
         "checked_out_by": "qr",
         "recorded_by": None,

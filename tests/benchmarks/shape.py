@@ -11,7 +11,7 @@ from bson import json_util
 from pymongo import MongoClient
 
 from shared.ids import new_id
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.job import Db, attendance
 from tests.benchmarks.verify import JOURNALS
@@ -39,7 +39,7 @@ def shape_of(database: Db) -> dict[str, Any]:
     fact = page["outbox"][0]
     return {
         "journal": database["journals"].find_one(JOURNALS, {"outbox": 0}),
-        "event": unseal([fact])[0],
+        "event": unpack_events([fact])[0],
         "packed": isinstance(fact.pop("body"), bytes),
         "fact": fact,
         "indexes": {name: _indexes(database, name) for name in _LEDGER},

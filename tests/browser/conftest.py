@@ -5,7 +5,7 @@ import os
 import pytest
 from playwright.sync_api import Browser
 
-from deploy.demo.theatre import Theatre
+from deploy.demo.temporary_stack import DemoStack
 from tests.browser.scene import Scene
 from tests.browser.scene_play import play
 from tests.browser.visits import Visits
@@ -22,7 +22,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 
 @pytest.fixture(scope="session")
-def scene(theatre: Theatre) -> Scene:
+def scene(theatre: DemoStack) -> Scene:
     found = Scene(theatre)
     play(found)
     return found

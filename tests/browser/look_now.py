@@ -4,18 +4,18 @@ once, instead of once a day."""
 from zoneinfo import ZoneInfo
 
 from services.hours import settings as own_settings
-from services.hours.operations.findings.ask_for_look import ask_for_look
 from services.hours.operations.findings.detect import detect
+from services.hours.operations.findings.request_scan import request_scan
 from services.hours.store import Store
-from shared.clock import clock_of
+from shared.clock import create_clock
 from shared.settings import read
 from shared.storage.mongo import connect
 from tests.contexts import context_of
 
 general, own = read("hours"), own_settings.read()
-clock = clock_of(general)
+clock = create_clock(general)
 store = Store(connect(general), own.master_keys, partition="look", rules=own.rules)
-ask_for_look(context=context_of(store, clock))
+request_scan(context=context_of(store, clock))
 detect(
     context=context_of(store=store, zone=ZoneInfo(general.timezone), clock=clock), limits=own.limits
 )

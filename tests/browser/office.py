@@ -7,7 +7,7 @@ from pathlib import Path
 from playwright.sync_api import Locator, Page, expect
 from python_calamine import CalamineWorkbook
 
-from shared.pages.navigation import PARTS
+from shared.pages.navigation import MENU
 
 
 def start(page: Page) -> None:
@@ -20,7 +20,7 @@ def enter(page: Page, path: str) -> None:
     """From the front page to one of the subjects that the navigation lists."""
     page.goto("/")
     start(page)
-    part = next(one for one in PARTS if path in [page_.href for page_ in one.pages])
+    part = next(one for one in MENU if path in [page_.href for page_ in one.pages])
     name = re.compile(f"^({part.zh}|{part.en})$")
     page.locator(".ways .part").filter(has_text=name).click()
     page.locator(f".ways li li a[href='{path}']").click()

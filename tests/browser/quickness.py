@@ -18,25 +18,25 @@ import urllib3
 from rich.console import Console
 from rich.table import Table
 
-from deploy.demo.season import play
-from deploy.demo.theatre import Theatre, opened
-from deploy.pictures.pages import PAGES, Shown
-from deploy.pictures.today import Today, begin
+from deploy.demo.season import simulate_season
+from deploy.demo.temporary_stack import DemoStack, open_demo_stack
+from deploy.pictures.pages import PAGES, PageSpec
+from deploy.pictures.today import Today, create_live_day
 from shared.ids import id_from
 
 RATE = 20  # requests a second
 GOAL = 60.0  # milliseconds at p99
 CROWD = 10_000
 _MORE = (
-    Shown("activities", "volunteer", "/activities"),
-    Shown("search", "volunteer", "/activities?q=huanhu"),
-    Shown("calendar", "volunteer", "/calendar"),
-    Shown("messages", "volunteer", "/messages"),
-    Shown("me", "volunteer", "/me"),
-    Shown("my-shift", "volunteer", "/my/shifts/{sign_up}"),
-    Shown("on-site", "organiser", "/onsite/{shift}"),
-    Shown("people", "organiser", "/organise/{now}"),
-    Shown("closing", "organiser", "/organise/{now}/close"),
+    PageSpec("activities", "volunteer", "/activities"),
+    PageSpec("search", "volunteer", "/activities?q=huanhu"),
+    PageSpec("calendar", "volunteer", "/calendar"),
+    PageSpec("messages", "volunteer", "/messages"),
+    PageSpec("me", "volunteer", "/me"),
+    PageSpec("my-shift", "volunteer", "/my/shifts/{sign_up}"),
+    PageSpec("on-site", "organiser", "/onsite/{shift}"),
+    PageSpec("people", "organiser", "/organise/{now}"),
+    PageSpec("closing", "organiser", "/organise/{now}/close"),
 )
 _CROWDED = ("{now}", "{shift}", "{sign_up}", "/my/shifts", "/organise?all=1")
 
@@ -56,9 +56,9 @@ class Took(NamedTuple):
 def main(volunteers: int, seconds: int) -> None:
     """Measure, and print a table."""
     console = Console(highlight=False)
-    with opened(volunteers, console) as theatre:
-        play(theatre.stage, theatre.first("administrator"), theatre.stack.run.amqp_uri)
-        today = begin(theatre.stage)
+    with open_demo_stack(volunteers, console) as theatre:
+        simulate_season(theatre.stage, theatre.first("administrator"), theatre.stack.run.amqp_uri)
+        today = create_live_day(theatre.stage)
         wanted = [*PAGES, *_MORE]
         usual = {page: _measure(theatre, today, page, seconds) for page in wanted}
         _show(console, f"{_data(theatre)}; {RATE} requests a second for {seconds} s", usual)
@@ -72,7 +72,7 @@ def main(volunteers: int, seconds: int) -> None:
         )
 
 
-def crowd(theatre: Theatre, today: Today) -> None:
+def crowd(theatre: DemoStack, today: Today) -> None:
     """Write as many sign-ups of people nobody knows into the shift that is on now."""
     rows = theatre.stage.databases.activities["sign_ups"]
     one = rows.find_one({"_id": today.ids["sign_up"]})
@@ -87,7 +87,7 @@ def crowd(theatre: Theatre, today: Today) -> None:
     rows.insert_many(made, ordered=False)
 
 
-def _measure(theatre: Theatre, today: Today, page: Shown, seconds: int) -> Took:
+def _measure(theatre: DemoStack, today: Today, page: PageSpec, seconds: int) -> Took:
     """Requests at their times, whether those before them are answered or not."""
     cookie = f"session={today.tokens[page.who]}" if page.who else ""
     headers = {"Cookie": cookie, "Accept": "text/html", "Accept-Encoding": "gzip"}
@@ -112,7 +112,7 @@ def _measure(theatre: Theatre, today: Today, page: Shown, seconds: int) -> Took:
     return Took(hundredths[49], hundredths[98], taken[-1], {status for _, status in found})
 
 
-def _data(theatre: Theatre) -> str:
+def _data(theatre: DemoStack) -> str:
     """How much there is to look through."""
     databases = theatre.stage.databases
     counted = (
@@ -128,7 +128,7 @@ def _reached(took: Took) -> bool:
     return took.most <= GOAL and took.statuses == {200}
 
 
-def _show(console: Console, title: str, found: dict[Shown, Took]) -> None:
+def _show(console: Console, title: str, found: dict[PageSpec, Took]) -> None:
     table = Table(title=title, title_justify="left", caption=_load(), caption_justify="left")
     for column in ("page", "p50 ms", "p99 ms", "max ms", "answered", f"p99 ≤ {GOAL:.0f} ms"):
         table.add_column(column, justify="left" if column == "page" else "right")
@@ -144,7 +144,7 @@ def _load() -> str:
     return f"{os.cpu_count()} cores, load of the last minute {os.getloadavg()[0]:.1f}"
 
 
-def _judge(console: Console, found: dict[Shown, Took]) -> None:
+def _judge(console: Console, found: dict[PageSpec, Took]) -> None:
     """The line that says it all; a page with * is one under the crowd."""
     missed = [page.name for page, took in found.items() if not _reached(took)]
     console.print(f"{len(found) - len(missed)} of {len(found)} reached p99 ≤ {GOAL:.0f} ms.")

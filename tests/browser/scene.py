@@ -8,9 +8,9 @@ from zoneinfo import ZoneInfo
 
 from deploy.demo.client import Client
 from deploy.demo.people import identity_number
-from deploy.demo.theatre import Theatre
+from deploy.demo.temporary_stack import DemoStack
 from deploy.demo.waiting import wait_for
-from deploy.verify.rest import copies_arrived
+from deploy.verify.idle import are_replicas_current
 
 Plain = dict[str, Any]
 ZONE = ZoneInfo("Asia/Shanghai")
@@ -35,7 +35,7 @@ class Person:
 class Scene:
     """The office as the API knows it; ``known`` holds the ids pages are about, by name."""
 
-    def __init__(self, theatre: Theatre) -> None:
+    def __init__(self, theatre: DemoStack) -> None:
         self.theatre = theatre
         self.client: Client = theatre.stage.client
         self.clock = theatre.stage.clock
@@ -54,7 +54,7 @@ class Scene:
 
     def post(self, path: str, body: Any, by: Person, *, key: str | None = None) -> Plain:
         """What a command answers; it must succeed."""
-        return self.client.must("POST", f"/api/v1/{path}", body, token=by.token, key=key)
+        return self.client.send_ok("POST", f"/api/v1/{path}", body, token=by.token, key=key)
 
     def get(self, path: str, by: Person) -> Plain:
         return self.client.get(f"/api/v1/{path}", by.token)
@@ -76,13 +76,13 @@ class Scene:
             "organisation_id": self.organiser.organisation_id,
             "consent_version": self.client.get("/api/v1/volunteers/terms")["consent_version"],
         }
-        self.client.must("POST", "/api/v1/volunteers", body, key=f"newcomer {self._born}")
+        self.client.send_ok("POST", "/api/v1/volunteers", body, key=f"newcomer {self._born}")
         self.settle()
         return self._known(phone, PASSWORD)
 
     def settle(self) -> None:
         """Wait until every service knows the people and places as they are now."""
-        wait_for(lambda: copies_arrived(self.theatre.stage.databases), "the copies")
+        wait_for(lambda: are_replicas_current(self.theatre.stage.databases), "the copies")
 
     def publish(self, title: str, *, begins: timedelta, lasts: timedelta, **more: Any) -> Plain:
         """An activity with one shift, known to the hour bank too; the organiser of the first
@@ -114,7 +114,7 @@ class Scene:
             ],
             **more,
         }
-        made = self.client.must("POST", _ACTIVITIES, body, token=self.organiser.token)
+        made = self.client.send_ok("POST", _ACTIVITIES, body, token=self.organiser.token)
         return str(made["activity_id"])
 
     def sign_up(self, activity: Plain, *people: Person) -> list[Plain]:
@@ -146,7 +146,7 @@ class Scene:
 
     def _known(self, phone: str, password: str) -> Person:
         body = {"phone": phone, "password": password}
-        found = self.client.must("POST", "/api/v1/sessions", body)
+        found = self.client.send_ok("POST", "/api/v1/sessions", body)
         me = self.client.get("/api/v1/volunteers/me", found["access_token"])
         return Person(
             me["name"],

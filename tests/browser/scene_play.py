@@ -51,7 +51,7 @@ def _team(scene: Scene) -> None:
     made = scene.post("teams", body, scene.coordinator)
     scene.known["team_id"] = made["team_id"]
     path = f"/api/v1/teams/{made['team_id']}/members/{scene.people['volunteer'].volunteer_id}"
-    scene.client.must("PUT", path, token=scene.organiser.token)
+    scene.client.send_ok("PUT", path, token=scene.organiser.token)
 
 
 def _hold(scene: Scene) -> Plain:
@@ -120,7 +120,7 @@ def _requests(scene: Scene, over: Plain) -> None:
 
 def _finding(scene: Scene) -> None:
     """What the detectors say of the nine hours by this run's strict limits; a frozen wallet."""
-    scene.theatre.stack.run_beside("hours", "tests.browser.look_now")
+    scene.theatre.stack.run_module("hours", "tests.browser.look_now")
     found = scene.get("findings", scene.coordinator)["items"]
     scene.known["finding_id"] = found[0]["finding_id"]
     path = f"hours/volunteers/{scene.people['late'].volunteer_id}/freeze"
@@ -169,7 +169,7 @@ def _shop_and_papers(scene: Scene) -> None:
     scene.known["honour_id"] = honour["honour_id"]
     signs = {"responsible": "周敏", "handler": "何静", "contact": "0575-82012338"}
     path = f"/api/v1/certificates/issuers/{scene.organiser.organisation_id}"
-    scene.client.must("PUT", path, signs, token=scene.coordinator.token)
+    scene.client.send_ok("PUT", path, signs, token=scene.coordinator.token)
     today = scene.clock.now().date()
     period = {"from": (today - timedelta(days=300)).isoformat(), "to": today.isoformat()}
     [made] = scene.post("certificates", period, scene.people["volunteer"])["items"]
@@ -209,7 +209,7 @@ def _plan(scene: Scene) -> None:
 
 
 def _news(scene: Scene) -> None:
-    told = scene.theatre.stack.run_beside("activities", "deploy.example.front_page")
+    told = scene.theatre.stack.run_module("activities", "deploy.example.front_page")
     scene.known["news_id"] = told
 
 
@@ -218,7 +218,7 @@ def _import(scene: Scene) -> None:
     where = {"organisation_id": scene.coordinator.organisation_id, "dry_run": "true"}
     kind = {"Content-Type": "multipart/form-data; boundary=scene"}
     for name, table in TABLES.items():
-        job = scene.client.must(
+        job = scene.client.send_ok(
             "POST",
             f"/api/v1/imports/{name}",
             _form(where, table),

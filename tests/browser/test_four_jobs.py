@@ -126,7 +126,7 @@ def test_a_coordinator_changes_the_leader_of_a_team(visits: Visits, scene: Scene
     old, new = scene.newcomer(), scene.newcomer()
     made = scene.post("teams", {**body, "leader_ids": [old.volunteer_id]}, scene.coordinator)
     path = f"/api/v1/teams/{made['team_id']}/members/{new.volunteer_id}"
-    scene.client.must("PUT", path, token=scene.coordinator.token)
+    scene.client.send_ok("PUT", path, token=scene.coordinator.token)
     with visits.opened("coordinator", width=DESK) as page:
         she = Effort(page)
         page.goto("/office")

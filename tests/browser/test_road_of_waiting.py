@@ -98,7 +98,9 @@ def moved_by(scene: Scene, activity: Plain, delta: timedelta) -> datetime:
         {name: role[name] for name in ("role_id", "name", "places")} for role in shift["roles"]
     ]
     seen = {"If-Match": f'"{now["revision"]}"'}
-    scene.client.must("PATCH", path, {"shifts": [asked]}, token=scene.organiser.token, headers=seen)
+    scene.client.send_ok(
+        "PATCH", path, {"shifts": [asked]}, token=scene.organiser.token, headers=seen
+    )
     return datetime.fromisoformat(shift["start"]).replace(microsecond=0)
 
 

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
-from deploy.local.keys import keys_of
+from deploy.local.keys import load_or_generate
 from services.activities.domain.personal_codes import PersonalCodes
 from tests.browser.organising import go_on_site, held, seen_well
 from tests.browser.scene import Person, Plain, Scene
@@ -103,9 +103,9 @@ def _type(page: Page, text: str) -> None:
 
 def code_of(scene: Scene, person: Person) -> str:
     """What her page shows as a QR today."""
-    secret = keys_of(scene.theatre.stack.folder)["CODE_SECRET"].encode()
+    secret = load_or_generate(scene.theatre.stack.folder)["CODE_SECRET"].encode()
     now: datetime = scene.clock.now()
-    return PersonalCodes(secret, _ZONE).of(person.volunteer_id, now.astimezone(_ZONE).date())
+    return PersonalCodes(secret, _ZONE).generate(person.volunteer_id, now.astimezone(_ZONE).date())
 
 
 def _lose_the_answer(route: Route) -> None:

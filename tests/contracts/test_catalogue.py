@@ -50,7 +50,9 @@ def test_every_contract_is_heard_or_known_to_be_unheard() -> None:
     written = {one.type for m in FILES for one in contracts_in(m)}
     assert written == set(CONTRACTS)
     for kind in UNHEARD:
-        assert not catalogue.heard(kind.type), f"{kind.type} is heard now: take it out of UNHEARD"
+        assert not catalogue.has_subscribers(kind.type), (
+            f"{kind.type} is heard now: take it out of UNHEARD"
+        )
 
 
 @pytest.mark.parametrize("module", FILES)

@@ -9,7 +9,7 @@ from typing import Any
 from bson import json_util
 from kombu import Connection
 
-from deploy.verify.reading import Databases
+from deploy.verify.readers import Databases
 from shared.contracts.catalogue import HEARS
 from shared.contracts.envelope import Event
 from shared.ids import id_from

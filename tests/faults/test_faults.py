@@ -7,9 +7,9 @@ from random import Random
 import pytest
 from rich.console import Console
 
-from deploy.demo.season import play
-from deploy.demo.theatre import Theatre, opened
-from deploy.verify.rest import verify_at_rest
+from deploy.demo.season import simulate_season
+from deploy.demo.temporary_stack import DemoStack, open_demo_stack
+from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from tests.faults.redelivery import redeliver, state_of
 from tests.faults.strikes import (
@@ -56,11 +56,11 @@ def rounds() -> list[Strike]:
 
 @pytest.mark.timeout(3_000 if LONG else 900)
 def test_a_season_heals_from_every_blow_and_from_its_whole_past_again() -> None:
-    with opened(VOLUNTEERS, Console(quiet=True), patience=PATIENCE) as theatre:
+    with open_demo_stack(VOLUNTEERS, Console(quiet=True), patience=PATIENCE) as theatre:
         stage, stack = theatre.stage, theatre.stack
         amqp_uri = stack.run.amqp_uri
         with ThreadPoolExecutor(1) as load:
-            season = load.submit(play, stage, theatre.first("administrator"), amqp_uri)
+            season = load.submit(simulate_season, stage, theatre.first("administrator"), amqp_uri)
             struck = strike_all(rounds(), stack, stage.client, season, EVERY)
             season.result()
         assert {one.name for one in STRIKES} <= set(struck)
@@ -76,10 +76,10 @@ def test_a_season_heals_from_every_blow_and_from_its_whole_past_again() -> None:
         assert state_of(stage.databases) == before
 
 
-def _findings(theatre: Theatre, poison: dict[str, list[str]]) -> list[str]:
+def _findings(theatre: DemoStack, poison: dict[str, list[str]]) -> list[str]:
     stage = theatre.stage
     evidence = Evidence(stage.log.check_outs, frozenset(stage.log.taken_back), poison)
-    verdict, _ = verify_at_rest(
+    verdict, _ = verify_when_idle(
         stage.databases, theatre.stack.run.amqp_uri, evidence, patience=PATIENCE
     )
     return [str(one) for one in verdict.findings]

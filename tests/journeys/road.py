@@ -6,7 +6,7 @@ from typing import Any
 
 from deploy.demo.client import Client
 from deploy.demo.people import identity_number
-from deploy.demo.theatre import Theatre
+from deploy.demo.temporary_stack import DemoStack
 
 Plain = dict[str, Any]
 MINUTES = 120
@@ -15,7 +15,7 @@ MINUTES = 120
 class Road:
     """One volunteer and one organiser of the first people; each step is one request."""
 
-    def __init__(self, theatre: Theatre, number: int) -> None:
+    def __init__(self, theatre: DemoStack, number: int) -> None:
         self.client: Client = theatre.stage.client
         self.clock = theatre.stage.clock
         self.number = number
@@ -45,7 +45,7 @@ class Road:
             "organisation_id": self.organisation_id,
             "consent_version": self.client.get("/api/v1/volunteers/terms")["consent_version"],
         }
-        self.client.must("POST", "/api/v1/volunteers", body, key=f"road {self.number}")
+        self.client.send_ok("POST", "/api/v1/volunteers", body, key=f"road {self.number}")
         self.volunteer_id, self.volunteer = self._sign_in(phone, password)
 
     def publish(self, **more: Any) -> Plain:
@@ -67,13 +67,13 @@ class Road:
             ],
             **more,
         }
-        draft = self.client.must("POST", "/api/v1/activities", body, token=self.organiser)
+        draft = self.client.send_ok("POST", "/api/v1/activities", body, token=self.organiser)
         path = f"/api/v1/activities/{draft['activity_id']}/publish"
-        return self.client.must("POST", path, token=self.organiser)
+        return self.client.send_ok("POST", path, token=self.organiser)
 
     def sign_up(self, shift_id: str) -> Plain:
         path = f"/api/v1/shifts/{shift_id}/sign-ups"
-        return self.client.must("POST", path, {}, token=self.volunteer)
+        return self.client.send_ok("POST", path, {}, token=self.volunteer)
 
     def check_in(self, shift_id: str) -> Plain:
         """By the address in the QR picture on the organiser's screen."""
@@ -85,9 +85,9 @@ class Road:
     def _claim(self, path: str, shift_id: str, headers: dict[str, str] | None = None) -> Plain:
         code = self.client.get(f"/api/v1/shifts/{shift_id}/code", self.organiser)
         body = {"token": code["url"]}
-        return self.client.must("POST", path, body, token=self.volunteer, headers=headers)
+        return self.client.send_ok("POST", path, body, token=self.volunteer, headers=headers)
 
     def _sign_in(self, phone: str, password: str) -> tuple[str, str]:
         body = {"phone": phone, "password": password}
-        found = self.client.must("POST", "/api/v1/sessions", body)
+        found = self.client.send_ok("POST", "/api/v1/sessions", body)
         return str(found["volunteer_id"]), str(found["access_token"])

@@ -15,8 +15,8 @@ from click.testing import CliRunner
 
 from deploy.cli import main
 from deploy.commands import restore
-from deploy.demo.theatre import Theatre
-from deploy.keys import kept
+from deploy.demo.temporary_stack import DemoStack
+from deploy.keys import secret_store
 from deploy.local.processes import Process
 from deploy.verify.verifier import Evidence
 from tests.journeys.road import MINUTES, Road
@@ -28,8 +28,8 @@ FIRST = 9_000
 
 def move_to(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The commands are typed on the machine that has its data here."""
-    monkeypatch.setattr(kept, "_FILE", folder / "secrets.json")
-    for module in (kept, restore):
+    monkeypatch.setattr(secret_store, "_FILE", folder / "secrets.json")
+    for module in (secret_store, restore):
         monkeypatch.setattr(module, "STATE", folder)
 
 
@@ -40,7 +40,7 @@ def typed(*words: str, **env: str) -> str:
     return ended.output
 
 
-def all_there(theatre: Theatre) -> tuple[list[Road], str]:
+def all_there(theatre: DemoStack) -> tuple[list[Road], str]:
     """People who checked in to a shift that is over by now, and its id."""
     roads = [Road(theatre, FIRST + number) for number in range(PEOPLE)]
     shift_id = roads[0].publish()["shifts"][0]["shift_id"]
@@ -65,7 +65,7 @@ def standing_still(process: Process) -> Iterator[None]:
 
 
 def test_what_was_answered_before_the_backup_is_on_the_new_machine(
-    theatre: Theatre, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    theatre: DemoStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "night.kindhours"
     roads, shift_id = all_there(theatre)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import psutil
 
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 
 VOLUNTEERS = 60
 

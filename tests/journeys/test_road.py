@@ -7,9 +7,9 @@ from functools import partial
 
 import pytest
 
-from deploy.demo.theatre import Theatre
+from deploy.demo.temporary_stack import DemoStack
 from deploy.demo.waiting import wait_for
-from deploy.verify.rest import verify_at_rest
+from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from tests.journeys.road import MINUTES, Road
 
@@ -17,7 +17,7 @@ LONGEST_SECONDS = 10  # a busy machine; the aim is one second, and the time is r
 
 
 @pytest.fixture
-def road(theatre: Theatre, request: pytest.FixtureRequest) -> Road:
+def road(theatre: DemoStack, request: pytest.FixtureRequest) -> Road:
     road = Road(theatre, number=sum(map(ord, request.node.name)))
     road.register()
     return road
@@ -35,7 +35,7 @@ def present(road: Road) -> tuple[str, str]:
 
 
 def test_hours_a_roster_line_and_a_message_follow_a_check_out(
-    road: Road, theatre: Theatre, record_property: Callable[[str, object], None]
+    road: Road, theatre: DemoStack, record_property: Callable[[str, object], None]
 ) -> None:
     shift_id, sign_up_id = present(road)
     went = road.check_out(shift_id)
@@ -64,12 +64,12 @@ def test_hours_a_roster_line_and_a_message_follow_a_check_out(
     assert row["attendances"][0]["attendance_id"] == went["attendance_id"]
     evidence = Evidence([went["attendance_id"]])
     amqp_uri = theatre.stack.run.amqp_uri
-    verdict, _ = verify_at_rest(theatre.stage.databases, amqp_uri, evidence)
+    verdict, _ = verify_when_idle(theatre.stage.databases, amqp_uri, evidence)
     assert verdict.findings == []
 
 
 def test_the_request_id_of_a_check_out_follows_to_the_last_consumer(
-    road: Road, theatre: Theatre
+    road: Road, theatre: DemoStack
 ) -> None:
     shift_id, _ = present(road)
     request_id = f"journey-{road.number}"
@@ -94,5 +94,5 @@ def test_who_signs_out_everywhere_is_out_of_every_service_within_seconds(road: R
     wait_for(out, "the end of her access", seconds=LONGEST_SECONDS)
 
 
-def _mentions(theatre: Theatre, name: str, word: str) -> bool:
+def _mentions(theatre: DemoStack, name: str, word: str) -> bool:
     return word in theatre.stack.process(name).log.read_text()

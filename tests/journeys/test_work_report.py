@@ -3,23 +3,25 @@
 from datetime import timedelta
 from typing import Any
 
-from deploy.demo.theatre import Theatre
+from deploy.demo.temporary_stack import DemoStack
 from deploy.demo.waiting import wait_for
 from tests.journeys.road import MINUTES, Road
 
 Plain = dict[str, Any]
 
 
-def test_it_follows_a_check_out_and_what_was_counted(theatre: Theatre) -> None:
+def test_it_follows_a_check_out_and_what_was_counted(theatre: DemoStack) -> None:
     road = Road(theatre, number=7_300)
     road.register()
     client, year = road.client, road.clock.now().year
     who = theatre.first("coordinator")
-    signed = client.must("POST", "/api/v1/sessions", {"phone": who.phone, "password": who.password})
+    signed = client.send_ok(
+        "POST", "/api/v1/sessions", {"phone": who.phone, "password": who.password}
+    )
     token = signed["access_token"]
     task = {"title": "环湖守护", "year": year, "first_month": 1, "last_month": 12}
     where = {"organisation_id": road.organisation_id}
-    item = client.must("POST", "/api/v1/tasks", task | where, token=token)["task_id"]
+    item = client.send_ok("POST", "/api/v1/tasks", task | where, token=token)["task_id"]
     heard = theatre.stage.databases.activities["cases"]
     wait_for(lambda: heard.find_one({"_id": item}), "the item where activities are published")
 
@@ -35,8 +37,8 @@ def test_it_follows_a_check_out_and_what_was_counted(theatre: Theatre) -> None:
     road.clock.move_to(road.clock.now() + timedelta(minutes=MINUTES))
     road.check_out(shift_id)
     path = f"/api/v1/activities/{made['activity_id']}/results"
-    client.must("PUT", path, {"guests": 120}, token=road.organiser)
-    client.must("POST", path.replace("results", "close"), token=road.organiser)
+    client.send_ok("PUT", path, {"guests": 120}, token=road.organiser)
+    client.send_ok("POST", path.replace("results", "close"), token=road.organiser)
 
     wait_for(lambda: lines("presence", "sum:minutes")["value"] >= 1.9, "her hours in the figures")
     wait_for(lambda: lines("session", "sum:people")["value"] == 120, "its guests")

@@ -13,14 +13,14 @@ import requests
 from pymongo import MongoClient
 
 from deploy.backup.contents import read
-from deploy.backup.loading import load
-from deploy.backup.sealing import unsealed
-from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.local.first_people import found_first_people
-from deploy.local.nginx import ONE_ADDRESS_FOR_ALL
-from deploy.local.show import SignIn
+from deploy.backup.encryption import decrypt_blocks
+from deploy.backup.loader import load
+from deploy.demo.simulated_clock import SimulatedClock
+from deploy.local.banner import SignIn
+from deploy.local.first_people import ensure_initial_accounts
+from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
-from deploy.verify.reading import Databases, open_databases
+from deploy.verify.readers import Databases, open_databases
 from shared.settings import parse_keys
 
 ROLES = ("administrator", "coordinator", "organiser", "volunteer", "")
@@ -37,7 +37,7 @@ class Installation:
 
     @cached_property
     def people(self) -> list[SignIn]:
-        return found_first_people(self.stack)
+        return ensure_initial_accounts(self.stack)
 
     @cached_property
     def volunteer_id(self) -> str:
@@ -72,15 +72,15 @@ def opened(release: Path, folder: Path) -> Iterator[Installation]:
     """The data of ``release`` in ``folder``, brought to today's format by the start itself."""
     about: dict[str, Any] = json.loads((release / "set.json").read_text())
     (folder / "secrets.json").write_text(json.dumps(about["secrets"]))
-    clock = RehearsalClock(folder / "clock.json", datetime.fromisoformat(about["now"]))
+    clock = SimulatedClock(folder / "clock.json", datetime.fromisoformat(about["now"]))
 
     def fill(mongo_uri: str) -> None:
         keys = parse_keys(about["secrets"]["BACKUP_KEYS"])
         with MongoClient(mongo_uri) as client, (release / "data.kindhours").open("rb") as file:
-            manifest, parts = read(unsealed(file, keys))
+            manifest, parts = read(decrypt_blocks(file, keys))
             load(client, manifest, parts, lambda *_: None)
 
     settings = {"KINDHOURS_CLOCK_FILE": str(clock.path), "PASSWORD_PROFILE": "quick"}
-    settings |= ONE_ADDRESS_FOR_ALL
+    settings |= RELAXED_RATE_LIMITS
     with Stack(folder, environment=settings, before_services=fill) as stack:
         yield Installation(stack, open_databases(stack.run.mongo_uri))

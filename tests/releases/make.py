@@ -12,12 +12,12 @@ from pathlib import Path
 from pymongo import MongoClient
 from rich.console import Console
 
-from deploy.backup.writing import write
-from deploy.demo.season import play as play_season
-from deploy.demo.theatre import Theatre, opened
-from deploy.keys import kept
+from deploy.backup.writer import write
+from deploy.demo.season import simulate_season as play_season
+from deploy.demo.temporary_stack import DemoStack, open_demo_stack
+from deploy.keys import secret_store
 from deploy.local import keys
-from deploy.verify.rest import verify_at_rest
+from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.settings import parse_keys
 from tests.browser.scene import Scene
@@ -33,19 +33,19 @@ def make(release: Path, console: Console) -> None:
     release.mkdir()
     promised = json.dumps(today(), ensure_ascii=False, sort_keys=True).encode()
     (release / "promises.json.gz").write_bytes(gzip.compress(promised, mtime=0))
-    with opened(_VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}) as theatre:
+    with open_demo_stack(_VOLUNTEERS, console, settings={"HOURS_FINDINGS": _WATCHFUL}) as theatre:
         amqp_uri = theatre.stack.run.amqp_uri
         play_season(theatre.stage, theatre.first("administrator"), amqp_uri)
         play_scene(Scene(theatre))
-        verdict, _ = verify_at_rest(theatre.stage.databases, amqp_uri, Evidence())
+        verdict, _ = verify_when_idle(theatre.stage.databases, amqp_uri, Evidence())
         if not verdict.exact:
             raise SystemExit(f"not exact: {verdict.findings}")
         _keep(release, theatre)
 
 
-def _keep(release: Path, theatre: Theatre) -> None:
-    known = keys.keys_of(theatre.stack.folder)
-    of_data = {mark.partition(" ")[0] for mark in kept.marks(known)}
+def _keep(release: Path, theatre: DemoStack) -> None:
+    known = keys.load_or_generate(theatre.stack.folder)
+    of_data = {mark.partition(" ")[0] for mark in secret_store.fingerprints(known)}
     needed = [*sorted(of_data), "BACKUP_KEYS", *(f"FIRST_{one}" for one in keys.FIRST_ROLES)]
     secrets = {name: known[name] for name in needed}
     about = {"now": theatre.stage.clock.now().isoformat(), "secrets": secrets}
@@ -55,7 +55,7 @@ def _keep(release: Path, theatre: Theatre) -> None:
         (release / "data.kindhours").open("wb") as out,
     ):
         sealed_with = parse_keys(secrets["BACKUP_KEYS"])
-        write(out, client, sealed_with, kept.marks(secrets), lambda *_: None)
+        write(out, client, sealed_with, secret_store.fingerprints(secrets), lambda *_: None)
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ import click
 from deploy.cli import main
 from deploy.documents.asyncapi import asyncapi
 from deploy.local import keys
-from deploy.local.surroundings import EXAMPLE, Surroundings
+from deploy.local.service_environment import ENV_EXAMPLE, ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
 from shared.settings import read
 from tests.releases.schemas import found_at, narrower
@@ -38,12 +38,12 @@ def today() -> Plain:
 def openapi() -> dict[str, Plain]:
     """The document each service answers with; needs no server."""
     with TemporaryDirectory() as folder:
-        secrets = keys.keys_of(Path(folder))
+        secrets = keys.load_or_generate(Path(folder))
     nowhere = dict.fromkeys(SERVICES, "mongodb://127.0.0.1:1")
-    around = Surroundings(secrets, nowhere, nowhere, "http://kindhours.test", {})
+    around = ServiceEnvironments(secrets, nowhere, nowhere, "http://kindhours.test", {})
     found = {}
     for service in SERVICES:
-        with patch.dict(os.environ, around.of(service)):
+        with patch.dict(os.environ, around.for_service(service)):
             app = import_module(f"services.{service}.wsgi").create(read(service))
         found[service] = app.extensions["flask-smorest"]["apis"][""]["ext_obj"].spec.to_dict()
     return found
@@ -68,7 +68,7 @@ def commands(at: str, command: click.Command) -> Iterator[tuple[str, Plain]]:
 
 
 def _settings() -> Iterator[str]:
-    for line in EXAMPLE.read_text(encoding="utf-8").splitlines():
+    for line in ENV_EXAMPLE.read_text(encoding="utf-8").splitlines():
         name, equals, _ = line.removeprefix("# ").partition("=")
         if equals and name.isupper() and name.replace("_", "").isalnum():
             yield name

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from deploy.demo.waiting import wait_for
-from deploy.verify.rest import verify_at_rest
+from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from tests.releases.earlier import EARLIER, promises
@@ -24,7 +24,7 @@ def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Inst
 
 
 def test_every_hour_is_there(old: Installation) -> None:
-    verdict, _ = verify_at_rest(old.databases, old.stack.run.amqp_uri, Evidence(), patience=20)
+    verdict, _ = verify_when_idle(old.databases, old.stack.run.amqp_uri, Evidence(), patience=20)
     assert verdict.findings == []
     assert old.databases.hours["journals"].count_documents({}) > 100
 

@@ -91,7 +91,7 @@ class Walk:
                 yield from self._looked_at(path, query, partial(_fault, answers, operation))
 
     def pages(self) -> Iterator[str]:
-        told = self._old.stack.run_beside(
+        told = self._old.stack.run_module(
             self._service, "tests.browser.routes", SERVICE=self._service
         )
         for one in json.loads(told):

@@ -8,10 +8,10 @@ import sys
 
 import pytest
 
-from deploy.local.surroundings import EXAMPLE, ROOT
+from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from deploy.settings_check import find_problems
 
-DEFAULTS = dict(re.findall(r"^(?:# )?([A-Z_]+)=(.+)$", EXAMPLE.read_text(), re.MULTILINE))
+DEFAULTS = dict(re.findall(r"^(?:# )?([A-Z_]+)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE))
 OFFICE = {"federation": "海宁市妇联", "level": "county", "code": "330481", "name": "王丽"}
 OFFICE |= {"phone": "13857300001", "identity": "330481197903080020"}
 

@@ -5,13 +5,13 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.domain.check_in_rules import Row
-from services.activities.domain.facts import instant
-from services.activities.domain.giving import gives
+from services.activities.domain.payloads import format_timestamp
+from services.activities.domain.role_credits import get_credit_type
 from shared.refusal import Conflict, Forbidden
 
 FORGOTTEN = "forgotten_check_out"
 Interval = dict[str, Any]
-_TRACES = ("device", "distance")
+_DEVICE_FIELDS = ("device", "distance")
 
 
 class NotCheckedIn(Conflict):
@@ -42,13 +42,13 @@ class OwnAttendance(Forbidden):
     en = "You cannot record your own attendance. Ask another organiser to do it."
 
 
-def must_not_be_own(recorder: str, volunteer_id: str) -> None:
+def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
     """Raises OwnAttendance when the recorder is the volunteer."""
     if recorder == volunteer_id:
         raise OwnAttendance()
 
 
-def opening(attendance_id: str, at: datetime, by: str, recorder: str | None) -> dict[str, Any]:
+def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None) -> dict[str, Any]:
     """Build the open check-in stored in a sign-up's ``open`` field.
 
     ``by`` is the check-in method (CHECK_WAYS). ``recorder`` is the organiser who recorded it, or
@@ -57,10 +57,10 @@ def opening(attendance_id: str, at: datetime, by: str, recorder: str | None) -> 
     return {"attendance_id": attendance_id, "at": at, "by": by, "recorded_by": recorder}
 
 
-def opened_as(interval: Mapping[str, Any]) -> dict[str, Any]:
+def check_in_from_interval(interval: Mapping[str, Any]) -> dict[str, Any]:
     """Rebuild the open check-in from which a closed interval was made."""
     at, by = interval["check_in_at"], interval["checked_in_by"]
-    return opening(interval["attendance_id"], at, by, interval["recorded_by"])
+    return new_check_in(interval["attendance_id"], at, by, interval["recorded_by"])
 
 
 def may_check_out(row: Row, now: datetime) -> bool:
@@ -97,7 +97,7 @@ def closed(opened: Mapping[str, Any], at: datetime, by: str, recorder: str | Non
     }
 
 
-def closed_by_itself(row: Row) -> Interval:
+def auto_close_interval(row: Row) -> Interval:
     """Close a forgotten check-in at the end of the shift.
 
     The end is capped at the shift's end as of check-in. Otherwise organisers could gain hours by
@@ -107,7 +107,7 @@ def closed_by_itself(row: Row) -> Interval:
     return closed(row["open"], end, "system", None)
 
 
-def first_in(row: Row, intervals: Iterable[Interval]) -> datetime | None:
+def first_check_in_time(row: Row, intervals: Iterable[Interval]) -> datetime | None:
     """Return the earliest check-in time, ignoring void intervals, or None."""
     check_in_times = [interval["check_in_at"] for interval in intervals if not interval["void"]]
     return min(
@@ -115,7 +115,7 @@ def first_in(row: Row, intervals: Iterable[Interval]) -> datetime | None:
     )
 
 
-def minutes_of(interval: Mapping[str, Any]) -> int:
+def interval_minutes(interval: Mapping[str, Any]) -> int:
     """Return the interval's length, truncating both ends to the minute as the hours service does.
 
     For example, 11:46:46 to 11:50:04 is 4 minutes.
@@ -126,12 +126,12 @@ def minutes_of(interval: Mapping[str, Any]) -> int:
     return int(end_minute - start_minute)
 
 
-def traces_of(opened: Mapping[str, Any]) -> dict[str, Any]:
+def get_device_data(opened: Mapping[str, Any]) -> dict[str, Any]:
     """Return the device and distance stored with an open check-in.
 
     They are published once, when the interval closes, and then discarded by this service.
     """
-    return {name: opened[name] for name in _TRACES if name in opened}
+    return {name: opened[name] for name in _DEVICE_FIELDS if name in opened}
 
 
 def attendance_data(row: Row, interval: Mapping[str, Any]) -> dict[str, Any]:
@@ -148,16 +148,16 @@ def attendance_data(row: Row, interval: Mapping[str, Any]) -> dict[str, Any]:
         "shift_id": row["shift_id"],
         "role": row["role"],
         "volunteer_id": row["volunteer_id"],
-        "shift_start": instant(row["start"]),
-        "shift_end": instant(row["end"]),
-        "check_in_at": instant(interval["check_in_at"]),
-        "check_out_at": instant(interval["check_out_at"]),
+        "shift_start": format_timestamp(row["start"]),
+        "shift_end": format_timestamp(row["end"]),
+        "check_in_at": format_timestamp(interval["check_in_at"]),
+        "check_out_at": format_timestamp(interval["check_out_at"]),
         "checked_in_by": interval["checked_in_by"],
         "checked_out_by": interval["checked_out_by"],
         "recorded_by": interval["recorded_by"],
         "reason": interval["reason"],
         "void": interval["void"],
         "revision": interval["revision"],
-        "gives": gives(row),
+        "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
     }

@@ -10,7 +10,7 @@ import hmac
 
 from shared.refusal import NotFound
 
-_ID_BYTES, _TURN_BYTES, _MAC_BYTES = 12, 4, 20
+_ID_BYTES, _RENEWAL_BYTES, _MAC_BYTES = 12, 4, 20
 
 
 class NoSuchCalendar(NotFound):
@@ -22,7 +22,7 @@ class NoSuchCalendar(NotFound):
 
 def calendar_key(secret: bytes, volunteer_id: str, renewal_count: int) -> str:
     """Return a URL-safe key of 48 characters. ``volunteer_id`` is 24 hex digits."""
-    body = bytes.fromhex(volunteer_id) + renewal_count.to_bytes(_TURN_BYTES, "big")
+    body = bytes.fromhex(volunteer_id) + renewal_count.to_bytes(_RENEWAL_BYTES, "big")
     return base64.urlsafe_b64encode(body + _mac(secret, body)).decode()
 
 
@@ -32,7 +32,7 @@ def read_calendar_key(secret: bytes, key: str) -> tuple[str, int]:
         raw = base64.b64decode(key, altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
         raise NoSuchCalendar() from None
-    body, mac = raw[: _ID_BYTES + _TURN_BYTES], raw[_ID_BYTES + _TURN_BYTES :]
+    body, mac = raw[: _ID_BYTES + _RENEWAL_BYTES], raw[_ID_BYTES + _RENEWAL_BYTES :]
     if not hmac.compare_digest(mac, _mac(secret, body)):
         raise NoSuchCalendar()
     return body[:_ID_BYTES].hex(), int.from_bytes(body[_ID_BYTES:], "big")

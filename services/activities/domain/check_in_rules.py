@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.eligibility import spoken
+from services.activities.domain.eligibility import format_local_time
 from shared.refusal import Conflict, Forbidden, Refusal, TooMany
 
 Row = Mapping[str, Any]
@@ -110,14 +110,14 @@ def check_in_refusal(
     if status == "cancelled":
         return ShiftCancelled()
     if status == "no_show" or (status == "accepted" and now >= row["end"] and not row["open"]):
-        return TooLate(end=spoken(row["end"], rules.zone))
+        return TooLate(end=format_local_time(row["end"], rules.zone))
     if status != "accepted":
         return NotAccepted(status=status, status_zh=STATUS_ZH[status])
     if row["open"]:
         return None
     if now < row["opens_at"]:
-        return TooEarly(opens=spoken(row["opens_at"], rules.zone))
-    if (pairs_on(row, rules.day(now)) if pairs is None else pairs) >= rules.pairs_a_day:
+        return TooEarly(opens=format_local_time(row["opens_at"], rules.zone))
+    if (count_check_ins(row, rules.day(now)) if pairs is None else pairs) >= rules.pairs_a_day:
         return PairsUsed(limit=rules.pairs_a_day)
     return None
 
@@ -127,7 +127,7 @@ def own_code_refusal(row: Row) -> Refusal | None:
     return OwnCode() if row.get("shows_code") else None
 
 
-def tries_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | None:
+def lockout_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | None:
     """Return TooManyTries while the volunteer is locked out of this shift for guessing codes."""
     tries = row.get("tries")
     if not tries or tries["count"] < rules.tries:
@@ -140,7 +140,7 @@ def tries_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | Non
     )
 
 
-def pairs_on(row: Row, day: str) -> int:
+def count_check_ins(row: Row, day: str) -> int:
     """Count the sign-up's check-ins on a local date."""
     return int(row.get("pairs", {}).get(day, 0))
 

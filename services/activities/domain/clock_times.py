@@ -14,18 +14,18 @@ from shared.refusal import Invalid
 
 _HALF_DAY, _DAY = 12 * 60, 24 * 60
 # The first and last hour of each period of the day. 晚上12点 means 24:00.
-_PARTS = {
+_DAY_PERIODS = {
     "凌晨": (0, 6), "清晨": (4, 9), "早晨": (4, 10), "早上": (4, 11), "上午": (5, 12),
     "中午": (11, 14), "下午": (12, 19), "午后": (12, 18), "傍晚": (16, 20), "晚上": (17, 24),
     "晚间": (17, 24), "早": (4, 11), "晚": (17, 24), "am": (0, 11), "pm": (12, 23),
 }  # fmt: skip
 _CLOCK = re.compile(
-    rf"(?P<before>{'|'.join(_PARTS)})?\s*"
+    rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"
     r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::00)?"
     r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)|(?P<minutes>\d\d?)分?)?)?"
     r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"
 )
-_TO = re.compile(r"\s*(?:[-‐-―−~〜]+|至|到|to|until|till)\s*|\s+(?=\d\d?:)")
+_RANGE_SEPARATOR = re.compile(r"\s*(?:[-‐-―−~〜]+|至|到|to|until|till)\s*|\s+(?=\d\d?:)")
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
 _EARLY = 6 * 60
 _NUMERAL = re.compile("[零一二三四五六七八九十百]+")
@@ -53,7 +53,7 @@ class DayIsOver(Invalid):
     en = "A shift cannot start at 24:00. Enter 0:00 and the next day's date."
 
 
-class _Clock(NamedTuple):
+class _ParsedTime(NamedTuple):
     """A parsed time in minutes since midnight, with hints for resolving am or pm."""
 
     minutes: int
@@ -65,63 +65,63 @@ class _Clock(NamedTuple):
     """Whether the time is unambiguous, such as 14:00, 0:30 or 02:00."""
 
 
-def clock_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
+def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     """Return the start time, and the end time if the text gives an end or a duration.
 
     Raises NoTimes, TimesUnclear, SeveralPeriods, DayIsOver.
     """
-    normalised = _folded(text)
+    normalised = _normalise(text)
     first = _CLOCK.match(normalised)
     if first is None:
         raise NoTimes
     rest = re.sub(r"^(?:起|开始)", "", normalised[first.end() :])
     if not rest.strip():
-        return [_begin(_alone(_clock(first)))]
-    if 0 < (length := _length(rest)) <= _DAY:
-        start = _alone(_clock(first))
-        return [_begin(start), _time(start + length)]
-    separator = _TO.match(rest)
+        return [_to_start_time(_resolve_single(_parse_time(first)))]
+    if 0 < (length := _parse_trailing_duration(rest)) <= _DAY:
+        start = _resolve_single(_parse_time(first))
+        return [_to_start_time(start), _to_time(start + length)]
+    separator = _RANGE_SEPARATOR.match(rest)
     second = _CLOCK.match(rest, separator.end()) if separator else None
     if second is None:
         raise NoTimes
-    start, end = _between(_clock(first), _clock(second))
+    start, end = _resolve_range(_parse_time(first), _parse_time(second))
     suffix = rest[second.end() :]
-    if suffix.strip() and _length(suffix) != (end - start) % _DAY:
+    if suffix.strip() and _parse_trailing_duration(suffix) != (end - start) % _DAY:
         raise SeveralPeriods if ":" in suffix else NoTimes
-    return [_begin(start), _time(end)]
+    return [_to_start_time(start), _to_time(end)]
 
 
-def _length(text: str) -> int:
+def _parse_trailing_duration(text: str) -> int:
     """Parse a trailing duration such as "(2小时)" or ", 90 min" into minutes; 0 if invalid."""
-    return minutes_of(re.sub(r"^[\s,;(]*(?:共|for)?|\)$", "", text))
+    return parse_duration(re.sub(r"^[\s,;(]*(?:共|for)?|\)$", "", text))
 
 
-def is_clock(text: str) -> bool:
+def is_single_time(text: str) -> bool:
     """Return whether the text is a single, possibly ambiguous, time."""
-    return bool(_CLOCK.fullmatch(_folded(text)))
+    return bool(_CLOCK.fullmatch(_normalise(text)))
 
 
-def minutes_of(text: str) -> int:
+def parse_duration(text: str) -> int:
     """Parse "2小时", "1个半小时", "90 min" or "2h 30min" into minutes; 0 if not a duration."""
     has_unit = number_in(text) is None
     return round(number_in(text, MINUTES) or 0) if has_unit else 0
 
 
-def _folded(text: str) -> str:
+def _normalise(text: str) -> str:
     """Convert to lower case and half-width characters, a.m. to am, and 二十 to 20."""
     normalised = unicodedata.normalize("NFKC", text).casefold().strip().replace("两", "二")
     normalised = re.sub(r"([ap])\.m\.?", r"\1m", normalised)
-    return _NUMERAL.sub(_in_digits, normalised)
+    return _NUMERAL.sub(_numeral_to_digits, normalised)
 
 
-def _in_digits(numeral: re.Match[str]) -> str:
+def _numeral_to_digits(numeral: re.Match[str]) -> str:
     """Convert a Chinese numeral. Keep the zero of 九点零五; leave a range such as 二三 as it is."""
     zero = "0" if numeral[0].startswith("零") and len(numeral[0]) > 1 else ""
     number = number_in(numeral[0][len(zero) :])
     return numeral[0] if number is None else f"{zero}{number}"
 
 
-def _clock(match: re.Match[str]) -> _Clock:
+def _parse_time(match: re.Match[str]) -> _ParsedTime:
     """Parse one matched time. Raises NoTimes for 25:00, 9:75 or 上午14点."""
     hour = int(match["hour"] or match["compact"])
     minute = int(match["minute"] or match["minutes"] or match["last"] or 0)
@@ -133,8 +133,8 @@ def _clock(match: re.Match[str]) -> _Clock:
         raise NoTimes
     is_24_hour = hour > 12 or hour == 0 or (match["hour"] or match["compact"]).startswith("0")
     if period is None:
-        return _Clock(minutes, False, False, is_24_hour)
-    earliest, latest = _PARTS[period]
+        return _ParsedTime(minutes, False, False, is_24_hour)
+    earliest, latest = _DAY_PERIODS[period]
     candidates = {minutes, minutes % _HALF_DAY, minutes % _HALF_DAY + _HALF_DAY}
     candidates |= {_DAY} if minutes == _HALF_DAY else set()
     in_period = [
@@ -146,17 +146,17 @@ def _clock(match: re.Match[str]) -> _Clock:
         in_period = [minutes] if minutes in in_period else []
     if len(in_period) != 1:
         raise NoTimes
-    return _Clock(in_period[0], True, match["before"] is None, True)
+    return _ParsedTime(in_period[0], True, match["before"] is None, True)
 
 
-def _alone(clock: _Clock) -> int:
+def _resolve_single(clock: _ParsedTime) -> int:
     """Resolve a time that has no end. Raises TimesUnclear for an early hour such as 2:00."""
     if not clock.word and not clock.full and clock.minutes < _EARLY:
         raise TimesUnclear
     return clock.minutes
 
 
-def _between(first: _Clock, second: _Clock) -> tuple[int, int]:
+def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
     """Resolve a range to start and end minutes. Raises TimesUnclear."""
     start, end = first.minutes, second.minutes
     if first.word and not second.word and end <= _HALF_DAY:
@@ -180,12 +180,12 @@ def _between(first: _Clock, second: _Clock) -> tuple[int, int]:
     return start, end
 
 
-def _begin(minutes: int) -> time:
+def _to_start_time(minutes: int) -> time:
     """Convert minutes to a start time. Raises DayIsOver for 24:00, as 0:00 would be a day early."""
     if minutes == _DAY:
         raise DayIsOver
-    return _time(minutes)
+    return _to_time(minutes)
 
 
-def _time(minutes: int) -> time:
+def _to_time(minutes: int) -> time:
     return time(*divmod(minutes % _DAY, 60))

@@ -15,7 +15,7 @@ from datetime import UTC, datetime, timedelta
 from shared.refusal import Conflict, Invalid
 
 DIGITS = 6
-TOKEN_LETTERS = 39
+TOKEN_LENGTH = 39
 _SKEW = timedelta(seconds=2)  # tolerated clock difference between servers
 _SHIFT_BYTES, _STEP_BYTES, _MAC_BYTES = 12, 4, 12
 _BODY_BYTES = _SHIFT_BYTES + _STEP_BYTES + 1
@@ -81,7 +81,7 @@ class Codes:
         """Encode the code as a URL-safe token of 39 characters."""
         body = code.body()
         raw = body + self._mac(b"token", body)[:_MAC_BYTES]
-        return base64.urlsafe_b64encode(raw).decode()[:TOKEN_LETTERS]
+        return base64.urlsafe_b64encode(raw).decode()[:TOKEN_LENGTH]
 
     def digits(self, code: Code) -> str:
         """Return the code's six-digit form."""
@@ -102,13 +102,13 @@ class Codes:
             step=int.from_bytes(body[_SHIFT_BYTES:-1], "big"),
             shared_day=bool(body[-1]),
         )
-        if code.step not in self._good_steps(now):
+        if code.step not in self._valid_steps(now):
             raise CodeExpired(field="token")
         return code
 
     def read_digits(self, shift_id: str, digits: str, now: datetime) -> Code:
         """Return the current code that matches the digits. Raises WrongDigits."""
-        for step in self._good_steps(now):
+        for step in self._valid_steps(now):
             for shared_day in (False, True):
                 code = Code(shift_id, step, shared_day)
                 if hmac.compare_digest(self.digits(code).encode(), digits.encode()):
@@ -118,7 +118,7 @@ class Codes:
     def _step(self, at: datetime) -> int:
         return int(at.timestamp()) // self.seconds
 
-    def _good_steps(self, now: datetime) -> range:
+    def _valid_steps(self, now: datetime) -> range:
         """Return the previous and current steps, plus the next if it is within the clock skew."""
         return range(self._step(now) - 1, self._step(now + _SKEW) + 1)
 

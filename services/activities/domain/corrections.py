@@ -11,13 +11,13 @@ from datetime import datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.attendance import Interval, must_not_be_own
+from services.activities.domain.attendance import Interval, check_not_own_attendance
 from services.activities.domain.check_in_rules import Row
 from services.activities.domain.credits import BACK_ENTRY
-from services.activities.domain.eligibility import spoken
+from services.activities.domain.eligibility import format_local_time
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
-_KEPT = (
+_HISTORY_FIELDS = (
     "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "recorded_by", "reason",
     "void", "revision",
 )  # fmt: skip
@@ -91,7 +91,7 @@ def find_interval(row: Row, attendance_id: str) -> Interval:
     raise NoSuchAttendance()
 
 
-def corrected(
+def apply_correction(
     row: Row,
     attendance_id: str,
     correction: Correction,
@@ -106,7 +106,7 @@ def corrected(
     OutsideShift, NotOverYet, OverlapsAnother, ActivityVoided.
     """
     interval = find_interval(row, attendance_id)
-    must_not_be_own(by, row["volunteer_id"])
+    check_not_own_attendance(by, row["volunteer_id"])
     if row.get("voided"):
         raise ActivityVoided()
     if interval["checked_in_by"] == BACK_ENTRY:
@@ -119,22 +119,26 @@ def corrected(
     if correction.revision not in (None, interval["revision"]):
         raise Changed()
     if not correction.void:
-        _must_lie_within(row, interval, begin, end, zone)
-        _must_fit(row, attendance_id, begin, end, now=now, zone=zone)
-    return revised(interval, new, by, correction.reason, now)
+        _check_within_window(row, interval, begin, end, zone)
+        _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
+    return revise_interval(interval, new, by, correction.reason, now)
 
 
-def _must_lie_within(
+def _check_within_window(
     row: Row, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
 ) -> None:
     """Check changed times only, because the shift may have moved since the others were recorded."""
     opens, closes = row["opens_at"], row["closes_at"]
     for field, time in (("check_in_at", begin), ("check_out_at", end)):
         if time != interval[field] and not opens <= time <= closes:
-            raise OutsideShift(field=field, opens=spoken(opens, zone), closes=spoken(closes, zone))
+            raise OutsideShift(
+                field=field,
+                opens=format_local_time(opens, zone),
+                closes=format_local_time(closes, zone),
+            )
 
 
-def _must_fit(
+def _check_order_and_overlap(
     row: Row, attendance_id: str, begin: datetime, end: datetime, *, now: datetime, zone: ZoneInfo
 ) -> None:
     if end < begin:
@@ -144,18 +148,21 @@ def _must_fit(
     for other in row["intervals"]:
         is_disjoint = end <= other["check_in_at"] or other["check_out_at"] <= begin
         if other["attendance_id"] != attendance_id and not other["void"] and not is_disjoint:
-            times = (spoken(other["check_in_at"], zone), spoken(other["check_out_at"], zone))
+            times = (
+                format_local_time(other["check_in_at"], zone),
+                format_local_time(other["check_out_at"], zone),
+            )
             raise OverlapsAnother(field="check_in_at", begin=times[0], end=times[1])
     if row["open"] and end > row["open"]["at"]:
-        begin_open = spoken(row["open"]["at"], zone)
+        begin_open = format_local_time(row["open"]["at"], zone)
         raise OverlapsAnother(field="check_out_at", begin=begin_open, end="…")
 
 
-def revised(
+def revise_interval(
     interval: Interval, new: Mapping[str, Any], by: str, reason: str, now: datetime
 ) -> Interval:
     """Return the next revision of an interval, with the current one in its history."""
-    before = {field: interval[field] for field in _KEPT}
+    before = {field: interval[field] for field in _HISTORY_FIELDS}
     methods = {
         method_field: "correction"
         if new[time_field] != interval[time_field]

@@ -10,10 +10,10 @@ from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
 from typing import Any
 
-from services.activities.domain.giving import TRAINING, gives
+from services.activities.domain.role_credits import TRAINING, get_credit_type
 
 Record = Mapping[str, Any]
-USUAL = {"qualification": None, "share": 80, "months": None}
+DEFAULT_TERMS = {"qualification": None, "share": 80, "months": None}
 """``share`` is the percentage of lessons needed to pass. ``months`` is how long the qualification
 is valid; None means indefinitely.
 """
@@ -24,38 +24,41 @@ def lessons(activity: Record) -> list[Record]:
     return [
         shift
         for shift in activity["shifts"]
-        if shift["cancelled"] is None and any(gives(role) == TRAINING for role in shift["roles"])
+        if shift["cancelled"] is None
+        and any(get_credit_type(role) == TRAINING for role in shift["roles"])
     ]
 
 
-def terms_of(activity: Record) -> dict[str, Any] | None:
+def get_course_terms(activity: Record) -> dict[str, Any] | None:
     """Return the course's pass mark and qualification, or None if the activity is not a course."""
-    return dict(activity.get("course") or USUAL) if lessons(activity) else None
+    return dict(activity.get("course") or DEFAULT_TERMS) if lessons(activity) else None
 
 
-def needed(terms: Record, lesson_count: int) -> int:
+def required_lesson_count(terms: Record, lesson_count: int) -> int:
     """Return how many lessons a learner must attend to pass."""
     return -(-int(terms["share"]) * lesson_count // 100)
 
 
-def further(activity: Record, shift_id: str, role: Record, now: datetime) -> list[tuple[str, str]]:
+def other_upcoming_lessons(
+    activity: Record, shift_id: str, role: Record, now: datetime
+) -> list[tuple[str, str]]:
     """Return (shift id, role id) for the other upcoming lessons with the same role."""
-    if gives(role) != TRAINING:
+    if get_credit_type(role) != TRAINING:
         return []
     return [
         (shift["shift_id"], other_role["role_id"])
         for shift in lessons(activity)
         for other_role in shift["roles"]
         if shift["shift_id"] != shift_id and shift["start"] > now
-        if (other_role["name"], gives(other_role)) == (role["name"], TRAINING)
+        if (other_role["name"], get_credit_type(other_role)) == (role["name"], TRAINING)
     ]
 
 
-def ahead(activity: Record, now: datetime) -> list[str]:
+def upcoming_lesson_ids(activity: Record, now: datetime) -> list[str]:
     return [shift["shift_id"] for shift in lessons(activity) if shift["start"] > now]
 
 
-def standing_in(rows: Iterable[Record], now: datetime) -> str:
+def enrolment_status(rows: Iterable[Record], now: datetime) -> str:
     """Return the learner's best status in the upcoming lessons, or else in the last lesson.
 
     The result is "accepted", "waitlisted", "applied", or "" for a walk-in or a learner who has
@@ -65,48 +68,53 @@ def standing_in(rows: Iterable[Record], now: datetime) -> str:
         (row for row in rows if "walk_in" not in row["marks"]), key=itemgetter("start")
     )
     relevant_rows = [row for row in sign_ups if row["start"] > now] or sign_ups[-1:]
-    statuses = {"accepted" if row["status"] == "no_show" else _had(row) for row in relevant_rows}
+    statuses = {
+        "accepted" if row["status"] == "no_show" else _status_before_cancellation(row)
+        for row in relevant_rows
+    }
     return next(
         (status for status in ("accepted", "waitlisted", "applied") if status in statuses), ""
     )
 
 
-def open_to_newcomers(shifts: Sequence[Record], now: datetime) -> list[dict[str, Any]]:
+def with_course_availability(shifts: Sequence[Record], now: datetime) -> list[dict[str, Any]]:
     """Return the shifts with each training role's free places set to its minimum in upcoming
     lessons.
     """
     free: dict[str, int] = {}
     for lesson in lessons({"shifts": shifts}):
         for role in lesson["roles"]:
-            if lesson["start"] > now and gives(role) == TRAINING:
+            if lesson["start"] > now and get_credit_type(role) == TRAINING:
                 free[role["name"]] = min(role["free"], free.get(role["name"], role["free"]))
 
     def offered(role: Record) -> Record:
-        is_course = gives(role) == TRAINING and role["name"] in free
+        is_course = get_credit_type(role) == TRAINING and role["name"] in free
         return {**role, "free": free[role["name"]]} if is_course else role
 
     return [{**shift, "roles": [*map(offered, shift["roles"])]} for shift in shifts]
 
 
-def places_held(rows: Iterable[Record]) -> int:
+def count_accepted_lessons(rows: Iterable[Record]) -> int:
     """Count a learner's accepted lessons, past and future, excluding walk-ins."""
     return sum(
         row["status"] in ("accepted", "no_show") and "walk_in" not in row["marks"] for row in rows
     )
 
 
-def _had(row: Record) -> str:
+def _status_before_cancellation(row: Record) -> str:
     """Return the sign-up's status, or its previous status if the lesson was cancelled."""
     cancellation = row["status"] == "cancelled" and row.get("ended")
     return str(cancellation["was"] if cancellation else row["status"])
 
 
-def added(activity: Record, rows: Collection[Record], now: datetime) -> list[tuple[Record, Record]]:
+def lessons_added_since_enrolment(
+    activity: Record, rows: Collection[Record], now: datetime
+) -> list[tuple[Record, Record]]:
     """Return (lesson, role) for upcoming lessons added since the learner enrolled.
 
     The list is empty if the learner has left the course.
     """
-    if not standing_in(rows, now):
+    if not enrolment_status(rows, now):
         return []
     shift_ids, role_names = {row["shift_id"] for row in rows}, {row["role"] for row in rows}
     return [
@@ -114,11 +122,11 @@ def added(activity: Record, rows: Collection[Record], now: datetime) -> list[tup
         for shift in lessons(activity)
         if shift["start"] > now and shift["shift_id"] not in shift_ids
         for role in shift["roles"]
-        if role["name"] in role_names and gives(role) == TRAINING
+        if role["name"] in role_names and get_credit_type(role) == TRAINING
     ]
 
 
-def told_of(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
+def lessons_per_notification(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
     """Map each sign-up id to the number of lessons its notification covers.
 
     A learner is notified once per course, through the first sign-up; the others map to 0. With
@@ -128,7 +136,7 @@ def told_of(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
     counts: dict[str, int] = {}
     first_ids: dict[tuple[str, str, str], str] = {}
     for row in rows:
-        group_id = row["activity_id"] if gives(row) == TRAINING else row["_id"]
+        group_id = row["activity_id"] if get_credit_type(row) == TRAINING else row["_id"]
         key = (row["volunteer_id"], group_id, row["status"] if apart else "")
         first_ids.setdefault(key, row["_id"])
         counts[row["_id"]] = 0
@@ -136,7 +144,7 @@ def told_of(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
     return counts
 
 
-def length_in(lesson: Record, row: Record) -> int:
+def minutes_attended(lesson: Record, row: Record) -> int:
     """Return the minutes for which the learner was present during the lesson."""
     overlaps = (
         (
@@ -149,13 +157,13 @@ def length_in(lesson: Record, row: Record) -> int:
     return sum(int((end - start).total_seconds() // 60) for start, end in overlaps if end > start)
 
 
-def attended(lesson: Record, row: Record, min_percent: int) -> bool:
+def has_attended(lesson: Record, row: Record, min_percent: int) -> bool:
     """Return whether the learner was present for at least ``min_percent`` of the lesson."""
     lesson_minutes = (lesson["end"] - lesson["start"]).total_seconds() / 60
-    return bool(length_in(lesson, row) * 100 >= min_percent * lesson_minutes)
+    return bool(minutes_attended(lesson, row) * 100 >= min_percent * lesson_minutes)
 
 
-def standing(lesson: Record, row: Record, now: datetime, grace: timedelta) -> str:
+def attendance_status(lesson: Record, row: Record, now: datetime, grace: timedelta) -> str:
     """Return "present", "late", "early", "excused", "absent", or "" if not yet known.
 
     A learner who cancelled the sign-up is excused.
@@ -172,24 +180,24 @@ def standing(lesson: Record, row: Record, now: datetime, grace: timedelta) -> st
     return "early" if last_check_out < lesson["end"] - grace and not row["open"] else "present"
 
 
-def missed(row: Record, now: datetime) -> bool:
+def has_missed_lesson(row: Record, now: datetime) -> bool:
     """Return whether an accepted learner failed to attend a lesson that has ended."""
     is_training, was_present = (
-        gives(row) == TRAINING,
+        get_credit_type(row) == TRAINING,
         any(not interval["void"] for interval in row["intervals"]),
     )
     has_ended = row["end"] <= now and row["status"] in ("accepted", "no_show")
     return is_training and has_ended and not was_present and not row["open"]
 
 
-def outcome(
+def course_result(
     activity: Record, rows: Iterable[Record], min_percent: int, zone: tzinfo
 ) -> dict[str, Any] | None:
     """Return a learner's course result, or None if the activity is not a course.
 
     ``void`` is true if the learner has not passed. Dates are local.
     """
-    terms, all_lessons = terms_of(activity), lessons(activity)
+    terms, all_lessons = get_course_terms(activity), lessons(activity)
     if terms is None:
         return None
     rows_by_shift = {row["shift_id"]: row for row in rows}
@@ -198,7 +206,7 @@ def outcome(
         for shift in all_lessons
         if shift["shift_id"] in rows_by_shift
     ]
-    attended_count = sum(attended(lesson, row, min_percent) for lesson, row in enrolled)
+    attended_count = sum(has_attended(lesson, row, min_percent) for lesson, row in enrolled)
     day = max(shift["end"] for shift in all_lessons).astimezone(zone).date()
     expires = terms["qualification"] and terms["months"]
     return {
@@ -208,8 +216,8 @@ def outcome(
         "until": later(day, terms["months"]).isoformat() if expires else None,
         "lessons": len(all_lessons),
         "attended": attended_count,
-        "minutes": sum(length_in(lesson, row) for lesson, row in enrolled),
-        "void": attended_count < needed(terms, len(all_lessons))
+        "minutes": sum(minutes_attended(lesson, row) for lesson, row in enrolled),
+        "void": attended_count < required_lesson_count(terms, len(all_lessons))
         or activity["status"] == "cancelled",
     }
 
@@ -226,7 +234,7 @@ def valid_passes(person: Record) -> list[dict[str, Any]]:
     return [entry for entry in entries if not entry["void"] and not entry.get("revoked")]
 
 
-def holds(person: Record, day: date) -> set[str]:
+def qualifications_on(person: Record, day: date) -> set[str]:
     """Return the volunteer's attested qualifications and those from courses valid on ``day``."""
     earned = (entry for entry in valid_passes(person) if entry["qualification"])
     valid = {

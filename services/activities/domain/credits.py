@@ -32,7 +32,7 @@ class Credit:
     stands: bool
 
 
-def entered_afterwards(credit: Credit) -> dict[str, Any]:
+def back_entry_interval(credit: Credit) -> dict[str, Any]:
     """Build the attendance interval for a back-entry."""
     return {
         "attendance_id": credit.attendance_id,
@@ -49,13 +49,13 @@ def entered_afterwards(credit: Credit) -> dict[str, Any]:
     }
 
 
-def with_back_entry(row: Row, credit: Credit) -> dict[str, Any] | None:
+def back_entry_changes(row: Row, credit: Credit) -> dict[str, Any] | None:
     """Return the sign-up fields that a back-entry changes, or None if the event is stale."""
     intervals = {interval["attendance_id"]: interval for interval in row["intervals"]}
     before = intervals.get(credit.attendance_id)
     if before and before["journal_id"] >= credit.journal_id:
         return None
-    intervals[credit.attendance_id] = entered_afterwards(credit)
+    intervals[credit.attendance_id] = back_entry_interval(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
     changes = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
     return changes | ({"status": "accepted"} if credit.stands and not row.get("voided") else {})

@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.activities.domain import giving
-from shared.contracts.activity_fields import BY_NAME, whole
+from services.activities.domain import role_credits
+from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 from shared.refusal import Invalid
 
 Record = Mapping[str, Any]
@@ -70,12 +70,12 @@ class TooFewForLocation(Invalid):
 def compose(fields: Record, new_id: Callable[[], str]) -> dict[str, Any]:
     """Prepare fields for storage: assign ids, sort the shifts and set the overall start and end."""
     composed = dict(fields)
-    shifts = [_shift(shift, new_id) for shift in fields.get("shifts", ())]
+    shifts = [_normalise_shift(shift, new_id) for shift in fields.get("shifts", ())]
     composed["shifts"] = sorted(shifts, key=lambda shift: (shift["start"], shift["shift_id"]))
     return composed | span(composed["shifts"])
 
 
-def _shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
+def _normalise_shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
     return {
         "shift_id": shift.get("shift_id") or new_id(),
         "start": shift["start"],
@@ -83,17 +83,17 @@ def _shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
         "cancelled": shift.get("cancelled"),
         **{name: shift[name] for name in ("cancelled_at", "origin") if shift.get(name)},
         "roles": [
-            {"role_id": role.get("role_id") or new_id(), **plain_role(role)}
+            {"role_id": role.get("role_id") or new_id(), **role_without_id(role)}
             | ({"origin": role["origin"]} if role.get("origin") else {})
             for role in shift["roles"]
         ],
     }
 
 
-def plain_role(role: Record) -> dict[str, Any]:
+def role_without_id(role: Record) -> dict[str, Any]:
     """Return a role's fields without its id, omitting an unset ``minimum``."""
     minimum = {"minimum": role["minimum"]} if role.get("minimum") else {}
-    return {"name": role["name"], "places": role["places"], **minimum, **giving.said(role)}
+    return {"name": role["name"], "places": role["places"], **minimum, **role_credits.said(role)}
 
 
 def span(shifts: Sequence[Record]) -> dict[str, datetime | None]:
@@ -154,15 +154,17 @@ def _check_location(activity: Record, location_people: int) -> None:
         raise TooFewForLocation(field="check_in", people=location_people)
 
 
-def as_copy(activity: Record) -> dict[str, Any]:
+def fields_for_copy(activity: Record) -> dict[str, Any]:
     """Return the fields for a duplicate draft, without ids or a sign-up window."""
-    fields = {name: value for name, value in whole(activity).items() if name in BY_NAME}
+    fields = {
+        name: value for name, value in with_defaults(activity).items() if name in FIELDS_BY_NAME
+    }
     fields |= {"opens_at": None, "closes_at": None}
     fields["shifts"] = [
         {
             "start": shift["start"],
             "end": shift["end"],
-            "roles": [plain_role(role) for role in shift["roles"]],
+            "roles": [role_without_id(role) for role in shift["roles"]],
         }
         for shift in activity["shifts"]
         if shift["cancelled"] is None

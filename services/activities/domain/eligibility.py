@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
-from services.activities.domain.courses import holds
+from services.activities.domain.courses import qualifications_on
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 
 Record = Mapping[str, Any]
@@ -89,9 +89,9 @@ class UnknownRole(Invalid):
 def check_window(activity: Record, shift: Record, now: datetime, zone: tzinfo) -> None:
     """Check that sign-up is open. Raises NotOpen, WindowNotOpen, ShiftBegun, WindowClosed."""
     if activity["opens_at"] is not None and now < activity["opens_at"]:
-        raise WindowNotOpen(opens_at=spoken(activity["opens_at"], zone))
-    check_held(activity, shift)
-    check_ahead(shift, now)
+        raise WindowNotOpen(opens_at=format_local_time(activity["opens_at"], zone))
+    check_shift_active(activity, shift)
+    check_not_started(shift, now)
     if activity["closes_at"] is not None and activity["closes_at"] <= now:
         raise WindowClosed()
 
@@ -103,26 +103,26 @@ def check_walk_in(activity: Record, shift: Record, now: datetime, early: timedel
     recorded offline may be synced after the activity has ended. Raises NotOpen.
     """
     if activity["status"] != "ended":
-        check_held(activity, shift)
+        check_shift_active(activity, shift)
     if shift["cancelled"] is not None:
         raise NotOpen()
     if not shift["start"] - early <= now < shift["end"]:
         raise NotOpen()
 
 
-def check_goes_on(shift: Record, now: datetime) -> None:
+def check_not_ended(shift: Record, now: datetime) -> None:
     """Raises ShiftOver."""
     if shift["end"] <= now:
         raise ShiftOver()
 
 
-def check_held(activity: Record, shift: Record) -> None:
+def check_shift_active(activity: Record, shift: Record) -> None:
     """Raise NotOpen unless the activity is published and the shift is not cancelled."""
     if activity["status"] != "published" or shift["cancelled"] is not None:
         raise NotOpen()
 
 
-def check_ahead(shift: Record, now: datetime) -> None:
+def check_not_started(shift: Record, now: datetime) -> None:
     """Raises ShiftBegun."""
     if shift["start"] <= now:
         raise ShiftBegun()
@@ -161,7 +161,7 @@ class Requirements:
         return [_REQUIREMENTS[type(refusal)] for refusal in self._refusals(person, row)]
 
     def missing_qualifications(self, person: Record, row: Record) -> list[str]:
-        held = holds(person, self._shift(row)["start"].astimezone(self.zone).date())
+        held = qualifications_on(person, self._shift(row)["start"].astimezone(self.zone).date())
         return [name for name in self.activity["qualifications"] if name not in held]
 
     def _refusals(self, person: Record, row: Record) -> Iterator[Refusal]:
@@ -209,7 +209,7 @@ def choose_role(shift: Record, role_id: str | None) -> Record:
     raise UnknownRole(field="role_id")
 
 
-def marks(shift: Record, person: Record, zone: tzinfo, accompanied_below: int) -> list[str]:
+def initial_flags(shift: Record, person: Record, zone: tzinfo, accompanied_below: int) -> list[str]:
     """Return a new sign-up's roster flags: "accompanied" for a young child."""
     return ["accompanied"] if _age(shift, person, zone) < accompanied_below else []
 
@@ -225,6 +225,6 @@ def age_on(born: date, day: date) -> int:
     return day.year - born.year - ((day.month, day.day) < (born.month, born.day))
 
 
-def spoken(moment: datetime, zone: tzinfo) -> str:
+def format_local_time(moment: datetime, zone: tzinfo) -> str:
     """Format a time in the given zone, such as 2026-05-01 09:00."""
     return moment.astimezone(zone).strftime("%Y-%m-%d %H:%M")

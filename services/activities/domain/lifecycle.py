@@ -7,9 +7,9 @@ from typing import Any
 from shared.refusal import Conflict, Invalid
 
 Record = Mapping[str, Any]
-NEEDED = ("title", "kind", "description", "risks", "address")
+REQUIRED_FIELDS = ("title", "kind", "description", "risks", "address")
 
-_STATUS_WORDS = {
+_STATUS_LABELS = {
     "draft": ("草稿", "a draft"),
     "published": ("已发布", "published"),
     "cancelled": ("已取消", "cancelled"),
@@ -26,7 +26,7 @@ class WrongStatus(Conflict):
     en = "You cannot do this because the activity is {status_en}."
 
     def __init__(self, activity: Record) -> None:
-        zh, en = _STATUS_WORDS["voided" if activity.get("voided") else activity["status"]]
+        zh, en = _STATUS_LABELS["voided" if activity.get("voided") else activity["status"]]
         super().__init__(status=activity["status"], status_zh=zh, status_en=en)
 
 
@@ -88,7 +88,7 @@ class InThePast(Conflict):
     en = "This shift's start time has passed. Only future activities can be published."
 
 
-_FIELD_WORDS = {
+_FIELD_LABELS = {
     "title": ("活动名称", "a title"),
     "kind": ("活动类别", "a category"),
     "description": ("活动内容", "a description"),
@@ -110,7 +110,7 @@ def check_publishable(activity: Record, now: datetime) -> None:
 
 def check_complete(activity: Record) -> None:
     """Check the fields required to publish. Raises NotComplete, InsuranceMissing, NoShifts."""
-    for error in left_blank(activity):
+    for error in missing_field_errors(activity):
         raise error
     if activity.get("bodily_risk") and not activity.get("insurance"):
         raise InsuranceMissing(field="insurance")
@@ -118,10 +118,10 @@ def check_complete(activity: Record) -> None:
         raise NoShifts(field="shifts")
 
 
-def left_blank(activity: Record) -> list[NotComplete]:
+def missing_field_errors(activity: Record) -> list[NotComplete]:
     """Return an error for each required field that is blank."""
-    blank = [name for name in NEEDED if not activity.get(name)]
-    labels = {name: _FIELD_WORDS[name] for name in blank}
+    blank = [name for name in REQUIRED_FIELDS if not activity.get(name)]
+    labels = {name: _FIELD_LABELS[name] for name in blank}
     return [NotComplete(field=n, field_zh=zh, field_en=en) for n, (zh, en) in labels.items()]
 
 
@@ -148,14 +148,14 @@ def check_closable(activity: Record, now: datetime) -> None:
         raise NotOver()
 
 
-def check_file_open(activity: Record, now: datetime) -> None:
+def check_archive_editable(activity: Record, now: datetime) -> None:
     """Allow a summary and photos from the start until closing. Raises WrongStatus, NotBegun."""
     check_status(activity, "published", "ended")
     if activity["starts_at"] is None or activity["starts_at"] > now:
         raise NotBegun()
 
 
-def without_shift(
+def with_shift_cancelled(
     activity: Record, shift_id: str, reason: str, now: datetime
 ) -> list[dict[str, Any]]:
     """Return the shifts with the given one cancelled. Raises WrongStatus, AlreadyOver."""

@@ -53,7 +53,7 @@ def distance_metres(origin: Point, destination: Point) -> float:
     return 2 * _EARTH_RADIUS_METRES * asin(min(1.0, sqrt(haversine)))
 
 
-def must_be_near(
+def check_distance(
     phone: Point, accuracy: float, venue: Point, *, radius: float, vaguest: float
 ) -> float:
     """Check that the phone is within ``radius`` plus ``accuracy`` metres; return the distance.

@@ -16,10 +16,10 @@ from zoneinfo import ZoneInfo
 from shared.refusal import Conflict, Invalid
 
 PREFIX = "KH1-"
-LETTERS = len(PREFIX) + 36
+CODE_LENGTH = len(PREFIX) + 36
 _PERSON_BYTES, _DAY_BYTES, _MAC_BYTES = 12, 3, 12
 _BODY_BYTES = _PERSON_BYTES + _DAY_BYTES
-_HASH_LETTERS = 24
+_HASH_LENGTH = 24
 
 
 class PersonalCodeNotOurs(Invalid):
@@ -43,7 +43,7 @@ class PersonalCodes:
     secret: bytes
     zone: ZoneInfo
 
-    def of(self, volunteer_id: str, day: date) -> str:
+    def generate(self, volunteer_id: str, day: date) -> str:
         """Return a volunteer's 40-character code for a local date. The id is 24 hex digits."""
         body = bytes.fromhex(volunteer_id) + day.toordinal().to_bytes(_DAY_BYTES, "big")
         raw = body + self._mac(body)
@@ -53,7 +53,7 @@ class PersonalCodes:
         """Return the hash of the volunteer's code for each day from ``opens`` to ``closes``."""
         first, last = (moment.astimezone(self.zone).date() for moment in (opens, closes))
         days = (first + timedelta(days=n) for n in range((last - first).days + 1))
-        return [mark_of(self.of(volunteer_id, day)) for day in days]
+        return [hash_code(self.generate(volunteer_id, day)) for day in days]
 
     def read(self, code: str, at: datetime) -> str:
         """Verify a code presented at ``at`` and return the volunteer id.
@@ -76,6 +76,6 @@ class PersonalCodes:
         return hmac.digest(self.secret, b"person\x1f" + body, "sha256")[:_MAC_BYTES]
 
 
-def mark_of(code: str) -> str:
+def hash_code(code: str) -> str:
     """Hash a code for the offline roster. The hash must match the one computed in the browser."""
-    return hashlib.sha256(code.encode()).hexdigest()[:_HASH_LETTERS]
+    return hashlib.sha256(code.encode()).hexdigest()[:_HASH_LENGTH]

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain.attendance import may_check_out, must_not_be_own
+from services.activities.domain.attendance import check_not_own_attendance, may_check_out
 from services.activities.domain.check_in_rules import (
     CheckInRules,
     NotSignedUp,
@@ -30,7 +30,7 @@ class CalledTwice(Conflict):
 
 
 @dataclass(frozen=True, slots=True)
-class Call:
+class RollCallEntry:
     """A request to check one volunteer "in" or "out".
 
     The volunteer is identified by ``sign_up_id``, ``volunteer_id`` or ``number``. A ``walk_in`` is
@@ -73,7 +73,7 @@ def repeated(first: Outcome, same_action: bool) -> Outcome:
     return first if first.word == "refused" else Outcome("repeated", first.attendance)
 
 
-def must_write(
+def needs_write(
     action: str,
     row: Row | None,
     recorder: str,
@@ -88,7 +88,7 @@ def must_write(
     """
     if row is None:
         raise NotSignedUp()
-    must_not_be_own(recorder, row["volunteer_id"])
+    check_not_own_attendance(recorder, row["volunteer_id"])
     if action == "out":
         return may_check_out(row, now)
     if error := check_in_refusal(row, now, rules, pairs=pairs):

@@ -11,10 +11,10 @@ from datetime import datetime, time, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain import weeks
-from services.activities.domain.belonging import in_degrees
-from services.activities.domain.drafting import plain_role
-from services.activities.domain.giving import gives
-from shared.contracts.activity_fields import BY_NAME, whole
+from services.activities.domain.case_links import to_coordinates
+from services.activities.domain.drafting import role_without_id
+from services.activities.domain.role_credits import get_credit_type
+from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 
 Record = Mapping[str, Any]
 _LOCATION = ("address", "point", "place_id")  # merged together to keep them consistent
@@ -37,19 +37,19 @@ def carry_over(sent: Record, old: Record, new: Record, week: Record, zone: tzinf
     Only a sign-up window that was ``sent`` is carried; otherwise each week's follows its shifts.
     """
     window = {name: sent.get(name, old[name]) for name in _WINDOW}
-    merge = _Merge(whole(old), whole(new) | window, whole(week), zone)
+    merge = _Merge(with_defaults(old), with_defaults(new) | window, with_defaults(week), zone)
     fields = merge.fields()
     return WeekEdit(fields, tuple(sorted(merge.kept)))
 
 
 def repeated_shifts(activity: Record, number: int, zone: tzinfo) -> list[Record]:
     """Return the shifts for ``number`` weeks later, linked to their originals."""
-    return [_copy(shift, timedelta(weeks=number), zone) for shift in _held(activity)]
+    return [_copy_shift(shift, timedelta(weeks=number), zone) for shift in _active_shifts(activity)]
 
 
 def exceptions_after(old: Record, new: Record, *, whole_series: bool) -> list[str]:
     """Return a week's exceptions after an edit of that week alone, or of its series."""
-    before, after = _values(old), _values(new)
+    before, after = _overridable_values(old), _overridable_values(new)
     edited = {key for key in before | after if before.get(key) != after.get(key)}
     exceptions = set(old["exceptions"])
     return sorted(exceptions - edited if whole_series else exceptions | edited)
@@ -65,7 +65,7 @@ class _Merge:
         self.distance = self._distance()
 
     def fields(self) -> dict[str, Any]:
-        edited = [name for name in BY_NAME if self.old[name] != self.new[name]]
+        edited = [name for name in FIELDS_BY_NAME if self.old[name] != self.new[name]]
         fields = {name: self._field(name) for name in edited if name not in _LOCATION}
         if set(edited) & set(_LOCATION):
             fields |= self._location()
@@ -93,13 +93,15 @@ class _Merge:
                 for key in new
             }
         if name in _WINDOW:
-            old, new = (at and weeks.moved(at, self.distance, self.zone) for at in (old, new))
+            old, new = (
+                at and weeks.add_local_time(at, self.distance, self.zone) for at in (old, new)
+            )
         return self._choose(name, name, old, new, own)
 
     def _location(self) -> dict[str, Any]:
         old, new, own = map(_location, (self.old, self.new, self.week))
         chosen = self._choose("address", "location", old, new, own)
-        return {**chosen, "point": in_degrees(chosen["point"])}
+        return {**chosen, "point": to_coordinates(chosen["point"])}
 
     def _match_shifts(self) -> dict[str, Record]:
         def slot_and_roles(shift: Record) -> Hashable:
@@ -123,9 +125,9 @@ class _Merge:
         return min(distances, key=lambda days: days.days % 7 != 0, default=later - first)
 
     def _shifts(self) -> list[Record]:
-        edited = {shift["shift_id"]: shift for shift in _held(self.new)}
-        merged = {shift["shift_id"]: shift for shift in _held(self.week)}
-        for old in _held(self.old):
+        edited = {shift["shift_id"]: shift for shift in _active_shifts(self.new)}
+        merged = {shift["shift_id"]: shift for shift in _active_shifts(self.week)}
+        for old in _active_shifts(self.old):
             new, own = edited.pop(old["shift_id"], None), self.counterparts.get(old["shift_id"])
             if new == old:
                 continue
@@ -143,7 +145,7 @@ class _Merge:
         """Copy new shifts, except where the week already has an extra one at that time."""
         extra = [shift for shift in self.week["shifts"] if shift not in self.counterparts.values()]
         existing_times = {(shift["start"], shift["end"]) for shift in extra}
-        copies = [_copy(shift, self.distance, self.zone) for shift in added]
+        copies = [_copy_shift(shift, self.distance, self.zone) for shift in added]
         fresh = [shift for shift in copies if (shift["start"], shift["end"]) not in existing_times]
         if len(fresh) < len(copies):
             self.kept.add("shifts")
@@ -218,10 +220,10 @@ def _match(
     return pairs
 
 
-def _values(activity: Record) -> dict[str, Any]:
+def _overridable_values(activity: Record) -> dict[str, Any]:
     """Return everything that can be an exception, by its key."""
-    fields = whole(activity)
-    values = {name: fields[name] for name in BY_NAME if name not in ("shifts", *_LOCATION)}
+    fields = with_defaults(activity)
+    values = {name: fields[name] for name in FIELDS_BY_NAME if name not in ("shifts", *_LOCATION)}
     values["location"] = _location(fields)
     for name in _NESTED:
         values |= {f"{name}.{key}": value for key, value in (fields[name] or {}).items()}
@@ -233,23 +235,23 @@ def _values(activity: Record) -> dict[str, Any]:
 
 
 def _role_values(role: Record) -> dict[str, Any]:
-    return {"minimum": None, **plain_role(role), "gives": gives(role)}
+    return {"minimum": None, **role_without_id(role), "gives": get_credit_type(role)}
 
 
 def _location(activity: Record) -> dict[str, Any]:
     return {name: activity[name] for name in _LOCATION}
 
 
-def _copy(shift: Record, distance: timedelta, zone: tzinfo) -> Record:
-    times = {name: weeks.moved(shift[name], distance, zone) for name in ("start", "end")}
+def _copy_shift(shift: Record, distance: timedelta, zone: tzinfo) -> Record:
+    times = {name: weeks.add_local_time(shift[name], distance, zone) for name in ("start", "end")}
     return {**times, "origin": _origin(shift), "roles": [*map(_copy_role, shift["roles"])]}
 
 
 def _copy_role(role: Record) -> Record:
-    return {**plain_role(role), "origin": _origin(role)}
+    return {**role_without_id(role), "origin": _origin(role)}
 
 
-def _held(activity: Record) -> list[Record]:
+def _active_shifts(activity: Record) -> list[Record]:
     return [shift for shift in activity["shifts"] if shift["cancelled"] is None]
 
 

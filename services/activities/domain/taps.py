@@ -12,9 +12,9 @@ from datetime import datetime, timedelta
 from shared.refusal import Conflict
 
 OFFLINE = "offline"
-SLACK = timedelta(seconds=5)
+LATENCY_ALLOWANCE = timedelta(seconds=5)
 """Allowance for network latency when comparing the phone's clock with the server's."""
-STEADY = timedelta(minutes=2)
+MAX_CLOCK_DRIFT = timedelta(minutes=2)
 """The most that the phone's clock may drift between download and sync and still be stable."""
 
 
@@ -74,7 +74,7 @@ class Tap:
 
 
 @dataclass(frozen=True, slots=True)
-class Clocks:
+class ClockReadings:
     """The server's and the phone's clock readings at roster download and at sync."""
 
     prepared_at: datetime
@@ -90,9 +90,9 @@ class Clocks:
     @property
     def steady(self) -> bool:
         """Return whether the phone's clock offset has been stable since the download."""
-        return abs(self.ahead - (self.phone_prepared_at - self.prepared_at)) <= STEADY
+        return abs(self.ahead - (self.phone_prepared_at - self.prepared_at)) <= MAX_CLOCK_DRIFT
 
-    def counted(self, tap: Tap) -> datetime:
+    def to_server_time(self, tap: Tap) -> datetime:
         """Convert a tap's time to server time.
 
         A check-in uses the later of the two estimates and a check-out the earlier. Raises
@@ -104,9 +104,9 @@ class Clocks:
             min(by_download_offset, by_sync_offset),
             max(by_download_offset, by_sync_offset),
         )
-        if late < self.prepared_at - SLACK:
+        if late < self.prepared_at - LATENCY_ALLOWANCE:
             raise TapBeforeRoster(field="at")
-        if early > self.sent_at + SLACK:
+        if early > self.sent_at + LATENCY_ALLOWANCE:
             raise TapAfterSending(field="at")
         at = late if tap.action == "in" else early
         return min(max(at, self.prepared_at), self.sent_at)
@@ -122,7 +122,7 @@ class Visit:
     left_at: datetime | None = None
 
 
-def visits(taps: Sequence[tuple[Tap, datetime]]) -> list[Visit]:
+def pair_into_visits(taps: Sequence[tuple[Tap, datetime]]) -> list[Visit]:
     """Pair one volunteer's (tap, server time) entries into visits, in chronological order."""
     paired: list[Visit] = []
     for tap, at in sorted(taps, key=lambda timed_tap: timed_tap[0].at):

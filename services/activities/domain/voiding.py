@@ -10,14 +10,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain.attendance import Interval, first_in
-from services.activities.domain.corrections import revised
+from services.activities.domain.attendance import Interval, first_check_in_time
+from services.activities.domain.corrections import revise_interval
 from services.activities.domain.credits import BACK_ENTRY
-from services.activities.domain.ending import cut_short
 from services.activities.domain.lifecycle import Record, WrongStatus
+from services.activities.domain.terminations import close_interval_early
 from shared.refusal import Conflict, Forbidden
 
-_STAY_AS_THEY_ARE = ("declined", "withdrawn", "cancelled")
+_ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
 
 
 class StillAhead(Conflict):
@@ -62,7 +62,7 @@ def void(activity: Record, reason: str, by: str, now: datetime) -> Record:
         "reason": reason,
         "cancelled_at": previous["cancelled_at"] if previous["status"] == "cancelled" else now,
         "voided": previous,
-        "void_log": _logged(activity, "voided", reason, by, now),
+        "void_log": _append_log(activity, "voided", reason, by, now),
     }
 
 
@@ -70,11 +70,11 @@ def restore(activity: Record, reason: str, by: str, now: datetime) -> Record:
     """Return the fields that undo ``void``. Raises NotVoided."""
     if not activity.get("voided"):
         raise NotVoided
-    log = _logged(activity, "restored", reason, by, now)
+    log = _append_log(activity, "restored", reason, by, now)
     return {**activity["voided"], "voided": None, "void_log": log}
 
 
-def _logged(activity: Record, action: str, reason: str, by: str, now: datetime) -> list[Record]:
+def _append_log(activity: Record, action: str, reason: str, by: str, now: datetime) -> list[Record]:
     entry = {"action": action, "reason": reason, "by": by, "at": now}
     return [*activity.get("void_log", ()), entry]
 
@@ -83,7 +83,7 @@ def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
     """Cancel a sign-up and void its attendances. The hours service reverses back-entries."""
     decision = activity["void_log"][-1]
     intervals = list(row["intervals"])
-    if unfinished := cut_short(row, now, decision["reason"]):
+    if unfinished := close_interval_early(row, now, decision["reason"]):
         intervals.append(unfinished)
     to_void = [
         interval
@@ -99,9 +99,9 @@ def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
     fields: dict[str, Any] = {
         "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
         "open": None,
-        "intervals": _replaced(intervals, changed),
+        "intervals": _replace_intervals(intervals, changed),
     }
-    if row["status"] not in _STAY_AS_THEY_ARE:
+    if row["status"] not in _ENDED_STATUSES:
         fields |= {"status": "cancelled", "reason": decision["reason"]}
     return SignUpUpdate(fields, changed)
 
@@ -114,14 +114,16 @@ def restore_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdat
         for interval in row["intervals"]
         if interval["attendance_id"] in previous["attendance_ids"]
     ]
-    intervals = _replaced(row["intervals"], changed)
+    intervals = _replace_intervals(row["intervals"], changed)
     fields = {
         "voided": None,
         "status": previous["status"],
         "reason": previous["reason"],
         "intervals": intervals,
     }
-    return SignUpUpdate(fields, changed, first_in(row, intervals) or previous["first_in_at"])
+    return SignUpUpdate(
+        fields, changed, first_check_in_time(row, intervals) or previous["first_in_at"]
+    )
 
 
 def _is_reversed(interval: Interval) -> bool:
@@ -131,10 +133,10 @@ def _is_reversed(interval: Interval) -> bool:
 
 def _with_void(interval: Interval, is_void: bool, decision: Record, now: datetime) -> Interval:
     """Revise an attendance, keeping its times and who recorded them."""
-    return revised(
+    return revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )
 
 
-def _replaced(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:
+def _replace_intervals(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:
     return list({interval["attendance_id"]: interval for interval in intervals + changed}.values())

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
-from services.activities.domain.drafting import plain_role
+from services.activities.domain.drafting import role_without_id
 from shared.refusal import Conflict
 
 Record = Mapping[str, Any]
-MOST_WEEKS = 26
+MAX_WEEKS = 26
 
 
 class NothingToRepeat(Conflict):
@@ -20,19 +20,19 @@ class NothingToRepeat(Conflict):
 
 def later(moment: datetime, weeks: int, zone: tzinfo) -> datetime:
     """Add whole weeks, keeping the local time in ``zone``."""
-    return moved(moment, timedelta(weeks=weeks), zone)
+    return add_local_time(moment, timedelta(weeks=weeks), zone)
 
 
-def moved(moment: datetime, by: timedelta, zone: tzinfo) -> datetime:
+def add_local_time(moment: datetime, by: timedelta, zone: tzinfo) -> datetime:
     """Add ``by`` to the local wall-clock time."""
     local = moment.astimezone(zone).replace(tzinfo=None) + by
     return local.replace(tzinfo=zone).astimezone(moment.tzinfo)
 
 
-def all_moved(shifts: Sequence[Record], by: timedelta, zone: tzinfo) -> list[dict[str, Any]]:
+def move_shifts(shifts: Sequence[Record], by: timedelta, zone: tzinfo) -> list[dict[str, Any]]:
     """Return the shifts with every start and end moved by the same offset."""
     return [
-        {**shift, **{name: moved(shift[name], by, zone) for name in ("start", "end")}}
+        {**shift, **{name: add_local_time(shift[name], by, zone) for name in ("start", "end")}}
         for shift in shifts
     ]
 
@@ -43,20 +43,20 @@ def monday_of(moment: datetime, zone: tzinfo) -> date:
     return day - timedelta(days=day.weekday())
 
 
-def shifts_later(shifts: Sequence[Record], weeks: int, zone: tzinfo) -> list[dict[str, Any]]:
+def copy_shifts_to_week(shifts: Sequence[Record], weeks: int, zone: tzinfo) -> list[dict[str, Any]]:
     """Copy the uncancelled shifts to a later week, without ids."""
     return [
         {
             "start": later(shift["start"], weeks, zone),
             "end": later(shift["end"], weeks, zone),
-            "roles": [plain_role(role) for role in shift["roles"]],
+            "roles": [role_without_id(role) for role in shift["roles"]],
         }
         for shift in shifts
         if shift["cancelled"] is None
     ]
 
 
-def weeks_until_ahead(starts_at: datetime | None, now: datetime, zone: tzinfo) -> int:
+def weeks_until_future(starts_at: datetime | None, now: datetime, zone: tzinfo) -> int:
     """Return how many weeks to add for the start to be in the future.
 
     The minimum is 1, so that a copy never coincides with its original. Raises NothingToRepeat.
@@ -69,7 +69,7 @@ def weeks_until_ahead(starts_at: datetime | None, now: datetime, zone: tzinfo) -
     return weeks
 
 
-def window_later(activity: Record, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
+def move_window(activity: Record, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
     """Return the sign-up window moved by ``weeks``."""
     return {
         name: activity[name] and later(activity[name], weeks, zone)

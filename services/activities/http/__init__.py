@@ -5,18 +5,18 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.http import (
     activities,
+    archive,
     check_ins,
     entries,
-    files,
-    held,
     imports,
     lessons,
     messages,
-    papers,
+    past_activities,
     rosters,
     series,
+    sign_in_sheets,
     sign_ups,
-    steps,
+    transitions,
     voiding,
 )
 
@@ -25,17 +25,17 @@ def blueprints(context: Context) -> list[Blueprint]:
     """Return the service's API blueprints."""
     return [
         imports.blueprint(context),
-        held.blueprint(context),
+        past_activities.blueprint(context),
         activities.blueprint(context),
         voiding.blueprint(context),
-        steps.blueprint(context),
+        transitions.blueprint(context),
         sign_ups.blueprint(context),
         lessons.blueprint(context),
         check_ins.blueprint(context),
         rosters.blueprint(context),
         messages.blueprint(context),
         entries.blueprint(context),
-        papers.blueprint(context),
-        files.blueprint(context),
+        sign_in_sheets.blueprint(context),
+        archive.blueprint(context),
         series.blueprint(context),
     ]

@@ -8,8 +8,8 @@ from marshmallow import Schema
 from marshmallow.fields import Boolean
 
 from services.activities.context import Context
-from services.activities.http.answers import ActivitiesAnswer, ActivityAnswer, EffectsAnswer
 from services.activities.http.inputs import ActivitiesArgs, ActivityFields, NewActivity
+from services.activities.http.responses import ActivitiesAnswer, ActivityAnswer, EffectsAnswer
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
@@ -20,7 +20,10 @@ from services.activities.operations.publishing.draft_activity import (
     copy_activity,
     draft_activity,
 )
-from services.activities.operations.publishing.foresee_change import Effects, foresee_change
+from services.activities.operations.publishing.preview_activity_edit import (
+    Effects,
+    preview_activity_edit,
+)
 from services.activities.store import Store
 from services.activities.views import activities as views
 from shared.refusal import Invalid
@@ -41,20 +44,22 @@ class IfMatchMissing(Invalid):
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("activities", __name__, url_prefix="/api/v1/activities")
-    _reading(routes, context)
-    _writing(routes, context)
-    _foreseeing(routes, context)
+    _add_read_routes(routes, context)
+    _add_write_routes(routes, context)
+    _add_preview_route(routes, context)
     return routes
 
 
-def _reading(routes: Blueprint, context: Context) -> None:
+def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("public")
     @routes.arguments(ActivitiesArgs(), location="query")
     @routes.response(200, ActivitiesAnswer())
     def activities(args: Plain) -> Plain:
         """List activities in order of start time."""
-        return views.activities(args, current_or_none(), store=context.store, now=context.clock())
+        return views.search_activities(
+            args, current_or_none(), store=context.store, now=context.clock()
+        )
 
     @routes.get("/<string:activity_id>")
     @allow("public")
@@ -64,11 +69,11 @@ def _reading(routes: Blueprint, context: Context) -> None:
 
         Only organisers can see drafts.
         """
-        body = views.activity(activity_id, current_or_none(), store=context.store)
+        body = views.get_activity_view(activity_id, current_or_none(), store=context.store)
         return body, 200, etag(body)
 
 
-def _writing(routes: Blueprint, context: Context) -> None:
+def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("organiser")
     @routes.arguments(NewActivity())
@@ -96,9 +101,9 @@ def _writing(routes: Blueprint, context: Context) -> None:
 
         A list of shifts replaces the existing shifts. Requires If-Match.
         """
-        message = ChangeActivity(activity_id, revision_seen(), fields, current())
+        message = ChangeActivity(activity_id, required_revision(), fields, current())
         changed = change_activity(message, context=context)
-        body = views.shown(changed, context.store)
+        body = views.serialise_activity(changed, context.store)
         return body, 200, etag(body)
 
 
@@ -106,7 +111,7 @@ class EffectsArgs(Schema):
     series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
 
 
-def _foreseeing(routes: Blueprint, context: Context) -> None:
+def _add_preview_route(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:activity_id>/effects")
     @allow("organiser")
     @routes.arguments(ActivityFields())
@@ -117,23 +122,23 @@ def _foreseeing(routes: Blueprint, context: Context) -> None:
 
         Accepts the same body as PATCH and saves nothing.
         """
-        message = ChangeActivity(activity_id, revision_seen(), fields, current())
-        return foresee_change(message, context=context, whole_series=query["series"])
+        message = ChangeActivity(activity_id, required_revision(), fields, current())
+        return preview_activity_edit(message, context=context, whole_series=query["series"])
 
 
 def made(activity: Document, store: Store) -> Any:
     """Build the 201 response for a new activity."""
-    body = views.shown(activity, store)
+    body = views.serialise_activity(activity, store)
     location = {"Location": f"/api/v1/activities/{body['activity_id']}"}
     return body, 201, etag(body) | location
 
 
-def revision_if_seen() -> int | None:
+def optional_revision() -> int | None:
     """Return the revision in If-Match, or None if the header is absent."""
-    return revision_seen() if "If-Match" in request.headers else None
+    return required_revision() if "If-Match" in request.headers else None
 
 
-def revision_seen() -> int:
+def required_revision() -> int:
     """Return the revision in If-Match. Raises IfMatchMissing."""
     revision = request.headers.get("If-Match", "").strip().removeprefix("W/").strip('"')
     if not (revision.isascii() and revision.isdigit() and len(revision) < 10):

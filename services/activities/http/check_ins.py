@@ -8,9 +8,9 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.domain.corrections import Correction
 from services.activities.domain.location import Point
-from services.activities.domain.roll import Call
-from services.activities.http import presence_answers as answers
-from services.activities.http import presence_schemas as schemas
+from services.activities.domain.roll import RollCallEntry
+from services.activities.http import attendance_inputs as schemas
+from services.activities.http import attendance_responses as answers
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.check_in import check_in
 from services.activities.operations.presence.check_out import check_out
@@ -26,7 +26,7 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("check_ins", __name__, url_prefix="/api/v1")
     _for_volunteers(routes, context)
-    _for_organisers(routes, context)
+    _add_organiser_routes(routes, context)
     return routes
 
 
@@ -37,7 +37,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.response(200, answers.PresenceAnswer())
     def come(body: Plain) -> Plain:
         """Check in with a QR token, a six-digit code or a location."""
-        return check_in(claim_of(body), context=context)
+        return check_in(build_claim(body), context=context)
 
     @routes.post("/check-outs")
     @allow("volunteer", provisional=True)
@@ -45,10 +45,10 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.response(200, answers.AttendanceAnswer())
     def go(body: Plain) -> Plain:
         """Check out. Hours are credited automatically."""
-        return check_out(claim_of(body), context=context)
+        return check_out(build_claim(body), context=context)
 
 
-def _for_organisers(routes: Blueprint, context: Context) -> None:
+def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
 
     @routes.get("/shifts/<string:shift_id>/code")
@@ -60,7 +60,7 @@ def _for_organisers(routes: Blueprint, context: Context) -> None:
         For the activity's organisers. The code changes at ``next_at``.
         """
         current_code = show_code(shift_id, current(), context=context)
-        return {**current_code, "svg": _svg(current_code["url"])}
+        return {**current_code, "svg": _render_qr_svg(current_code["url"])}
 
     @routes.post("/shifts/<string:shift_id>/roll-call")
     @allow("volunteer")
@@ -68,9 +68,9 @@ def _for_organisers(routes: Blueprint, context: Context) -> None:
     @routes.response(200, answers.RollAnswer())
     def roll(body: Plain, shift_id: str) -> Plain:
         """Check up to 500 people in or out, with an outcome for each."""
-        calls = [Call(**row) for row in body["rows"]]
+        calls = [RollCallEntry(**row) for row in body["rows"]]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
-        return answers.roll_answer(outcomes, language())
+        return answers.serialise_roll_call(outcomes, language())
 
     @routes.post("/attendances/<string:attendance_id>/correct")
     @allow("volunteer")
@@ -81,7 +81,7 @@ def _for_organisers(routes: Blueprint, context: Context) -> None:
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
 
-def claim_of(body: Plain) -> Claim:
+def build_claim(body: Plain) -> Claim:
     """Build the caller's claim from a loaded ``ClaimInput``."""
     coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
     location = (
@@ -93,6 +93,6 @@ def claim_of(body: Plain) -> Claim:
     return Claim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)
 
 
-def _svg(url: str) -> str:
+def _render_qr_svg(url: str) -> str:
     """Render the QR code with large modules and high contrast, for old phones and projectors."""
     return str(segno.make(url, error="m", micro=False).svg_inline(scale=8, border=4, light="white"))

@@ -6,9 +6,9 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate, validates_schema
 
 from services.activities.context import Context
-from services.activities.domain.roster_lines import phone_as_shown
-from services.activities.http.presence_answers import slug_of
-from services.activities.operations.presence.admission import Entered, Person
+from services.activities.domain.roster_rows import format_phone
+from services.activities.http.attendance_responses import problem_slug
+from services.activities.operations.presence.admission import LineOutcome, PersonLine
 from services.activities.operations.presence.enter_people import EnterPeople, enter_people
 from shared.people.details import WhoIsThat
 from shared.web import allow, current
@@ -16,7 +16,7 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose, YesNo
 
 Plain = dict[str, Any]
-MOST = 200
+MAX_PEOPLE = 200
 
 
 class PersonInput(Input):
@@ -38,7 +38,7 @@ class EntriesInput(Input):
     """People to add. ``word`` is how they consented, e.g. "by phone". ``here`` checks them in."""
 
     people = fields.List(
-        fields.Nested(PersonInput()), required=True, validate=validate.Length(1, MOST)
+        fields.Nested(PersonInput()), required=True, validate=validate.Length(1, MAX_PEOPLE)
     )
     word = Prose(required=True, max=100)
     role_id = Id(load_default=None, allow_none=True)
@@ -89,32 +89,34 @@ def blueprint(context: Context) -> Blueprint:
 
         Unregistered people are recorded by name; the office completes their profiles later.
         """
-        people = [Person(**person) for person in body.pop("people")]
+        people = [PersonLine(**person) for person in body.pop("people")]
         message = EnterPeople(shift_id, people, current(), **body)
         outcomes = enter_people(message, context=context)
-        return {"rows": [shown(index, outcome) for index, outcome in enumerate(outcomes)]}
+        return {
+            "rows": [serialise_outcome(index, outcome) for index, outcome in enumerate(outcomes)]
+        }
 
     return routes
 
 
-def shown(row: int, outcome: Entered) -> Plain:
+def serialise_outcome(row: int, outcome: LineOutcome) -> Plain:
     """Serialise one person's outcome in the request's language."""
     return {
         "row": row,
         "outcome": outcome.word,
-        "person": _person(outcome.person) if outcome.person else None,
+        "person": _serialise_person(outcome.person) if outcome.person else None,
         "new": outcome.is_new,
-        "found": [_person(person) for person in outcome.found],
-        "problem": outcome.refusal and slug_of(outcome.refusal),
+        "found": [_serialise_person(person) for person in outcome.found],
+        "problem": outcome.refusal and problem_slug(outcome.refusal),
         "reason": outcome.refusal and outcome.refusal.text(language()),
     }
 
 
-def _person(person: Any) -> Plain:
+def _serialise_person(person: Any) -> Plain:
     return {
         "volunteer_id": person["_id"],
         "name": person["name"],
         "number": person["number"],
-        "phone": phone_as_shown(person["phone"], whole=False),
+        "phone": format_phone(person["phone"], whole=False),
         "identified": person.get("identified", True),
     }

@@ -5,10 +5,10 @@ from typing import Any, ClassVar
 from marshmallow import fields, post_load, validate
 
 from services.activities.domain import courses
-from shared.contracts.activity_fields import FIELDS, GIVES
+from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS
 from shared.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
 from shared.numbers import METRES, MONTHS, PERCENT
-from shared.web.described import changed, taken
+from shared.web.schema_fields import changed, input_field
 from shared.web.schemas import (
     CursorArgs,
     Id,
@@ -22,7 +22,7 @@ from shared.web.schemas import (
 )
 
 STATUSES = ("draft", "published", "cancelled", "ended", "closed")
-_PLACES = 100_000
+_MAX_PLACES = 100_000
 
 
 class Degrees(fields.Float):
@@ -49,14 +49,14 @@ class PointInput(Input):
         return {"latitude": latitude, "longitude": longitude}
 
 
-def _minimum() -> WholeNumber:
+def _minimum_field() -> WholeNumber:
     text = "Minimum number of people needed. Organisers see which roles fall short."
-    return WholeNumber(min=0, max=_PLACES, allow_none=True, metadata={"description": text})
+    return WholeNumber(min=0, max=_MAX_PLACES, allow_none=True, metadata={"description": text})
 
 
-def _gives() -> fields.String:
+def _gives_field() -> fields.String:
     text = "Only service is credited. Defaults to the current value, or service for a new role."
-    return fields.String(validate=validate.OneOf([*GIVES]), metadata={"description": text})
+    return fields.String(validate=validate.OneOf([*CREDIT_TYPES]), metadata={"description": text})
 
 
 class RoleInput(Input):
@@ -64,9 +64,9 @@ class RoleInput(Input):
 
     role_id = Id()
     name = Text(required=True, max=50)
-    places = WholeNumber(required=True, min=1, max=_PLACES)
-    minimum = _minimum()
-    gives = _gives()
+    places = WholeNumber(required=True, min=1, max=_MAX_PLACES)
+    minimum = _minimum_field()
+    gives = _gives_field()
 
 
 class ShiftInput(Input):
@@ -91,7 +91,7 @@ class CourseInput(Input):
     """Course settings. Attending ``share`` per cent of the lessons earns ``qualification``."""
 
     qualification = Text(load_default=None, allow_none=True, max=50)
-    share = WholeNumber(unit=PERCENT, load_default=courses.USUAL["share"], min=1, max=100)
+    share = WholeNumber(unit=PERCENT, load_default=courses.DEFAULT_TERMS["share"], min=1, max=100)
     months = WholeNumber(unit=MONTHS, load_default=None, allow_none=True, min=1, max=600)
 
 
@@ -111,9 +111,9 @@ class ActivityFields(Input):
 
 class NewRole(Input):
     name = Text(required=True, max=50)
-    places = WholeNumber(required=True, min=1, max=_PLACES)
-    minimum = _minimum()
-    gives = _gives()
+    places = WholeNumber(required=True, min=1, max=_MAX_PLACES)
+    minimum = _minimum_field()
+    gives = _gives_field()
 
 
 class NewShift(Input):
@@ -126,7 +126,7 @@ class NewShift(Input):
 
 class NewActivity(ActivityFields):
     class Meta(Input.Meta):
-        include: ClassVar = {field.name: taken(field) for field in FIELDS if field.needed}
+        include: ClassVar = {field.name: input_field(field) for field in FIELDS if field.needed}
 
     shifts = fields.List(fields.Nested(NewShift()), validate=validate.Length(max=200))
 

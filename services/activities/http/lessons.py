@@ -6,18 +6,18 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.http.answers import SignUpsAnswer
+from services.activities.http.responses import SignUpsAnswer
 from services.activities.operations.courses.excuse_absence import excuse_absence
-from services.activities.operations.courses.vouch_presence import vouch_presence
+from services.activities.operations.courses.mark_learner_present import mark_learner_present
 from services.activities.operations.sign_ups.withdraw import leave_course
 from services.activities.views import sign_ups as views
 from services.activities.views.learning import attendance_sheet
-from services.activities.views.organised import run_by
+from services.activities.views.managed_activity import get_managed_activity
 from shared.web import allow, current
 from shared.web.schemas import Instant
 
 Plain = dict[str, Any]
-STANDINGS = ("present", "late", "early", "excused", "absent")
+ATTENDANCE_STATUSES = ("present", "late", "early", "excused", "absent")
 
 
 class LessonAnswer(Schema):
@@ -30,7 +30,7 @@ class CellAnswer(Schema):
     sign_up_id = fields.String(required=True)
     standing = fields.String(
         required=True,
-        validate=validate.OneOf(("", *STANDINGS)),
+        validate=validate.OneOf(("", *ATTENDANCE_STATUSES)),
         metadata={"description": "Empty if not yet known."},
     )
 
@@ -62,7 +62,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, SheetAnswer())
     def sheet(activity_id: str) -> Plain:
         """Get a course's attendance sheet, as its organiser."""
-        activity = run_by(activity_id, current(), store=context.store)
+        activity = get_managed_activity(activity_id, current(), store=context.store)
         return attendance_sheet(activity, context=context, now=context.clock())
 
     @routes.post("/sign-ups/<string:sign_up_id>/excuse")
@@ -77,7 +77,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def was_there(sign_up_id: str) -> None:
         """Mark a learner who did not check in as present throughout."""
-        vouch_presence(sign_up_id, current(), context=context)
+        mark_learner_present(sign_up_id, current(), context=context)
 
     @routes.post("/activities/<string:activity_id>/sign-ups/withdraw")
     @allow("volunteer", provisional=True)
@@ -89,7 +89,7 @@ def blueprint(context: Context) -> Blueprint:
         """
         rows = leave_course(activity_id, current().volunteer_id, context=context)
         now = context.clock()
-        items = [views.shown(row, context=context, now=now) for row in rows]
+        items = [views.serialise_sign_up(row, context=context, now=now) for row in rows]
         return {"items": items, "next_cursor": None}
 
     return routes

@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.domain.writing import AUDIENCES, LONGEST
+from services.activities.domain.message_rules import AUDIENCES, MAX_MESSAGE_LENGTH
 from services.activities.operations.send_message import SendMessage, send_message
 from services.activities.views import messages as views
 from shared.web import allow, current
@@ -18,7 +18,7 @@ Plain = dict[str, Any]
 class MessageInput(Input):
     """A message. ``shift_id``, ``role`` and ``statuses`` narrow down the recipients."""
 
-    text = Prose(required=True, max=LONGEST)
+    text = Prose(required=True, max=MAX_MESSAGE_LENGTH)
     shift_id = Id(load_default=None, allow_none=True)
     role = Text(
         load_default=None,
@@ -72,6 +72,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, MessagesAnswer())
     def sent(activity_id: str) -> Plain:
         """List an activity's sent messages, newest first."""
-        return {"items": views.messages(activity_id, current(), store=context.store)}
+        return {"items": views.list_sent_messages(activity_id, current(), store=context.store)}
 
     return routes

@@ -4,15 +4,15 @@ from typing import Any, ClassVar
 
 from marshmallow import Schema, fields, validate
 
-from services.activities.domain.roster_lines import SAID, STATUS_WORDS
+from services.activities.domain.roster_rows import EXTRA_FIELDS, STATUS_LABELS
 from services.activities.store.roster_query import PRESENCE
 from services.activities.store.rosters import SORTS
-from shared.contracts.activity_fields import GIVES
+from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.refusal import Invalid
-from shared.web.described import answered
+from shared.web.schema_fields import response_field
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Text
 
-_SORT_WORDS = [sign + key for key in SORTS for sign in ("", "-")]
+_SORT_OPTIONS = [sign + key for key in SORTS for sign in ("", "-")]
 
 
 class UnknownStatus(Invalid):
@@ -31,8 +31,8 @@ class Statuses(Text):
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
         parts = super()._deserialize(value, attr, data, **kwargs).split(",")
         statuses = tuple(dict.fromkeys(part.strip() for part in parts))
-        if not set(statuses) <= set(STATUS_WORDS):
-            raise UnknownStatus(field="status", words=", ".join(STATUS_WORDS))
+        if not set(statuses) <= set(STATUS_LABELS):
+            raise UnknownStatus(field="status", words=", ".join(STATUS_LABELS))
         return statuses
 
 
@@ -64,7 +64,7 @@ class CriteriaArgs(Input):
         metadata={"description": "Part of a name: characters, pinyin, initials; or a number."},
     )
     phone_tail = PhoneTail(max=20)
-    sort = fields.String(load_default="name", validate=validate.OneOf(_SORT_WORDS))
+    sort = fields.String(load_default="name", validate=validate.OneOf(_SORT_OPTIONS))
 
 
 class RosterArgs(CriteriaArgs, CursorArgs):
@@ -106,7 +106,7 @@ class AttendanceLine(Schema):
 
 class RosterLine(Schema):
     class Meta(Schema.Meta):
-        include: ClassVar = {field.name: answered(field) for field in SAID}
+        include: ClassVar = {field.name: response_field(field) for field in EXTRA_FIELDS}
 
     sign_up_id = fields.String(required=True)
     activity_id = fields.String(required=True)
@@ -116,13 +116,13 @@ class RosterLine(Schema):
     end = Instant(required=True)
     role_id = fields.String(required=True)
     role = fields.String(required=True)
-    gives = fields.String(required=True, validate=validate.OneOf([*GIVES]))
+    gives = fields.String(required=True, validate=validate.OneOf([*CREDIT_TYPES]))
     volunteer_id = fields.String(required=True)
     number = fields.String(required=True)
     name = fields.String(required=True)
     phone = fields.String(required=True, allow_none=True)
     team_ids = fields.List(fields.String(), required=True)
-    status = fields.String(required=True, validate=validate.OneOf(list(STATUS_WORDS)))
+    status = fields.String(required=True, validate=validate.OneOf(list(STATUS_LABELS)))
     marks = fields.List(fields.String(), required=True)
     signed_up_at = Instant(required=True)
     present = fields.Boolean(required=True, metadata={"description": "Currently checked in."})

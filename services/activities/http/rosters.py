@@ -8,18 +8,18 @@ from flask_smorest import Blueprint
 
 from services.activities.context import Context
 from services.activities.http import roster_schemas as schemas
+from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.delete_roster_view import delete_roster_view
 from services.activities.operations.rosters.export_roster import export_roster
-from services.activities.operations.rosters.look_at_roster import look_at_roster
+from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.rosters.save_roster_view import save_roster_view
-from services.activities.operations.rosters.see_roster import Criteria
 from services.activities.store import Store
-from services.activities.views.accesses import accesses
+from services.activities.views.access_log import list_access_log
 from shared.web import allow, current, sends
 from shared.web.problems import language
 
 Plain = dict[str, Any]
-_TYPES = {
+_CONTENT_TYPES = {
     "csv": "text/csv; charset=utf-8",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
@@ -28,13 +28,13 @@ _TYPES = {
 def blueprint(context: Context) -> Blueprint:
     """Build the routes. Team leaders and people in charge can read rosters without a role."""
     routes = Blueprint("rosters", __name__, url_prefix="/api/v1/rosters")
-    _rosters(routes, context)
-    _looks(routes, context.store)
-    _views(routes, context.store)
+    _add_roster_routes(routes, context)
+    _add_access_log_route(routes, context.store)
+    _add_saved_view_routes(routes, context.store)
     return routes
 
 
-def _rosters(routes: Blueprint, context: Context) -> None:
+def _add_roster_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(schemas.RosterArgs(), location="query")
@@ -43,40 +43,40 @@ def _rosters(routes: Blueprint, context: Context) -> None:
         """List roster rows. The first page includes counts by status."""
         sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
         criteria, caller = Criteria(**args), current()
-        return look_at_roster(criteria, sort, cursor, limit, caller, context=context)
+        return read_roster_page(criteria, sort, cursor, limit, caller, context=context)
 
     @routes.get("/export")
     @allow("volunteer")
     @routes.arguments(schemas.ExportArgs(), location="query")
-    @sends(routes, *_TYPES.values())
+    @sends(routes, *_CONTENT_TYPES.values())
     def export(args: Plain) -> Response:
         """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
         sort, file_format = args.pop("sort"), args.pop("format")
         table = export_roster(
             Criteria(**args), sort, file_format, current(), language(), context=context
         )
-        return download(
+        return download_response(
             table, file_format, f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}"
         )
 
 
-def _looks(routes: Blueprint, store: Store) -> None:
+def _add_access_log_route(routes: Blueprint, store: Store) -> None:
     @routes.get("/looks")
     @allow("coordinator")
     @routes.arguments(schemas.LooksArgs(), location="query")
     @routes.response(200, schemas.LooksAnswer())
     def seen(args: Plain) -> Plain:
         """List the roster access log of your organisations, newest first."""
-        return accesses(current(), store=store, **args)
+        return list_access_log(current(), store=store, **args)
 
 
-def _views(routes: Blueprint, store: Store) -> None:
+def _add_saved_view_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("/views")
     @allow("volunteer")
     @routes.response(200, schemas.ViewsAnswer())
     def views() -> Plain:
         """List your saved views by name."""
-        return {"items": store.roster_views.of(current().volunteer_id)}
+        return {"items": store.roster_views.list_for_owner(current().volunteer_id)}
 
     @routes.put("/views")
     @allow("volunteer")
@@ -95,12 +95,12 @@ def _views(routes: Blueprint, store: Store) -> None:
         delete_roster_view(view_id, current().volunteer_id, store=store)
 
 
-def download(
+def download_response(
     table: bytes, file_format: str, stamp: str, names: tuple[str, str] = ("花名册", "roster")
 ) -> Response:
     """Build a spreadsheet download. ``names``: the Chinese file name and its ASCII fallback."""
     name = f"{names[0]}-{stamp}.{file_format}"
     disposition = f'attachment; filename="{names[1]}-{stamp}.{file_format}"'
-    response = Response(table, content_type=_TYPES[file_format])
+    response = Response(table, content_type=_CONTENT_TYPES[file_format])
     response.headers["Content-Disposition"] = f"{disposition}; filename*=UTF-8''{quote(name)}"
     return response

@@ -7,15 +7,15 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.domain.weeks import MOST_WEEKS
-from services.activities.http.activities import revision_seen
+from services.activities.domain.weeks import MAX_WEEKS
+from services.activities.http.activities import required_revision
 from services.activities.http.inputs import ActivityFields, Reason
 from services.activities.operations.publishing.cancel_activity import CancelActivity
 from services.activities.operations.publishing.change_activity import ChangeActivity
 from services.activities.operations.publishing.change_series import cancel_series, change_series
 from services.activities.operations.publishing.repeat_weekly import (
-    Repeated,
     RepeatWeekly,
+    WeekOutcome,
     repeat_weekly,
 )
 from shared.web import allow, current
@@ -29,13 +29,13 @@ Plain = dict[str, Any]
 class RepeatInput(Input):
     """A weekly repeat for the next ``times`` weeks. ``weeks`` selects a subset, e.g. 1, 2, 4."""
 
-    times = WholeNumber(required=True, min=1, max=MOST_WEEKS)
+    times = WholeNumber(required=True, min=1, max=MAX_WEEKS)
     publish = YesNo(load_default=False)
     weeks = fields.List(
-        WholeNumber(min=1, max=MOST_WEEKS),
+        WholeNumber(min=1, max=MAX_WEEKS),
         load_default=None,
         allow_none=True,
-        validate=validate.Length(min=1, max=MOST_WEEKS),
+        validate=validate.Length(min=1, max=MAX_WEEKS),
     )
 
 
@@ -71,7 +71,7 @@ def blueprint(context: Context) -> Blueprint:
         message = RepeatWeekly(
             activity_id, body["times"], body["publish"], current(), body["weeks"]
         )
-        return _answer(repeat_weekly(message, context=context))
+        return _serialise_weeks(repeat_weekly(message, context=context))
 
     @routes.patch("/<string:activity_id>/series")
     @allow("organiser")
@@ -83,8 +83,8 @@ def blueprint(context: Context) -> Blueprint:
 
         Requires If-Match.
         """
-        message = ChangeActivity(activity_id, revision_seen(), body, current())
-        return _answer(change_series(message, context=context))
+        message = ChangeActivity(activity_id, required_revision(), body, current())
+        return _serialise_weeks(change_series(message, context=context))
 
     @routes.post("/<string:activity_id>/series/cancel")
     @allow("organiser")
@@ -93,12 +93,12 @@ def blueprint(context: Context) -> Blueprint:
     def cancel(body: Plain, activity_id: str) -> Plain:
         """Cancel this and all later activities in the series."""
         message = CancelActivity(activity_id, body["reason"], current())
-        return _answer(cancel_series(message, context=context))
+        return _serialise_weeks(cancel_series(message, context=context))
 
     return routes
 
 
-def _answer(weeks: Sequence[Repeated]) -> Plain:
+def _serialise_weeks(weeks: Sequence[WeekOutcome]) -> Plain:
     return {
         "items": [
             {

@@ -5,7 +5,6 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.http.answers import SignUpAnswer, SignUpsAnswer
 from services.activities.http.inputs import (
     DeclineInput,
     MineArgs,
@@ -13,6 +12,7 @@ from services.activities.http.inputs import (
     OptionalReason,
     SignUpInput,
 )
+from services.activities.http.responses import SignUpAnswer, SignUpsAnswer
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.move_sign_up import MoveSignUp, move_sign_up
 from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
@@ -25,12 +25,12 @@ Plain = dict[str, Any]
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("sign_ups", __name__, url_prefix="/api/v1")
-    _own(routes, context)
-    _deciding(routes, context)
+    _add_volunteer_routes(routes, context)
+    _add_organiser_routes(routes, context)
     return routes
 
 
-def _own(routes: Blueprint, context: Context) -> None:
+def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/shifts/<string:shift_id>/sign-ups")
     @allow("volunteer", provisional=True)
     @routes.arguments(SignUpInput())
@@ -42,7 +42,7 @@ def _own(routes: Blueprint, context: Context) -> None:
         """
         message = SignUp(shift_id, current().volunteer_id, body["role_id"])
         row = sign_up(message, context=context)
-        response = views.shown(row, context=context, now=context.clock())
+        response = views.serialise_sign_up(row, context=context, now=context.clock())
         return response, 201, {"Location": f"/api/v1/sign-ups/{row['_id']}"}
 
     @routes.get("/sign-ups/mine")
@@ -51,7 +51,9 @@ def _own(routes: Blueprint, context: Context) -> None:
     @routes.response(200, SignUpsAnswer())
     def mine(args: Plain) -> Plain:
         """List your upcoming sign-ups, soonest first, or past ones."""
-        return views.mine(args, current().volunteer_id, context=context, now=context.clock())
+        return views.list_own_sign_ups(
+            args, current().volunteer_id, context=context, now=context.clock()
+        )
 
     @routes.get("/sign-ups/<string:sign_up_id>")
     @allow("volunteer")
@@ -72,10 +74,10 @@ def _own(routes: Blueprint, context: Context) -> None:
         """
         message = Withdraw(sign_up_id, current(), body["reason"])
         row = withdraw(message, context=context)
-        return views.shown(row, context=context, now=context.clock())
+        return views.serialise_sign_up(row, context=context, now=context.clock())
 
 
-def _deciding(routes: Blueprint, context: Context) -> None:
+def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
 
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
@@ -85,7 +87,7 @@ def _deciding(routes: Blueprint, context: Context) -> None:
         """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
-        return views.shown(row, context=context, now=context.clock())
+        return views.serialise_sign_up(row, context=context, now=context.clock())
 
     @routes.post("/sign-ups/<string:sign_up_id>/decline")
     @allow("volunteer")
@@ -98,7 +100,7 @@ def _deciding(routes: Blueprint, context: Context) -> None:
         """
         message = Decline(sign_up_id, current(), body["reason"], body["again"])
         row = decline(message, context=context)
-        return views.shown(row, context=context, now=context.clock())
+        return views.serialise_sign_up(row, context=context, now=context.clock())
 
     @routes.post("/sign-ups/<string:sign_up_id>/move")
     @allow("volunteer")
@@ -111,4 +113,4 @@ def _deciding(routes: Blueprint, context: Context) -> None:
         """
         message = MoveSignUp(sign_up_id, current(), **body)
         row = move_sign_up(message, context=context)
-        return views.shown(row, context=context, now=context.clock())
+        return views.serialise_sign_up(row, context=context, now=context.clock())

@@ -5,10 +5,10 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.http.answers import ActivityAnswer
 from services.activities.http.inputs import Reason
+from services.activities.http.responses import ActivityAnswer
 from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
-from services.activities.views.activities import shown
+from services.activities.views.activities import serialise_activity
 from shared.web import allow, current
 from shared.web.revisions import etag
 
@@ -18,7 +18,7 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("voiding", __name__, url_prefix="/api/v1/activities")
 
     def respond(request: VoidActivity) -> Any:
-        activity = shown(void_activity(request, context=context), context.store)
+        activity = serialise_activity(void_activity(request, context=context), context.store)
         return activity, 200, etag(activity)
 
     @routes.post("/<string:activity_id>/void")

@@ -10,7 +10,7 @@ from services.activities.store import Store
 
 
 @dataclass(frozen=True, slots=True)
-class Means:
+class TransactionContext:
     """The store, settings, current time and database session of one transaction."""
 
     store: Store

@@ -14,7 +14,7 @@ def keep_organisation(states: Sequence[Mapping[str, Any]], *, store: Store) -> N
     """
     newest = {state["organisation_id"]: state for state in sorted(states, key=_revision)}
     before = store.copies.organisations(newest)
-    moving = {key for key, state in newest.items() if _moves(before.get(key), state)}
+    moving = {key for key, state in newest.items() if _needs_move(before.get(key), state)}
     store.copies.kept["organisations"].keep(
         {**state, "moving": True} if key in moving else state for key, state in newest.items()
     )
@@ -29,7 +29,7 @@ def _revision(state: Mapping[str, Any]) -> int:
     return int(state["revision"])
 
 
-def _moves(old: Mapping[str, Any] | None, new: Mapping[str, Any]) -> bool:
+def _needs_move(old: Mapping[str, Any] | None, new: Mapping[str, Any]) -> bool:
     if old is None:
         return False
     return "moving" in old or (old["revision"] < new["revision"] and old["path"] != new["path"])

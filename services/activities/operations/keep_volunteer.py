@@ -12,9 +12,9 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import facts, placing
-from services.activities.domain.ending import LEAVING, SUSPENSION, Ending
-from services.activities.operations import Means
+from services.activities.domain import payloads, sign_up_rules
+from services.activities.domain.terminations import LEAVING, SUSPENSION, Termination
+from services.activities.operations import TransactionContext
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
@@ -38,35 +38,35 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
         if state["revision"] == 1 and state.get("identified", True)
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
-    people = context.store.people.those(existing_ids)
-    context.store.followers.follow_people(
-        {key: facts.person_of(person) for key, person in people.items()}
+    people = context.store.people.get_many(existing_ids)
+    context.store.followers.sync_people(
+        {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
     )
     active = {key for key, person in people.items() if person["status"] == "active"}
-    context.store.activities.note_charge(sorted(set(people) - active), sorted(active))
+    context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
     for key, person in people.items():
         if person["status"] != "active":
             reason = reasons.get((key, person["revision"]))
-            termination = Ending("withdrawn", _CAUSES[person["status"]], reason)
-            _give_back(person, termination, context)
-    _restore(people.values(), context)
+            termination = Termination("withdrawn", _CAUSES[person["status"]], reason)
+            _withdraw_from_shifts(person, termination, context)
+    _restore_after_suspension(people.values(), context)
     recheck_people(active, context=context)
 
 
-def _give_back(person: Document, termination: Ending, context: Context) -> None:
+def _withdraw_from_shifts(person: Document, termination: Termination, context: Context) -> None:
     """Withdraw the volunteer from all unfinished shifts, checking them out if necessary."""
 
     def work(sign_up_ids: list[str], session: ClientSession) -> None:
-        rows = context.store.sign_ups.those(sign_up_ids, session)
-        active_rows = [row for row in rows if row["status"] in placing.LIVE]
+        rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
+        active_rows = [row for row in rows if row["status"] in sign_up_rules.ACTIVE_STATUSES]
         release(
             active_rows,
             termination,
-            Means(context.store, context.settings, context.clock(), session),
+            TransactionContext(context.store, context.settings, context.clock(), session),
         )
 
-    unfinished = context.store.sign_ups.not_over(person["_id"], context.clock())
+    unfinished = context.store.sign_ups.list_unfinished(person["_id"], context.clock())
     for sign_up_ids in _by_activity(unfinished):
         context.store.transaction(partial(work, sign_up_ids))
 
@@ -79,15 +79,15 @@ def _by_activity(rows: Iterable[Document]) -> Iterable[list[str]]:
     return ids.values()
 
 
-def _restore(people: Iterable[Document], context: Context) -> None:
+def _restore_after_suspension(people: Iterable[Document], context: Context) -> None:
     """Restore active volunteers' sign-ups that a suspension ended."""
     active = [person["_id"] for person in people if person["status"] == "active"]
 
     def work(sign_up_ids: list[str], session: ClientSession) -> None:
-        transaction = Means(context.store, context.settings, context.clock(), session)
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         restore_sign_ups(sign_up_ids, SUSPENSION, transaction)
 
-    ended = context.store.sign_ups.ended_by(SUSPENSION, active, context.clock())
+    ended = context.store.sign_ups.list_ended_by(SUSPENSION, active, context.clock())
     for sign_up_ids in _by_activity(ended):
         context.store.transaction(partial(work, sign_up_ids))
     for activity_id in {row["activity_id"] for row in ended}:

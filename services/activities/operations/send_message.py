@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from services.activities.context import Context
-from services.activities.domain import writing
-from services.activities.domain.missing import NoSuchActivity
-from services.activities.operations.oversee_activity import must_oversee
+from services.activities.domain import message_rules
+from services.activities.domain.not_found import NoSuchActivity
+from services.activities.operations.permissions import require_activity_manager
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.context import request_id
@@ -33,7 +33,7 @@ class SendMessage:
     text: str
     by: Identity
     shift_id: str | None = None
-    statuses: Sequence[str] = writing.AUDIENCES
+    statuses: Sequence[str] = message_rules.AUDIENCES
     role: str | None = None
 
 
@@ -46,44 +46,44 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     activity = context.store.activities.get(message.activity_id)
     if activity is None:
         raise NoSuchActivity()
-    must_oversee(message.by, activity)
+    require_activity_manager(message.by, activity)
     message_id = command_id()
     if existing := context.store.messages.get(message_id):
         return existing
-    writing.check_writable(activity, message.shift_id)
-    rows = _readers(message, context.store)
+    message_rules.check_can_message(activity, message.shift_id)
+    rows = _find_recipients(message, context.store)
     for _ in range(_ATTEMPTS):
-        record = _record(message, message_id, len(rows), context)
-        if context.store.messages.insert(record, seal(_events(record, rows))):
+        record = _build_record(message, message_id, len(rows), context)
+        if context.store.messages.insert(record, seal(_build_events(record, rows))):
             return record
         if existing := context.store.messages.get(message_id):
             return existing
     raise Changed()
 
 
-def _readers(message: SendMessage, store: Store) -> list[Document]:
-    limit = writing.MOST_PEOPLE
-    rows = store.messages.readers(
+def _find_recipients(message: SendMessage, store: Store) -> list[Document]:
+    limit = message_rules.MAX_RECIPIENTS
+    rows = store.messages.list_recipients(
         message.activity_id, message.shift_id, message.statuses, limit + 1, role=message.role
     )
     if not rows:
-        raise writing.NobodyToTell()
+        raise message_rules.NobodyToTell()
     if len(rows) > limit:
-        raise writing.TooManyPeople(most=limit)
+        raise message_rules.TooManyPeople(most=limit)
     return rows
 
 
-def _record(
+def _build_record(
     message: SendMessage, message_id: str, recipient_count: int, context: Context
 ) -> Document:
     now = context.clock()
     local = now.astimezone(context.zone)
     day = f"{local:%Y-%m-%d}"
-    sent_today = context.store.messages.sent_on(message.activity_id, day)
+    sent_today = context.store.messages.count_sent_on(message.activity_id, day)
     if sent_today >= context.settings.messages_a_day:
         tomorrow = local.replace(hour=0, minute=0, second=0, microsecond=0) + timedelta(days=1)
         wait = int((tomorrow - local).total_seconds()) + 1
-        raise writing.TooManyMessages(most=context.settings.messages_a_day, seconds=wait)
+        raise message_rules.TooManyMessages(most=context.settings.messages_a_day, seconds=wait)
     sender = context.store.people.get(message.by.volunteer_id)
     return {
         "_id": message_id,
@@ -101,13 +101,13 @@ def _record(
     }
 
 
-def _events(record: Document, rows: Sequence[Document]) -> list[Document]:
+def _build_events(record: Document, rows: Sequence[Document]) -> list[Document]:
     contract, request = CONTRACTS[MessageSent.type], request_id.get()
     return [
         new_event(
             contract,
             record["_id"],
-            writing.message_data(record, row),
+            message_rules.message_data(record, row),
             event_id=new_id(),
             at=record["sent_at"],
             request_id=request,

@@ -8,12 +8,12 @@ from marshmallow import fields, validate
 from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
-from services.activities.domain.taking_back import take_back_until
+from services.activities.domain.edit_undo import undo_deadline
 from services.activities.http.messages import MessageInput
 from services.activities.http.roster_schemas import RosterArgs
-from services.activities.operations.publishing.change_series import following
-from services.activities.operations.rosters.look_at_roster import look_at_roster
-from services.activities.operations.rosters.see_roster import Criteria
+from services.activities.operations.publishing.change_series import list_later_weeks
+from services.activities.operations.rosters.authorise_roster import Criteria
+from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.send_message import SendMessage, send_message
 from services.activities.operations.sign_ups.decide_several import (
     VERDICTS,
@@ -22,18 +22,18 @@ from services.activities.operations.sign_ups.decide_several import (
 )
 from services.activities.pages import organise_words as words
 from services.activities.settings import ActivitySettings
-from services.activities.views.activities import shown as as_shown
-from services.activities.views.messages import messages
-from services.activities.views.organised import run_by
-from services.activities.views.overlapping import overlapping
+from services.activities.views.activities import serialise_activity as as_shown
+from services.activities.views.double_bookings import find_double_bookings
+from services.activities.views.managed_activity import get_managed_activity
+from services.activities.views.messages import list_sent_messages
 from shared.pages import Both, Form, Pages, done, show, t
-from shared.pages.filling import filled
+from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose
 
 Plain = dict[str, Any]
-_A_PAGE = 50
+_PAGE_SIZE = 50
 
 
 class ChosenInput(Input):
@@ -47,16 +47,16 @@ class ChosenInput(Input):
 def pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("applicants", __name__, url_prefix="/organise")
-    _people(routes, context)
-    _writing(routes, context)
+    _add_sign_up_routes(routes, context)
+    _add_message_route(routes, context)
     return routes
 
 
-def _people(routes: Pages, context: Context) -> None:
+def _add_sign_up_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string:activity_id>")
     @allow("volunteer")
     def people(activity_id: str) -> Any:
-        return shown(activity_id, Form(), context)
+        return render_page(activity_id, Form(), context)
 
     @routes.post("/<string:activity_id>/decide")
     @allow("volunteer")
@@ -73,7 +73,7 @@ def _people(routes: Pages, context: Context) -> None:
         if not form.attempt(apply_decision):
             if "people" in form.errors:
                 form.errors["people"] = [t("请先勾选人员。", "Select at least one person.")]
-            return shown(activity_id, form, context)
+            return render_page(activity_id, form, context)
         verdict, (count, refused) = form.result
         verb = {
             "accept": Both("已录取", "accepted"),
@@ -88,19 +88,19 @@ def _people(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def back(activity_id: str) -> Any:
         """Show the page when the browser returns to the form's URL after sign-in."""
-        return shown(activity_id, Form(), context)
+        return render_page(activity_id, Form(), context)
 
 
-def shown(activity_id: str, form: Form, context: Context) -> Response:
+def render_page(activity_id: str, form: Form, context: Context) -> Response:
     """Render the activity and its sign-ups, with any errors in ``form``."""
     store, caller, now = context.store, current(), context.clock()
-    record = run_by(activity_id, caller, store=store)
+    record = get_managed_activity(activity_id, caller, store=store)
     activity = as_shown(record, store)
     roster: Plain = {"items": [], "next_cursor": None, "counts": {}}
     args: Plain = {}
     if record["status"] != "draft":
-        args, filter_form = _filters(activity), Form()
-        if filter_form.attempt(lambda: _look(activity_id, args, context)):
+        args, filter_form = _read_filters(activity), Form()
+        if filter_form.attempt(lambda: _load_roster(activity_id, args, context)):
             roster = filter_form.result
         elif form.status == 200:
             form = filter_form
@@ -112,11 +112,11 @@ def shown(activity_id: str, form: Form, context: Context) -> Response:
         activity=activity,
         form=form,
         found=roster,
-        overlaps=overlapping(roster["items"], store=store, now=now),
-        back_until=take_back_until(record, now),
-        later=following(record, store),
+        overlaps=find_double_bookings(roster["items"], store=store, now=now),
+        back_until=undo_deadline(record, now),
+        later=list_later_weeks(record, store),
         args=args,
-        next_href=_next(activity_id, roster["next_cursor"]),
+        next_href=_next_page_url(activity_id, roster["next_cursor"]),
         words=words,
         now=now,
         manages=caller.reaches("organiser", record["organisation_path"]),
@@ -124,7 +124,7 @@ def shown(activity_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _filters(activity: Plain) -> Plain:
+def _read_filters(activity: Plain) -> Plain:
     """Return the roster filters, defaulting to pending applications if there are any.
 
     For a course the default shows one lesson, because a decision applies to all lessons.
@@ -142,17 +142,17 @@ def _filters(activity: Plain) -> Plain:
     return {key: query[key] for key in ("shift_id", "status", "q", "cursor") if query.get(key)}
 
 
-def _look(activity_id: str, args: Plain, context: Context) -> Plain:
+def _load_roster(activity_id: str, args: Plain, context: Context) -> Plain:
     schema = RosterArgs()
-    loaded = schema.load(filled(schema, MultiDict(args)))
+    loaded = schema.load(form_to_json(schema, MultiDict(args)))
     loaded.pop("limit")
     sort, cursor = loaded.pop("sort"), loaded.pop("cursor")
     criteria = Criteria(activity_id=activity_id, **loaded)
-    roster: Plain = look_at_roster(criteria, sort, cursor, _A_PAGE, current(), context=context)
+    roster: Plain = read_roster_page(criteria, sort, cursor, _PAGE_SIZE, current(), context=context)
     return roster
 
 
-def _next(activity_id: str, cursor: str | None) -> str:
+def _next_page_url(activity_id: str, cursor: str | None) -> str:
     if not cursor:
         return ""
     filters = {
@@ -161,14 +161,14 @@ def _next(activity_id: str, cursor: str | None) -> str:
     return f"/organise/{activity_id}?{urlencode({**filters, 'cursor': cursor})}#people"
 
 
-def _writing(routes: Pages, context: Context) -> None:
+def _add_message_route(routes: Pages, context: Context) -> None:
     settings: ActivitySettings = context.settings
 
     @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
     @allow("volunteer")
     def write(activity_id: str) -> Any:
         caller, store = current(), context.store
-        activity = run_by(activity_id, caller, store=store)
+        activity = get_managed_activity(activity_id, caller, store=store)
         initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
         form = Form(initial)
 
@@ -191,7 +191,7 @@ def _writing(routes: Pages, context: Context) -> None:
             back=(f"/organise/{activity_id}", activity["title"]),
             form=form,
             activity=activity,
-            sent=messages(activity_id, caller, store=store),
+            sent=list_sent_messages(activity_id, caller, store=store),
             most=settings.messages_a_day,
             words=words,
         )

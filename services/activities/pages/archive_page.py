@@ -5,17 +5,17 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.http.files import PhotoForm
+from services.activities.http.archive import PhotoForm
 from services.activities.operations.publishing.add_photo import AddPhoto, add_photo
 from services.activities.operations.publishing.close_activity import reopen_activity
-from services.activities.operations.publishing.keep_file import describe_photo, remove_photo
+from services.activities.operations.publishing.edit_archive import describe_photo, remove_photo
 from services.activities.pages import closing
 from services.activities.pages import organise_words as words
 from services.activities.views import archive as views
-from services.activities.views.activities import shown as as_shown
-from services.activities.views.organised import run_by
+from services.activities.views.activities import serialise_activity as as_shown
+from services.activities.views.managed_activity import get_managed_activity
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.refused import status_of
+from shared.pages.error_pages import status_of
 from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.problems import language
@@ -27,19 +27,19 @@ Plain = dict[str, Any]
 def pages(context: Context) -> Pages:
     """Build the pages for the activity's person in charge, organisers and coordinators."""
     routes = Pages("archive", __name__, url_prefix="/organise")
-    _reading(routes, context)
-    _adding(routes, context)
-    _keeping(routes, context)
+    _add_read_routes(routes, context)
+    _add_upload_route(routes, context)
+    _add_edit_routes(routes, context)
     return routes
 
 
-def _reading(routes: Pages, context: Context) -> None:
+def _add_read_routes(routes: Pages, context: Context) -> None:
     store = context.store
 
     @routes.get("/<string:activity_id>/archive")
     @allow("volunteer")
     def file(activity_id: str) -> Any:
-        record = run_by(activity_id, current(), store=store)
+        record = get_managed_activity(activity_id, current(), store=store)
         return show(
             "activities/organise/archive.html",
             title=t("活动档案", "Activity archive"),
@@ -53,7 +53,7 @@ def _reading(routes: Pages, context: Context) -> None:
     @routes.get("/<string:activity_id>/photos/<string:photo_id>")
     @allow("volunteer")
     def picture(activity_id: str, photo_id: str) -> Response:
-        photo = views.photo(activity_id, photo_id, current(), store=store)
+        photo = views.get_archive_photo(activity_id, photo_id, current(), store=store)
         response = Response(photo["data"], mimetype="image/jpeg")
         # Phones are shared, so the browser must revalidate access before using its cached copy.
         response.headers["Cache-Control"] = "private, no-cache"
@@ -62,25 +62,25 @@ def _reading(routes: Pages, context: Context) -> None:
         return response
 
 
-def _adding(routes: Pages, context: Context) -> None:
+def _add_upload_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/photos")
     @allow("volunteer")
     def add(activity_id: str) -> Any:
         form = Form()
-        if not form.attempt(lambda: _put(activity_id, form, context)):
-            return closing.shown(activity_id, context, form=form)
+        if not form.attempt(lambda: _save_uploads(activity_id, form, context)):
+            return closing.render_page(activity_id, context, form=form)
         url, number = f"/organise/{activity_id}/close#photos", form.result
         if number == 1:
             return done(url, "照片已添加。", "Photo added.")
         return done(url, f"{number}张照片已添加。", f"{number} photos added.")
 
 
-def _put(activity_id: str, form: Form, context: Context) -> int:
+def _save_uploads(activity_id: str, form: Form, context: Context) -> int:
     """Add the uploaded photos and return how many succeeded.
 
     With several files, failures are reported on the form. With one, the error propagates.
     """
-    caption, uploads = _about(), request.files.getlist("photo")
+    caption, uploads = _read_caption(), request.files.getlist("photo")
     if len(uploads) < 2:
         data = uploads[0].read() if uploads else b""
         add_photo(AddPhoto(activity_id, data, caption, current()), context=context)
@@ -100,13 +100,13 @@ def _put(activity_id: str, form: Form, context: Context) -> int:
     return added
 
 
-def _about() -> str:
+def _read_caption() -> str:
     """Return the submitted caption. Raises ValidationError."""
     values = PhotoForm(only=("about",)).load({"about": request.form.get("about", "")})
     return str(values["about"])
 
 
-def _keeping(routes: Pages, context: Context) -> None:
+def _add_edit_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/reopen")
     @allow("organiser")
     def reopen(activity_id: str) -> Response:
@@ -125,13 +125,15 @@ def _keeping(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def describe(activity_id: str, photo_id: str) -> Any:
         lock_for_edit(photo_id)
-        photo = views.photo(activity_id, photo_id, current(), store=context.store)
+        photo = views.get_archive_photo(activity_id, photo_id, current(), store=context.store)
         form = closing.caption_form(photo, sent=True)
 
         def save_caption() -> Any:
-            return describe_photo(activity_id, photo_id, _about(), current(), context=context)
+            return describe_photo(
+                activity_id, photo_id, _read_caption(), current(), context=context
+            )
 
         if not form.attempt(save_caption):
-            return closing.shown(activity_id, context, form=form)
+            return closing.render_page(activity_id, context, form=form)
         url = f"/organise/{activity_id}/close#photos"
         return done(url, "说明已保存。", "Caption saved.")

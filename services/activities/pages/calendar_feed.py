@@ -13,7 +13,7 @@ from services.activities.domain.calendar_keys import (
     calendar_key,
     read_calendar_key,
 )
-from services.activities.domain.office_keys import read_under
+from services.activities.domain.key_rotation import read_with_any_key
 from services.activities.operations.sign_ups.renew_calendar import RenewCalendar, renew_calendar
 from services.activities.pages.calendar_file import calendar_file
 from services.activities.store import Store
@@ -22,22 +22,22 @@ from shared.refusal import NotFound
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
-_BACK = timedelta(days=60)
-_MOST = 500
-_FEED = "/my/shifts/calendar.ics"
+_HISTORY = timedelta(days=60)
+_MAX_EVENTS = 500
+_FEED_PATH = "/my/shifts/calendar.ics"
 
 
 def pages(context: Context) -> Pages:
     routes = Pages("calendar_feed", __name__, url_prefix="/my/shifts")
     secret = context.settings.code_keys[0]
-    _feed(routes, context)
+    _add_feed_route(routes, context)
 
     @routes.get("/calendar")
     @allow("volunteer")
     def address() -> Response:
         person = context.store.people.get(current().volunteer_id) or {}
         key = calendar_key(secret, current().volunteer_id, person.get("calendar_turn", 0))
-        url = f"{context.url}{_FEED}?key={key}" + t("", "&lang=en")
+        url = f"{context.url}{_FEED_PATH}?key={key}" + t("", "&lang=en")
         return show(
             "activities/calendar_feed.html",
             title=t("将报名同步到手机日历", "Add your shifts to your calendar"),
@@ -63,16 +63,18 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _feed(routes: Pages, context: Context) -> None:
+def _add_feed_route(routes: Pages, context: Context) -> None:
     @routes.get("/calendar.ics")
     @allow("public")
     def feed() -> Response:
         """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
         try:
-            person = _whose(request.args.get("key", ""), context.settings.code_keys, context.store)
+            person = _get_key_owner(
+                request.args.get("key", ""), context.settings.code_keys, context.store
+            )
         except NotFound as error:
             return Response(error.text("en"), 404, mimetype="text/plain")
-        rows = context.store.mine.since(person["_id"], context.clock() - _BACK, _MOST)
+        rows = context.store.mine.list_since(person["_id"], context.clock() - _HISTORY, _MAX_EVENTS)
         english = request.args.get("lang") == "en"
         text = calendar_file(rows, context.zone, context.url, english=english)
         response = Response(text, mimetype="text/calendar")
@@ -84,9 +86,11 @@ def _feed(routes: Pages, context: Context) -> None:
         return response
 
 
-def _whose(key: str, secrets: Sequence[bytes], store: Store) -> Document:
+def _get_key_owner(key: str, secrets: Sequence[bytes], store: Store) -> Document:
     """Return the volunteer who owns a feed key. Raises NoSuchCalendar, also if inactive."""
-    volunteer_id, key_version = read_under(secrets, lambda secret: read_calendar_key(secret, key))
+    volunteer_id, key_version = read_with_any_key(
+        secrets, lambda secret: read_calendar_key(secret, key)
+    )
     person = store.people.get(volunteer_id)
     if not person or person["status"] != "active" or person.get("calendar_turn", 0) != key_version:
         raise NoSuchCalendar()

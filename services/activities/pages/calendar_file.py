@@ -10,10 +10,10 @@ from icalendar import Calendar, Event, Timezone, vDuration, vText
 from shared.storage.mongo import Document
 
 _STATUS = {"accepted": "CONFIRMED", "no_show": "CONFIRMED"}
-_OPEN = ("applied", "waitlisted")
+_TENTATIVE_STATUSES = ("applied", "waitlisted")
 _FIRST, _LAST = date(2024, 1, 1), date(2038, 1, 1)
-_ASK_AGAIN = timedelta(hours=1)
-_WAITING = {"applied": ("待确认：", "Applied: "), "waitlisted": ("候补：", "Waitlist: ")}
+_REFRESH_INTERVAL = timedelta(hours=1)
+_TITLE_PREFIXES = {"applied": ("待确认：", "Applied: "), "waitlisted": ("候补：", "Waitlist: ")}
 _NAME = ("爱心计时·我的报名", "Kindhours: my shifts")
 
 
@@ -31,18 +31,18 @@ def calendar_file(
     calendar.add("method", "PUBLISH")
     calendar.add("x-wr-calname", vText(_NAME[english]))
     calendar.add("x-wr-timezone", vText(zone.key))
-    calendar.add("refresh-interval", vDuration(_ASK_AGAIN), parameters={"VALUE": "DURATION"})
-    calendar.add("x-published-ttl", vDuration(_ASK_AGAIN))
-    calendar.add_component(_zone(zone.key))
+    calendar.add("refresh-interval", vDuration(_REFRESH_INTERVAL), parameters={"VALUE": "DURATION"})
+    calendar.add("x-published-ttl", vDuration(_REFRESH_INTERVAL))
+    calendar.add_component(_build_timezone(zone.key))
     for row in rows:
-        calendar.add_component(_event(row, zone, public_url, english=english))
+        calendar.add_component(_build_event(row, zone, public_url, english=english))
     return bytes(calendar.to_ical())
 
 
-def _event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> Event:
+def _build_event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> Event:
     status = row["status"]
-    tentative = status in _OPEN
-    changed = _changed(row)
+    tentative = status in _TENTATIVE_STATUSES
+    changed = _last_modified(row)
     event = Event()
     event.add("uid", f"{row['_id']}@kindhours")
     event.add("sequence", row["revision"])
@@ -50,7 +50,7 @@ def _event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> 
     event.add("last-modified", changed)
     event.add("dtstart", row["start"].astimezone(zone))
     event.add("dtend", row["end"].astimezone(zone))
-    event.add("summary", _WAITING.get(status, ("", ""))[english] + row["activity_title"])
+    event.add("summary", _TITLE_PREFIXES.get(status, ("", ""))[english] + row["activity_title"])
     event.add("location", row["address"])
     role = ("岗位：", "Role: ")[english] + row["role"]
     url = f"{public_url}/my/shifts/{row['_id']}"
@@ -61,12 +61,12 @@ def _event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> 
     return event
 
 
-def _changed(row: Document) -> datetime:
+def _last_modified(row: Document) -> datetime:
     """Return when the sign-up last changed, truncated to seconds as iCalendar requires."""
     last: datetime = max(row["signed_up_at"], row.get("changed_at") or row["signed_up_at"])
     return last.astimezone(UTC).replace(microsecond=0)
 
 
 @lru_cache(maxsize=4)
-def _zone(name: str) -> Timezone:
+def _build_timezone(name: str) -> Timezone:
     return Timezone.from_tzid(name, first_date=_FIRST, last_date=_LAST)

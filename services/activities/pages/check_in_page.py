@@ -10,22 +10,26 @@ from marshmallow import fields, validate
 
 from services.activities.context import Context
 from services.activities.domain.codes import CodeExpired, CodeNotOurs
-from services.activities.http.check_ins import claim_of
-from services.activities.http.presence_schemas import ClaimInput, Digits
+from services.activities.http.attendance_inputs import ClaimInput, Digits
+from services.activities.http.check_ins import build_claim
 from services.activities.operations.presence.check_in import check_in
 from services.activities.operations.presence.check_out import check_out
 from services.activities.operations.presence.choose_shift import ChooseShift, choose_shift
-from services.activities.operations.presence.prove_presence import Claim, codes_of, rules_of
-from services.activities.pages.sign_up_words import WAYS, state
+from services.activities.operations.presence.prove_presence import (
+    Claim,
+    get_check_in_codes,
+    get_check_in_rules,
+)
+from services.activities.pages.sign_up_labels import METHOD_LABELS, state
 from services.activities.store import Store
-from services.activities.views import presence, visiting
+from services.activities.views import activity_details, presence
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Conflict, Refusal
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input
 
-_ROADS = {"in": check_in, "out": check_out}
+_OPERATIONS = {"in": check_in, "out": check_out}
 
 
 class DigitsInput(Input):
@@ -44,16 +48,16 @@ class NotThere(Conflict):
 
 def pages(context: Context) -> Pages:
     routes = Pages("check_in", __name__, url_prefix="/c")
-    _by_digits(routes, context)
-    _by_token(routes, context)
-    _after(routes, context.store)
+    _add_code_routes(routes, context)
+    _add_scan_routes(routes, context)
+    _add_attendance_route(routes, context.store)
     return routes
 
 
-def _by_digits(routes: Pages, context: Context) -> None:
+def _add_code_routes(routes: Pages, context: Context) -> None:
     def render_page(form: Form) -> Response:
         store, now = context.store, context.clock()
-        rows = store.mine.present(current().volunteer_id, now)
+        rows = store.mine.list_open_for_attendance(current().volunteer_id, now)
         return show(
             "activities/code.html",
             title=t("签到", "Check in"),
@@ -62,7 +66,7 @@ def _by_digits(routes: Pages, context: Context) -> None:
             row=rows[0] if rows else None,
             by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
             state=state,
-            next=None if rows else store.mine.next(current().volunteer_id, now),
+            next=None if rows else store.mine.get_next(current().volunteer_id, now),
         )
 
     @routes.get("")
@@ -77,7 +81,7 @@ def _by_digits(routes: Pages, context: Context) -> None:
 
         def move() -> Any:
             if "latitude" in request.form:
-                return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
+                return _OPERATIONS[way](build_claim(form.load(ClaimInput())), context=context)
             body = form.load(DigitsInput())
             caller = current()
             choice = ChooseShift(caller.volunteer_id, body["digits"])
@@ -87,9 +91,9 @@ def _by_digits(routes: Pages, context: Context) -> None:
                 by=caller,
                 **body,
             )
-            return _ROADS[way](claim, context=context)
+            return _OPERATIONS[way](claim, context=context)
 
-        return _on(way, form) if form.attempt(move) else render_page(form)
+        return _redirect_to_attendance(way, form) if form.attempt(move) else render_page(form)
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
@@ -98,15 +102,15 @@ def _by_digits(routes: Pages, context: Context) -> None:
 
 
 def _allows_location(shift_id: str, store: Store) -> bool:
-    activity = store.activities.of_shift(shift_id)
+    activity = store.activities.get_by_shift(shift_id)
     return bool(activity and activity["check_in"]["location"])
 
 
-def _by_token(routes: Pages, context: Context) -> None:
+def _add_scan_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string(minlength=7):token>")
     @allow("volunteer")
     def scanned(token: str) -> Response:
-        return _scanned(token, Form(), context)
+        return _render_scan_page(token, Form(), context)
 
     @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
@@ -114,9 +118,13 @@ def _by_token(routes: Pages, context: Context) -> None:
         form = Form()
 
         def submit() -> Any:
-            return _ROADS[way](claim_of(form.load(ClaimInput())), context=context)
+            return _OPERATIONS[way](build_claim(form.load(ClaimInput())), context=context)
 
-        return _on(way, form) if form.attempt(submit) else _scanned(token, form, context)
+        return (
+            _redirect_to_attendance(way, form)
+            if form.attempt(submit)
+            else _render_scan_page(token, form, context)
+        )
 
     @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer")
@@ -124,22 +132,22 @@ def _by_token(routes: Pages, context: Context) -> None:
         return redirect(f"/c/{token}", 303)
 
 
-def _scanned(token: str, form: Form, context: Context) -> Response:
+def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     """Render the check-in or check-out page for a scanned code. An expired code returns 409."""
     now, settings = context.clock(), context.settings
     attendance: dict[str, Any] = {"row": None, "since": None, "refusal": None}
     activity = expired = None
     try:
-        code = codes_of(settings).read_token(token, now)
+        code = get_check_in_codes(settings).read_token(token, now)
     except (CodeExpired, CodeNotOurs) as error:
         expired = error
     else:
         volunteer_id, store = current().volunteer_id, context.store
-        attendance = presence.at_shift(
-            code.shift_id, volunteer_id, store=store, now=now, rules=rules_of(settings)
+        attendance = presence.check_in_state_for_shift(
+            code.shift_id, volunteer_id, store=store, now=now, rules=get_check_in_rules(settings)
         )
         if attendance["row"] is None:
-            activity = store.activities.of_shift(code.shift_id)
+            activity = store.activities.get_by_shift(code.shift_id)
     return show(
         "activities/scanned.html",
         title=t("签到", "Check in") if not attendance["since"] else t("签退", "Check out"),
@@ -147,20 +155,20 @@ def _scanned(token: str, form: Form, context: Context) -> Response:
         token=token,
         form=form,
         expired=expired and expired.text(language()),
-        refusal=_text(attendance["refusal"]),
+        refusal=_error_text(attendance["refusal"]),
         row=attendance["row"],
         since=attendance["since"],
         activity=activity,
     )
 
 
-def _after(routes: Pages, store: Store) -> None:
+def _add_attendance_route(routes: Pages, store: Store) -> None:
     @routes.get("/attendances/<string:sign_up_id>")
     @allow("volunteer")
     def attendance(sign_up_id: str) -> Response:
         """Show the volunteer's check-in time or completed attendance."""
-        sign_up = visiting.my_row(sign_up_id, current().volunteer_id, store=store)
-        totals = presence.given(sign_up)
+        sign_up = activity_details.get_own_sign_up(sign_up_id, current().volunteer_id, store=store)
+        totals = presence.summarise_attendance(sign_up)
         if not totals.intervals and not sign_up["open"]:
             raise NotThere()
         is_checked_in = bool(sign_up["open"])
@@ -171,11 +179,11 @@ def _after(routes: Pages, store: Store) -> None:
             else t("您已签退", "You've checked out"),
             mine=sign_up,
             given=totals,
-            ways=WAYS,
+            ways=METHOD_LABELS,
         )
 
 
-def _on(way: str, form: Form) -> Response:
+def _redirect_to_attendance(way: str, form: Form) -> Response:
     """Redirect to the attendance page with a confirmation."""
     notices = {
         "in": ("签到成功。", "You are checked in."),
@@ -184,5 +192,5 @@ def _on(way: str, form: Form) -> Response:
     return done(f"/c/attendances/{form.result['sign_up_id']}", *notices[way])
 
 
-def _text(error: Refusal | None) -> str | None:
+def _error_text(error: Refusal | None) -> str | None:
     return error.text(language()) if error else None

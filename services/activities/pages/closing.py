@@ -7,26 +7,26 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain.corrections import Correction
-from services.activities.domain.courses import terms_of
-from services.activities.domain.roll import Call
-from services.activities.http.files import SummaryInput
-from services.activities.http.presence_schemas import CorrectionInput
+from services.activities.domain.courses import get_course_terms
+from services.activities.domain.roll import RollCallEntry
+from services.activities.http.archive import SummaryInput
+from services.activities.http.attendance_inputs import CorrectionInput
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.correct_attendance import correct_attendance
 from services.activities.operations.publishing.close_activity import CloseActivity, close_activity
-from services.activities.operations.publishing.keep_file import (
-    KeepFile,
-    keep_file,
-    keep_results,
+from services.activities.operations.publishing.edit_archive import (
+    SaveSummary,
+    save_activity_results,
+    save_activity_summary,
 )
 from services.activities.pages import organise_words as words
-from services.activities.pages.correcting import attendance_form, correction_page
-from services.activities.pages.results import as_typed, typed
+from services.activities.pages.attendance_correction import attendance_form, correction_page
+from services.activities.pages.results import parse_results, results_form_values
 from services.activities.views import closing as views
-from services.activities.views.organised import run_by
-from services.activities.views.presence import one_interval
+from services.activities.views.managed_activity import get_managed_activity
+from services.activities.views.presence import get_managed_interval
 from shared.pages import Both, EditForm, Form, Pages, done, show, t
-from shared.pages.filling import filled
+from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -37,32 +37,32 @@ Plain = dict[str, Any]
 def pages(context: Context) -> Pages:
     """Build the pages. A person in charge without a role can do everything except close."""
     routes = Pages("closing", __name__, url_prefix="/organise")
-    _evening(routes, context)
-    _settling(routes, context)
+    _add_closing_routes(routes, context)
+    _add_attendance_routes(routes, context)
     return routes
 
 
-def shown(
+def render_page(
     activity_id: str, context: Context, *, form: Form | None = None, wrong_row: str = ""
 ) -> Response:
     """Render the closing page. ``form`` is a rejected form, ``wrong_row`` its attendance ID."""
     caller, now = current(), context.clock()
-    activity = run_by(activity_id, caller, store=context.store)
+    activity = get_managed_activity(activity_id, caller, store=context.store)
     return show(
         "activities/organise/close.html",
         title=t("结项", "Close activity"),
         status=form.status if form else 200,
         back=(f"/organise/{activity_id}", activity["title"]),
         activity=activity,
-        course=terms_of(activity),
+        course=get_course_terms(activity),
         found=views.closing(activity, store=context.store, now=now),
         form=form or Form(),
         wrong_row=wrong_row,
-        summary=form if "summary" in request.form else _file_form(activity, context),
-        results=form if "guests" in request.form else _file_form(activity, context),
+        summary=form if "summary" in request.form else _archive_form(activity, context),
+        results=form if "guests" in request.form else _archive_form(activity, context),
         attendance_form=attendance_form,
         caption_form=caption_form,
-        most=views.MOST,
+        most=views.MAX_REVIEW_ROWS,
         over=bool(activity["ends_at"] and activity["ends_at"] <= now),
         begun=bool(activity["starts_at"] and activity["starts_at"] <= now),
         open_file=activity["status"] in ("published", "ended"),
@@ -76,35 +76,40 @@ def caption_form(photo: Plain, *, sent: bool = False) -> EditForm:
     return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
 
 
-def _file_form(activity: Plain, context: Context, *, sent: bool = False) -> EditForm:
+def _archive_form(activity: Plain, context: Context, *, sent: bool = False) -> EditForm:
     """Build the form for summary and results; new results start from the last similar activity."""
     results = activity.get("results") or context.store.organised.last_results(activity)
-    values = {"summary": activity.get("summary", ""), **(as_typed(results) if results else {})}
+    values = {
+        "summary": activity.get("summary", ""),
+        **(results_form_values(results) if results else {}),
+    }
     return EditForm(values, record=activity, sent=sent)
 
 
-def _submitted_file_form(activity_id: str, context: Context) -> tuple[EditForm, int]:
+def _submitted_archive_form(activity_id: str, context: Context) -> tuple[EditForm, int]:
     """Return the form, and the revision of the activity that it is compared with."""
     lock_for_edit(activity_id)
-    activity = run_by(activity_id, current(), store=context.store)
-    return _file_form(activity, context, sent=True), activity["revision"]
+    activity = get_managed_activity(activity_id, current(), store=context.store)
+    return _archive_form(activity, context, sent=True), activity["revision"]
 
 
-def _evening(routes: Pages, context: Context) -> None:
+def _add_closing_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string:activity_id>/close")
     @allow("volunteer")
     def evening(activity_id: str) -> Any:
-        return shown(activity_id, context)
+        return render_page(activity_id, context)
 
     @routes.post("/<string:activity_id>/close")
     @allow("volunteer")
     def close(activity_id: str) -> Any:
         """Save the results and, unless the user chose only to save, close the activity."""
-        form, revision = _submitted_file_form(activity_id, context)
+        form, revision = _submitted_archive_form(activity_id, context)
         save_only = request.form.get("do") == "count"
-        if not form.attempt(lambda: _closed(form, activity_id, revision, save_only, context)):
-            return shown(activity_id, context, form=form)
+        if not form.attempt(
+            lambda: _save_or_close(form, activity_id, revision, save_only, context)
+        ):
+            return render_page(activity_id, context, form=form)
         url = f"/organise/{activity_id}"
         if not save_only:
             return done(f"{url}/archive", "已结项，档案如下。", "Activity closed and archived.")
@@ -115,40 +120,44 @@ def _evening(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/summary")
     @allow("volunteer")
     def summarise(activity_id: str) -> Any:
-        form, revision = _submitted_file_form(activity_id, context)
+        form, revision = _submitted_archive_form(activity_id, context)
 
         def save_summary() -> Any:
             text = form.load(SummaryInput(partial=True)).get("summary", "")
-            return keep_file(KeepFile(activity_id, text, current(), revision), context=context)
+            return save_activity_summary(
+                SaveSummary(activity_id, text, current(), revision), context=context
+            )
 
         if not form.attempt(save_summary):
-            return shown(activity_id, context, form=form)
+            return render_page(activity_id, context, form=form)
         return done(f"/organise/{activity_id}/close#summary", "总结已保存。", "Summary saved.")
 
 
-def _closed(form: Form, activity_id: str, revision: int, save_only: bool, context: Context) -> Any:
-    results = typed(form) if "guests" in request.form else None
+def _save_or_close(
+    form: Form, activity_id: str, revision: int, save_only: bool, context: Context
+) -> Any:
+    results = parse_results(form) if "guests" in request.form else None
     summary = form.load(SummaryInput(partial=True)).get("summary")
     if save_only:
-        return keep_results(
+        return save_activity_results(
             activity_id, results or {}, current(), revision, summary=summary, context=context
         )
     message = CloseActivity(activity_id, current(), results, revision, summary)
     return close_activity(message, context=context)
 
 
-def _settling(routes: Pages, context: Context) -> None:
+def _add_attendance_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/check-out")
     @allow("volunteer")
     def let_go(activity_id: str) -> Any:
         """Check out the selected volunteers. Callers cannot check themselves out here."""
-        run_by(activity_id, current(), store=context.store)
+        get_managed_activity(activity_id, current(), store=context.store)
         ids = request.form.getlist("people")[:500]
         if not ids:
             form = Form()
             form.wrong("people", t("请先勾选人员。", "Select at least one person."))
-            return shown(activity_id, context, form=form)
-        count, errors = _called(activity_id, ids, context)
+            return render_page(activity_id, context, form=form)
+        count, errors = _check_out_selected(activity_id, ids, context)
         zh, en = words.lines_done(Both("已签退", "checked out"), count, errors)
         return done(f"/organise/{activity_id}/close#still-in", zh, en)
 
@@ -156,12 +165,12 @@ def _settling(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def correct(activity_id: str, attendance_id: str) -> Any:
         lock_for_edit(attendance_id)
-        row, interval = one_interval(attendance_id, current(), store=context.store)
+        row, interval = get_managed_interval(attendance_id, current(), store=context.store)
         form = attendance_form(interval)
 
         def submit() -> Any:
             schema = CorrectionInput()
-            body = filled(schema, request.form) | {"revision": interval["revision"]}
+            body = form_to_json(schema, request.form) | {"revision": interval["revision"]}
             if request.form.get("check_in_at") == form.first["check_in_at"]:
                 del body["check_in_at"]  # unchanged, so it keeps its seconds
             if body.get("void"):
@@ -174,7 +183,7 @@ def _settling(routes: Pages, context: Context) -> None:
         if not form.attempt(submit):
             if form.has_conflict:  # a corrected attendance has left this page's list
                 return correction_page(row, interval, form)
-            return shown(activity_id, context, form=form, wrong_row=attendance_id)
+            return render_page(activity_id, context, form=form, wrong_row=attendance_id)
         return done(
             f"/organise/{activity_id}/close#forgotten",
             "已更正，本人会收到通知。",
@@ -182,17 +191,17 @@ def _settling(routes: Pages, context: Context) -> None:
         )
 
 
-def _called(
+def _check_out_selected(
     activity_id: str, sign_up_ids: Sequence[str], context: Context
 ) -> tuple[int, list[str]]:
     """Check out the sign-ups. Return the number checked out and a message for each failure."""
-    rows = context.store.organised.named(activity_id, sign_up_ids)
+    rows = context.store.organised.list_names(activity_id, sign_up_ids)
     shifts: dict[str, list[Plain]] = {}
     for row in rows:
         shifts.setdefault(row["shift_id"], []).append(row)
     count, errors = 0, []
     for shift_id, people in shifts.items():
-        calls = [Call(action="out", sign_up_id=row["_id"]) for row in people]
+        calls = [RollCallEntry(action="out", sign_up_id=row["_id"]) for row in people]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
         for row, outcome in zip(people, outcomes, strict=True):
             if outcome.refusal is None:

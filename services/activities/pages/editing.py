@@ -11,19 +11,24 @@ from services.activities.http.inputs import ActivityFields
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
-    checked_change,
+    validate_edit,
 )
 from services.activities.operations.publishing.change_series import change_series
-from services.activities.operations.publishing.foresee_change import foresee_change
+from services.activities.operations.publishing.preview_activity_edit import preview_activity_edit
 from services.activities.operations.publishing.publish_draft import PublishDraft, publish_draft
-from services.activities.operations.publishing.repeat_weekly import Repeated
-from services.activities.pages import sheet_words
-from services.activities.pages.publish import note_blanks, shown, whole
-from services.activities.pages.series import told
-from services.activities.pages.sheet import EditSheet, Sheet, beside, numbered
-from services.activities.views.organised import run_by
+from services.activities.operations.publishing.repeat_weekly import WeekOutcome
+from services.activities.pages import activity_form_options
+from services.activities.pages.activity_form import (
+    EditSheet,
+    Sheet,
+    map_errors_to_rows,
+    renumber_rows,
+)
+from services.activities.pages.publish import complete_fields, flag_blank_fields, render_form
+from services.activities.pages.series import summarise_weeks
+from services.activities.views.managed_activity import get_managed_activity
 from shared.pages import Pages, done
-from shared.pages.filling import filled, flat
+from shared.pages.form_data import flatten_record, form_to_json
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -33,44 +38,44 @@ _MAX_DATES = 6  # the notice travels in a cookie
 
 def pages(context: Context) -> Pages:
     routes = Pages("editing", __name__, url_prefix="/organise")
-    _edit(routes, context)
+    _add_edit_route(routes, context)
     return routes
 
 
-def _edit(routes: Pages, context: Context) -> None:
+def _add_edit_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/edit", methods=["GET", "POST"])
     @allow("organiser")
     def edit(activity_id: str) -> Any:
         lock_for_edit(activity_id)
         store, caller = context.store, current()
-        activity = run_by(activity_id, caller, store=store)
+        activity = get_managed_activity(activity_id, caller, store=store)
         caller.must_reach("organiser", activity["organisation_path"])
         lifecycle.check_status(activity, "draft", "published")
-        form = EditSheet(_known(activity, context), record=activity)
+        form = EditSheet(_initial_values(activity, context), record=activity)
         if (
             form.sent
             and not form.turn()
-            and form.attempt(lambda: _changed(form, activity, context))
+            and form.attempt(lambda: _save_changes(form, activity, context))
             and not form.touches
         ):
-            return _saved(form.result, activity, context.zone)
-        return shown(form, activity, None, context)
+            return _redirect_after_save(form.result, activity, context.zone)
+        return render_form(form, activity, None, context)
 
 
-def _saved(weeks: list[Repeated], before: Plain, zone: tzinfo) -> Response:
+def _redirect_after_save(weeks: list[WeekOutcome], before: Plain, zone: tzinfo) -> Response:
     """Redirect with a confirmation. ``weeks``: the outcomes for this and any later weeks."""
     activity = weeks[0].activity or before
     url = f"/organise/{activity['_id']}"
     if len(weeks) > 1:
-        zh, en = told(weeks)
+        zh, en = summarise_weeks(weeks)
         zh, en = (
             f"已修改{zh}，报名者会收到通知。",
             f"Updated: {en}. Affected volunteers will be notified.",
         )
-        if dates := _dates([week for week in weeks if week.kept], zone):
+        if dates := _format_dates([week for week in weeks if week.kept], zone):
             zh += f"以下日期单独调整过的内容保持不变：{dates}。"
             en += f" Settings made for a single week were kept on: {dates}."
-        if dates := _dates([week for week in weeks if week.refusal], zone):
+        if dates := _format_dates([week for week in weeks if week.refusal], zone):
             refusal = next(week.refusal for week in weeks if week.refusal)
             zh += f"未能修改：{dates}。{refusal.text('zh')}"
             en += f" Not changed: {dates}. {refusal.text('en')}"
@@ -86,43 +91,45 @@ def _saved(weeks: list[Repeated], before: Plain, zone: tzinfo) -> Response:
     )
 
 
-def _dates(weeks: list[Repeated], zone: tzinfo) -> str:
+def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
     dates = ", ".join(f"{week.starts_at.astimezone(zone):%Y-%m-%d}" for week in weeks[:_MAX_DATES])
     return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
 
 
-def _changed(form: Sheet, activity: Plain, context: Context) -> Any:
+def _save_changes(form: Sheet, activity: Plain, context: Context) -> Any:
     schema = ActivityFields()
-    loaded = schema.load(filled(schema, form.typed()))
-    fields = whole(form, loaded, activity, context)
+    loaded = schema.load(form_to_json(schema, form.typed()))
+    fields = complete_fields(form, loaded, activity, context)
     fields.setdefault("shifts", [])
     key, revision, by = activity["_id"], activity["revision"], current()
-    with beside(fields["shifts"], activity["shifts"]):
+    with map_errors_to_rows(fields["shifts"], activity["shifts"]):
         change = ChangeActivity(key, revision, fields, by)
-        if _touches(form, change, context):
+        if _needs_confirmation(form, change, context):
             return None
         if form.step == "publish" and activity["status"] == "draft":
             return _publish(form, activity, change, context)
         if form.ticked("following"):
             return change_series(change, context=context)
-        return [Repeated(None, "done", change_activity(change, context=context))]
+        return [WeekOutcome(None, "done", change_activity(change, context=context))]
 
 
-def _publish(form: Sheet, draft: Plain, change: ChangeActivity, context: Context) -> list[Repeated]:
+def _publish(
+    form: Sheet, draft: Plain, change: ChangeActivity, context: Context
+) -> list[WeekOutcome]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
-    note_blanks(form, {**draft, **change.fields})
-    fields, later = change.fields, list[Repeated]()
+    flag_blank_fields(form, {**draft, **change.fields})
+    fields, later = change.fields, list[WeekOutcome]()
     if form.ticked("following"):
-        lifecycle.check_publishable(checked_change(draft, change, context), context.clock())
+        lifecycle.check_publishable(validate_edit(draft, change, context), context.clock())
         first, *later = change_series(change, context=context)
         fields, draft = {}, first.activity or draft
     message = PublishDraft(fields, change.by, draft["_id"], draft["revision"])
-    return [Repeated(None, "done", publish_draft(message, context=context)), *later]
+    return [WeekOutcome(None, "done", publish_draft(message, context=context)), *later]
 
 
-def _touches(form: Sheet, change: ChangeActivity, context: Context) -> bool:
+def _needs_confirmation(form: Sheet, change: ChangeActivity, context: Context) -> bool:
     """Put the change's effects on the form and return True, unless none need confirming."""
-    effects = foresee_change(change, context=context, whole_series=form.ticked("following"))
+    effects = preview_activity_edit(change, context=context, whole_series=form.ticked("following"))
     fingerprint = f"{effects.people}.{effects.overlapping}"
     if effects.ineligible:
         fingerprint += f".{effects.ineligible}"
@@ -132,8 +139,10 @@ def _touches(form: Sheet, change: ChangeActivity, context: Context) -> bool:
     return True
 
 
-def _known(activity: Plain, context: Context) -> Plain:
+def _initial_values(activity: Plain, context: Context) -> Plain:
     """Convert an activity to initial form values, omitting cancelled shifts."""
     active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
-    values = sheet_words.as_typed({**activity, "shifts": active_shifts}, context.store)
-    return numbered(flat(values))
+    values = activity_form_options.activity_form_values(
+        {**activity, "shifts": active_shifts}, context.store
+    )
+    return renumber_rows(flatten_record(values))

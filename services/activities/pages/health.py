@@ -4,7 +4,7 @@ from services.activities.store import Store
 from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
-_WORK = {
+_HANDLER_LABELS = {
     "activities.end_access": Both("结束已失效的登录", "Revoking access"),
     "activities.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Both("更新组织资料", "Updating organisations"),
@@ -22,4 +22,4 @@ _WORK = {
 
 def pages(store: Store) -> Pages:
     """Build the status pages; see shared.watch.pages."""
-    return health_pages("activities", Both("活动", "Activities"), _WORK, store.database)
+    return health_pages("activities", Both("活动", "Activities"), _HANDLER_LABELS, store.database)

@@ -3,12 +3,12 @@
 from services.activities.context import Context
 from services.activities.operations.publishing.draft_activity import UnknownOrganisation
 from services.activities.operations.publishing.import_activities import ImportActivities
-from shared.imports.pages import Desk
+from shared.imports.pages import ImportPageConfig
 from shared.imports.pages import pages as import_pages
 from shared.pages import Both, Pages
 from shared.web import current
 
-_MOST_UNITS = 500
+_MAX_ORGANISATIONS = 500
 
 
 def pages(context: Context) -> Pages:
@@ -22,10 +22,10 @@ def pages(context: Context) -> Pages:
 
     def organisations() -> list[tuple[str, str]]:
         paths = current().paths("coordinator")
-        in_scope = context.store.copies.organisations_within(paths, _MOST_UNITS)
+        in_scope = context.store.copies.organisations_within(paths, _MAX_ORGANISATIONS)
         return [(organisation["_id"], organisation["name"]) for organisation in in_scope]
 
-    config = Desk(
+    config = ImportPageConfig(
         importer=ImportActivities(context),
         href="/office/activities/import",
         title=Both("导入活动", "Import activities"),

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.views import finding
+from services.activities.views import browse
 from shared.pages import Pages, show, t
 from shared.web import allow
 
@@ -20,24 +20,24 @@ def pages(context: Context) -> Pages:
     @allow("public")
     def month() -> Response:
         today = context.today
-        first = month_of(request.args.get("month", ""), today)
+        first = parse_month(request.args.get("month", ""), today)
         name = t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
         return show(
             "activities/calendar.html",
             title=t(f"活动日历：{name}", f"Calendar: {name}"),
             name=name,
             weeks=Calendar().monthdatescalendar(first.year, first.month),
-            days=finding.month(first, context),
+            days=browse.shifts_by_day(first, context),
             month=first.month,
             today=today,
             before=f"{first - timedelta(days=1):%Y-%m}",
-            after=f"{finding.following(first):%Y-%m}",
+            after=f"{browse.first_of_next_month(first):%Y-%m}",
         )
 
     return routes
 
 
-def month_of(text: str, today: date) -> date:
+def parse_month(text: str, today: date) -> date:
     """Return the first day of a month such as 2026-11, or of the current month if it is invalid."""
     try:
         first_day = date.fromisoformat(f"{text}-01")

@@ -4,7 +4,7 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.operations.presence.prepare_roster import personal_codes
-from services.activities.pages.screen import svg
+from services.activities.pages.screen import qr_response
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
@@ -33,6 +33,6 @@ def pages(context: Context) -> Pages:
     def picture() -> Response:
         """Serve the QR code as SVG."""
         day = context.today
-        return svg(codes.of(current().volunteer_id, day))
+        return qr_response(codes.generate(current().volunteer_id, day))
 
     return routes

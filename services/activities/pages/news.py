@@ -3,11 +3,11 @@
 from flask import Response, abort
 
 from services.activities.context import Context
-from services.activities.views import front as views
+from services.activities.views import home_page as views
 from shared.pages import Pages, show, t
 from shared.web import allow
 
-_MOST = 30
+_MAX_NEWS = 30
 
 
 def pages(context: Context) -> Pages:
@@ -16,13 +16,13 @@ def pages(context: Context) -> Pages:
     @routes.get("/news")
     @allow("public")
     def latest() -> Response:
-        items = views.news(store=store, now=context.clock(), most=_MOST)
+        items = views.list_published_news(store=store, now=context.clock(), most=_MAX_NEWS)
         return show("activities/news.html", title=t("新闻", "News"), news=items)
 
     @routes.get("/news/<string:news_id>")
     @allow("public")
     def one(news_id: str) -> Response:
-        item = views.one_news(news_id, store=store, now=context.clock())
+        item = views.get_news_item(news_id, store=store, now=context.clock())
         back = ("/news", t("新闻", "News"))
         return show("activities/news_one.html", title=item["title"], back=back, one=item)
 

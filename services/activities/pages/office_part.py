@@ -9,12 +9,12 @@ from services.activities.domain.closure import is_recruiting
 from services.activities.http.inputs import ActivitiesArgs
 from services.activities.views import activities as views
 from services.activities.views.my_activities import list_running
-from services.activities.views.waiting import waiting
+from services.activities.views.pending_tasks import count_pending_tasks
 from shared.auth import OutOfScope
 from shared.pages import Pages, fragment
 from shared.web import allow, current
 
-_A_FEW = 8
+_MAX_ROWS = 8
 _MAX_RUNNING = 3
 
 
@@ -24,7 +24,7 @@ def pages(context: Context) -> Pages:
     @routes.get("/office")
     @allow("organiser")
     def office() -> Response:
-        pending = waiting(current(), store=context.store, now=context.clock())
+        pending = count_pending_tasks(current(), store=context.store, now=context.clock())
         return fragment("activities/parts/office.html", waiting=pending)
 
     @routes.get("/on-now")
@@ -51,7 +51,7 @@ def pages(context: Context) -> Pages:
             raise OutOfScope()
         subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
         rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
-        return fragment("activities/parts/closure.html", rows=rows[:_A_FEW], total=len(rows))
+        return fragment("activities/parts/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
 
     @routes.get("/search")
     @allow("organiser")
@@ -61,9 +61,11 @@ def pages(context: Context) -> Pages:
         matches: list[dict[str, Any]] = []
         for status in ("published", "ended", "closed"):
             args = ActivitiesArgs().load({"q": query, "status": status}) if query else None
-            if args and len(matches) < _A_FEW:
-                args["limit"] = _A_FEW - len(matches)
-                matches += views.activities(args, caller, store=context.store, now=now)["items"]
+            if args and len(matches) < _MAX_ROWS:
+                args["limit"] = _MAX_ROWS - len(matches)
+                matches += views.search_activities(args, caller, store=context.store, now=now)[
+                    "items"
+                ]
         return fragment("activities/parts/search.html", found=matches)
 
     return routes

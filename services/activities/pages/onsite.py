@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.operations.rosters.see_shift import see_shift
+from services.activities.operations.rosters.shift_overview import get_shift_overview
 from shared.pages import Pages, answer, show, t
 from shared.web import allow, current
 
@@ -18,26 +18,26 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def square(shift_id: str) -> Response:
         """Show the on-site dashboard."""
-        shift = see_shift(shift_id, current(), context=context)
+        shift = get_shift_overview(shift_id, current(), context=context)
         return show(
             "activities/onsite.html",
             title=t("现场", "On site"),
             back=(f"/activities/{shift['activity_id']}", shift["title"]),
             shift=shift,
-            state=state_of(shift, context.clock()),
+            state=check_in_phase(shift, context.clock()),
         )
 
     @routes.get("/<string:shift_id>/now")
     @allow("volunteer")
     def now(shift_id: str) -> Response:
         """Return the attendance counts as JSON, for polling."""
-        shift = see_shift(shift_id, current(), context=context)
+        shift = get_shift_overview(shift_id, current(), context=context)
         return answer({"counts": shift["counts"]})
 
     return routes
 
 
-def state_of(shift: dict[str, Any], now: Any) -> str:
+def check_in_phase(shift: dict[str, Any], now: Any) -> str:
     """Return a shift's check-in phase: cancelled, early (not yet open), open, over (check-out only)
     or closed.
     """

@@ -6,7 +6,7 @@ from typing import Any
 from flask import request
 
 from services.activities.context import Context
-from services.activities.domain.missing import NoSuchShift
+from services.activities.domain.not_found import NoSuchShift
 from services.activities.http.inputs import Reason
 from services.activities.operations.publishing.cancel_activity import (
     CancelActivity,
@@ -22,11 +22,11 @@ from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
     publish_activity,
 )
-from services.activities.operations.publishing.take_back import TakeBack, take_back
+from services.activities.operations.publishing.undo_last_edit import UndoLastEdit, undo_last_edit
 from services.activities.pages import applicants
 from services.activities.settings import ActivitySettings
 from services.activities.views import my_activities as views
-from services.activities.views.organised import run_by
+from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity, RoleMissing
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -36,15 +36,15 @@ Plain = dict[str, Any]
 
 def pages(context: Context) -> Pages:
     routes = Pages("organise", __name__, url_prefix="/organise")
-    _lists(routes, context)
-    _steps(routes, context)
-    _taking_over(routes, context)
-    _taking_back(routes, context)
-    _one_shift(routes, context)
+    _add_list_routes(routes, context)
+    _add_publish_and_cancel_routes(routes, context)
+    _add_take_over_route(routes, context)
+    _add_undo_route(routes, context)
+    _add_cancel_shift_route(routes, context)
     return routes
 
 
-def _lists(routes: Pages, context: Context) -> None:
+def _add_list_routes(routes: Pages, context: Context) -> None:
     """Add the list pages, which a person in charge can open without a role."""
     settings: ActivitySettings = context.settings
 
@@ -52,7 +52,7 @@ def _lists(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def mine() -> Any:
         caller, now = current(), context.clock()
-        all_units, groups = _whose(caller, request.args.get("all"), now, context)
+        all_units, groups = _load_activities(caller, request.args.get("all"), now, context)
         if not caller.has("organiser") and not any(groups.values()):
             raise RoleMissing(role="organiser")
         return show(
@@ -83,7 +83,7 @@ def _lists(routes: Pages, context: Context) -> None:
         )
 
 
-def _whose(
+def _load_activities(
     caller: Identity, all_param: str | None, now: datetime, context: Context
 ) -> tuple[bool, Plain]:
     """Return whether the list covers all the caller's organisations, and its activities.
@@ -97,13 +97,13 @@ def _whose(
     return all_units, groups
 
 
-def _steps(routes: Pages, context: Context) -> None:
+def _add_publish_and_cancel_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/publish")
     @allow("organiser")
     def publish(activity_id: str) -> Any:
         form, message = Form(), PublishActivity(activity_id, current())
         if not form.attempt(lambda: publish_activity(message, context=context)):
-            return applicants.shown(activity_id, form, context)
+            return applicants.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
         return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
 
@@ -117,7 +117,7 @@ def _steps(routes: Pages, context: Context) -> None:
             return cancel_activity(message, context=context)
 
         if not form.attempt(submit):
-            return applicants.shown(activity_id, form, context)
+            return applicants.render_page(activity_id, form, context)
         return done(
             f"/organise/{activity_id}",
             "活动已取消，报名者会收到通知。",
@@ -125,27 +125,27 @@ def _steps(routes: Pages, context: Context) -> None:
         )
 
 
-def _taking_over(routes: Pages, context: Context) -> None:
+def _add_take_over_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/take-over")
     @allow("organiser")
     def take_over(activity_id: str) -> Any:
         form, caller = Form(), current()
-        revision = run_by(activity_id, caller, store=context.store)["revision"]
+        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
         fields = {"person_in_charge_id": caller.volunteer_id}
         message = ChangeActivity(activity_id, revision, fields, caller)
         if not form.attempt(lambda: change_activity(message, context=context)):
-            return applicants.shown(activity_id, form, context)
+            return applicants.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
         return done(url, "现在由您负责。", "You are now the person in charge.")
 
 
-def _taking_back(routes: Pages, context: Context) -> None:
+def _add_undo_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/take-back")
     @allow("organiser")
     def undo(activity_id: str) -> Any:
-        form, message = Form(), TakeBack(activity_id, current())
-        if not form.attempt(lambda: take_back(message, context=context)):
-            return applicants.shown(activity_id, form, context)
+        form, message = Form(), UndoLastEdit(activity_id, current())
+        if not form.attempt(lambda: undo_last_edit(message, context=context)):
+            return applicants.render_page(activity_id, form, context)
         return done(
             f"/organise/{activity_id}",
             "已撤销，报名已恢复，报名者会收到通知。",
@@ -153,13 +153,13 @@ def _taking_back(routes: Pages, context: Context) -> None:
         )
 
 
-def _one_shift(routes: Pages, context: Context) -> None:
+def _add_cancel_shift_route(routes: Pages, context: Context) -> None:
     store = context.store
 
     @routes.post("/shifts/<string:shift_id>/cancel")
     @allow("organiser")
     def drop(shift_id: str) -> Any:
-        activity, form = store.activities.of_shift(shift_id), Form()
+        activity, form = store.activities.get_by_shift(shift_id), Form()
         if activity is None:
             raise NoSuchShift()
 
@@ -168,7 +168,7 @@ def _one_shift(routes: Pages, context: Context) -> None:
             return cancel_shift(message, context=context)
 
         if not form.attempt(submit):
-            return applicants.shown(activity["_id"], form, context)
+            return applicants.render_page(activity["_id"], form, context)
         return done(
             f"/organise/{activity['_id']}",
             "场次已取消，报名者会收到通知。",

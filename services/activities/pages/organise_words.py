@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from services.activities.domain.roster_lines import MARK_WORDS
-from services.activities.operations.publishing.repeat_weekly import Repeated
-from services.activities.pages.sign_up_words import state
+from services.activities.domain.roster_rows import FLAG_LABELS
+from services.activities.operations.publishing.repeat_weekly import WeekOutcome
+from services.activities.pages.sign_up_labels import state
 from shared.pages import Both, t
 from shared.web.problems import language
 
@@ -27,18 +27,18 @@ SIGN_UPS: Mapping[str, Both] = {
     "cancelled": Both("已取消", "Cancelled"),
     "no_show": Both("缺席", "No-show"),
 }
-MARKS: Mapping[str, Both] = {mark: Both(*label) for mark, label in MARK_WORDS.items()}
+MARKS: Mapping[str, Both] = {mark: Both(*label) for mark, label in FLAG_LABELS.items()}
 __all__ = ["MARKS", "SIGN_UPS", "STATUS", "lines_done", "outcome", "state"]
-_WEEKS: Mapping[str, tuple[Both, str]] = {
+_WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
     "done": (Both("已创建", "Created"), "success"),
     "repeated": (Both("已存在，未重复创建", "Already exists"), "secondary"),
     "refused": (Both("未完成", "Failed"), "danger"),
 }
 
 
-def outcome(week: Repeated) -> dict[str, Any]:
+def outcome(week: WeekOutcome) -> dict[str, Any]:
     """Return the display values for one week of a series."""
-    label, kind = _WEEKS[week.status]
+    label, kind = _WEEK_BADGES[week.status]
     if week.status == "done" and week.activity and week.activity["status"] == "published":
         label = STATUS["published"][0]
     reason = week.refusal.text(language()) if week.refusal else ""

@@ -6,10 +6,10 @@ from dataclasses import dataclass, field
 from flask import request
 
 from services.activities.context import Context
-from services.activities.domain.roster_lines import phone_as_shown
-from services.activities.http.entries import MOST
-from services.activities.http.presence_answers import slug_of
-from services.activities.operations.presence.admission import Entered, Person
+from services.activities.domain.roster_rows import format_phone
+from services.activities.http.attendance_responses import problem_slug
+from services.activities.http.entries import MAX_PEOPLE
+from services.activities.operations.presence.admission import LineOutcome, PersonLine
 from shared.pages import Both, t
 from shared.people.details import PersonDetails
 from shared.people.lists import TooManyPeople, split_people
@@ -32,7 +32,7 @@ _LABELS = {
 class PeopleList:
     """The submitted lines, and the text that was left out."""
 
-    people: list[Person] = field(default_factory=list)
+    people: list[PersonLine] = field(default_factory=list)
     ignored: list[str] = field(default_factory=list)
 
 
@@ -42,7 +42,7 @@ class Row:
 
     index: int
     text: str
-    entry: Entered
+    entry: LineOutcome
     understood: str
     person: str
     options: list[tuple[str, str]]
@@ -57,28 +57,30 @@ class Row:
 
 def read_people(field_name: str) -> PeopleList:
     """Read the text area and the reviewed rows. Raises TooManyPeople."""
-    pasted = split_people(request.form.get(field_name, ""), limit=MOST, field_name=field_name)
-    people = [Person(line) for line in pasted.lines]
+    pasted = split_people(request.form.get(field_name, ""), limit=MAX_PEOPLE, field_name=field_name)
+    people = [PersonLine(line) for line in pasted.lines]
     for name, text in request.form.items():
         choice = request.form.get(name.replace("row.", "who.", 1), "")
         if name.startswith("row.") and choice != "skip" and (text.strip() or choice):
             chosen_id = None if choice in ("", "new") else choice
-            people.append(Person(text, chosen_id, new=choice == "new"))
-    if len(people) > MOST:
-        raise TooManyPeople(field=field_name, limit=MOST)
+            people.append(PersonLine(text, chosen_id, new=choice == "new"))
+    if len(people) > MAX_PEOPLE:
+        raise TooManyPeople(field=field_name, limit=MAX_PEOPLE)
     return PeopleList(people, pasted.ignored)
 
 
-def build_rows(people: Sequence[Person], entries: Sequence[Entered], context: Context) -> list[Row]:
+def build_rows(
+    people: Sequence[PersonLine], entries: Sequence[LineOutcome], context: Context
+) -> list[Row]:
     """Describe each line. Without ``entries`` the form was refused, and the lines stay as typed."""
-    outcomes = entries or [Entered("unknown")] * len(people)
+    outcomes = entries or [LineOutcome("unknown")] * len(people)
     return [
         _build_row(index, line, entry, context)
         for index, (line, entry) in enumerate(zip(people, outcomes, strict=True))
     ]
 
 
-def _build_row(index: int, line: Person, entry: Entered, context: Context) -> Row:
+def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Context) -> Row:
     details, refusal = entry.details, entry.refusal
     parts = _describe_details(details) if details else []
     person = _describe_person(entry.person, None, context) if entry.person else ""
@@ -101,7 +103,7 @@ def _build_row(index: int, line: Person, entry: Entered, context: Context) -> Ro
         person=person,
         options=[*options, ("skip", t("跳过", "Skip"))],
         choice="new" if line.new else line.volunteer_id or "",
-        problem=slug_of(refusal) if refusal else None,
+        problem=problem_slug(refusal) if refusal else None,
         reason=refusal.text(language()) if refusal else None,
     )
 
@@ -121,7 +123,7 @@ def _describe_details(details: PersonDetails) -> list[str]:
 
 def _describe_person(person: Document, details: PersonDetails | None, context: Context) -> str:
     organisation = context.store.copies.organisation(person["organisation_id"]) or {}
-    phone = phone_as_shown(person["phone"], whole=False)
+    phone = format_phone(person["phone"], whole=False)
     parts = [person["name"], organisation.get("name"), phone, person["number"]]
     if details and (names := differences(details, person, context.today)):
         labels = [str(_LABELS[name]) for name in names]

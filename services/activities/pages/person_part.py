@@ -3,7 +3,7 @@
 from flask import Response
 
 from services.activities.domain.courses import valid_passes
-from services.activities.pages.sign_up_words import state
+from services.activities.pages.sign_up_labels import state
 from services.activities.store import Store
 from services.activities.views import presence
 from shared.auth import OutOfScope
@@ -12,7 +12,7 @@ from shared.storage.mongo import Document
 from shared.web import allow, current
 
 
-def _earned(person: Document) -> list[Document]:
+def _earned_qualifications(person: Document) -> list[Document]:
     """Return the volunteer's valid course passes that grant a qualification."""
     return [course_pass for course_pass in valid_passes(person) if course_pass["qualification"]]
 
@@ -29,9 +29,12 @@ def pages(store: Store) -> Pages:
             "coordinator", volunteer["organisation_path"]
         ):
             raise OutOfScope()  # renders as an empty fragment
-        rows = presence.of_person(volunteer_id, store=store)
+        rows = presence.list_attendance_history(volunteer_id, store=store)
         return fragment(
-            "activities/parts/person.html", rows=rows, state=state, earned=_earned(volunteer)
+            "activities/parts/person.html",
+            rows=rows,
+            state=state,
+            earned=_earned_qualifications(volunteer),
         )
 
     return routes

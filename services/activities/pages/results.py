@@ -5,18 +5,20 @@ from typing import Any
 
 from marshmallow import ValidationError, fields, validate
 
-from services.activities.http.files import MOST_GOODS, ResultsInput
+from services.activities.http.archive import MAX_GOODS, ResultsInput
 from shared.numbers import COUNT, YUAN, number_in
 from shared.pages import Both, Form
 from shared.web.schemas import Input, Text
 
 Plain = dict[str, Any]
-_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")
-_MONEY = Both(
+_INVALID_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")
+_INVALID_AMOUNT = Both(
     "请填写金额，最多两位小数，例如 500 或 500.50。", "Enter an amount, like 500 or 500.50."
 )
-_QUANTITY = Both("请填写数量；没有发放请填 0。", "Enter the quantity, or 0 if none was handed out.")
-_NAME = Both("请填写物品名称。", "Enter the name of the item.")
+_MISSING_QUANTITY = Both(
+    "请填写数量；没有发放请填 0。", "Enter the quantity, or 0 if none was handed out."
+)
+_MISSING_NAME = Both("请填写物品名称。", "Enter the name of the item.")
 
 
 class Amount(fields.Field[int]):
@@ -35,33 +37,33 @@ class Amount(fields.Field[int]):
 
 class _Row(Input):
     name = Text(load_default="", min=0, max=30)
-    number = Amount(1, _COUNT)
+    number = Amount(1, _INVALID_COUNT)
 
 
 class ResultsForm(Input):
-    guests = Amount(1, _COUNT)
+    guests = Amount(1, _INVALID_COUNT)
     goods = fields.List(
-        fields.Nested(_Row()), load_default=list, validate=validate.Length(max=MOST_GOODS)
+        fields.Nested(_Row()), load_default=list, validate=validate.Length(max=MAX_GOODS)
     )
-    fen = Amount(100, _MONEY, YUAN)
+    fen = Amount(100, _INVALID_AMOUNT, YUAN)
 
 
-def typed(form: Form) -> Plain:
+def parse_results(form: Form) -> Plain:
     """Return {guests, goods, fen}, without goods whose quantity is 0. Raises ValidationError."""
     loaded = form.load(ResultsForm())
     goods: dict[str, int] = {}
     for index, row in enumerate(loaded["goods"]):
         if row["number"] and not row["name"]:
-            raise ValidationError({f"goods.{index}.name": [str(_NAME)]})
+            raise ValidationError({f"goods.{index}.name": [str(_MISSING_NAME)]})
         if row["name"] and not form.value(f"goods.{index}.number").strip():
-            raise ValidationError({f"goods.{index}.number": [str(_QUANTITY)]})
+            raise ValidationError({f"goods.{index}.number": [str(_MISSING_QUANTITY)]})
         if row["number"]:
             goods[row["name"]] = goods.get(row["name"], 0) + row["number"]
     results: Plain = ResultsInput().load({**loaded, "goods": goods})
     return results
 
 
-def as_typed(results: Plain) -> Plain:
+def results_form_values(results: Plain) -> Plain:
     """Convert stored results to form values, with an empty row for another item."""
     rows = [{"name": name, "number": number} for name, number in results["goods"].items()]
     fen = Decimal(results["fen"]) / 100

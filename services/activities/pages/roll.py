@@ -6,23 +6,23 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.domain.roll import Call, Outcome
-from services.activities.domain.roster_lines import UNMET_WORDS, line
-from services.activities.domain.undoing import undoable
-from services.activities.http.presence_schemas import CallInput
+from services.activities.domain.roll import Outcome, RollCallEntry
+from services.activities.domain.roll_call_undo import undoable_action
+from services.activities.domain.roster_rows import UNMET_LABELS, serialise_roster_row
+from services.activities.http.attendance_inputs import CallInput
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.undo_call import UndoCall, undo_call
-from services.activities.operations.rosters.look_at_roster import look_at_roster
-from services.activities.operations.rosters.see_roster import Criteria
-from services.activities.operations.rosters.see_shift import see_shift
-from services.activities.pages.onsite import state_of
+from services.activities.operations.rosters.authorise_roster import Criteria
+from services.activities.operations.rosters.read_roster import read_roster_page
+from services.activities.operations.rosters.shift_overview import get_shift_overview
+from services.activities.pages.onsite import check_in_phase
 from services.activities.settings import ActivitySettings
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.web import allow, current
 from shared.web.schemas import Id, Input
 
 Plain = dict[str, Any]
-_AT_ONCE = 50
+_PAGE_SIZE = 50
 _FILTERS: dict[str, Plain] = {
     "all": {"statuses": ("accepted", "no_show", "waitlisted", "applied")},
     "absent": {"statuses": ("accepted", "no_show"), "presence": "absent"},
@@ -43,8 +43,8 @@ def pages(context: Context) -> Pages:
     def roll(shift_id: str) -> Response:
         """Show the roll call, or only its rows if ``?part`` is given."""
         if "part" in request.args:
-            return fragment("activities/roll_lines.html", **_lines(shift_id, context))
-        return _page(shift_id, Form(), context)
+            return fragment("activities/roll_lines.html", **_load_rows(shift_id, context))
+        return _render_page(shift_id, Form(), context)
 
     @routes.post("/<string:shift_id>/roll")
     @allow("volunteer")
@@ -53,12 +53,12 @@ def pages(context: Context) -> Pages:
         form = Form()
 
         def act() -> Outcome:
-            calls = [Call(**form.load(CallInput()))]
-            return must(call_roll(Roll(shift_id, calls, current()), context=context)[0])
+            calls = [RollCallEntry(**form.load(CallInput()))]
+            return raise_if_refused(call_roll(Roll(shift_id, calls, current()), context=context)[0])
 
         zh = "已签到。" if request.form.get("action") == "in" else "已签退。"
         en = "Checked in." if request.form.get("action") == "in" else "Checked out."
-        return _answered(shift_id, form, form.attempt(act), zh, en, context)
+        return _respond(shift_id, form, form.attempt(act), zh, en, context)
 
     @routes.post("/<string:shift_id>/roll/undo")
     @allow("volunteer")
@@ -68,55 +68,55 @@ def pages(context: Context) -> Pages:
         succeeded = form.attempt(
             lambda: undo_call(UndoCall(by=current(), **form.load(UndoInput())), context=context)
         )
-        return _answered(shift_id, form, succeeded, "已撤销。", "Undone.", context)
+        return _respond(shift_id, form, succeeded, "已撤销。", "Undone.", context)
 
     return routes
 
 
-def must(outcome: Outcome) -> Outcome:
+def raise_if_refused(outcome: Outcome) -> Outcome:
     """Return the outcome, or raise its error."""
     if outcome.refusal:
         raise outcome.refusal
     return outcome
 
 
-def _answered(
+def _respond(
     shift_id: str, form: Form, succeeded: bool, zh: str, en: str, context: Context
 ) -> Response:
     """Respond with the volunteer's row for a script request, or otherwise with the whole list."""
     sign_up_id = request.form.get("sign_up_id", "")
     if "X-Part" in request.headers:
-        lines = _lines(shift_id, context, sign_up_id)
+        lines = _load_rows(shift_id, context, sign_up_id)
         response = fragment("activities/roll_lines.html", form=form, **lines)
         response.status_code = form.status
         return response
     if succeeded:
-        return done(f"/onsite/{shift_id}/roll{_kept()}#p-{sign_up_id}", zh, en)
-    return _page(shift_id, form, context)
+        return done(f"/onsite/{shift_id}/roll{_search_query()}#p-{sign_up_id}", zh, en)
+    return _render_page(shift_id, form, context)
 
 
-def _kept() -> str:
+def _search_query() -> str:
     """Return the query string that preserves the current search and filter."""
     params = {name: request.values.get(name, "") for name in ("q", "show")}
     query = urlencode({name: text for name, text in params.items() if text})
     return f"?{query}" if query else ""
 
 
-def _page(shift_id: str, form: Form, context: Context) -> Response:
-    shift = see_shift(shift_id, current(), context=context)
+def _render_page(shift_id: str, form: Form, context: Context) -> Response:
+    shift = get_shift_overview(shift_id, current(), context=context)
     return show(
         "activities/roll.html",
         title=t("点名", "Roll call"),
         status=form.status,
         back=(f"/onsite/{shift_id}", t("现场", "On site")),
         shift=shift,
-        state=state_of(shift, context.clock()),
+        state=check_in_phase(shift, context.clock()),
         form=form,
-        **_lines(shift_id, context),
+        **_load_rows(shift_id, context),
     )
 
 
-def _lines(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
+def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
     """Return template values for the matching rows, or for a single sign-up."""
     query = request.values.get("q", "").strip()[:40]
     filter_name = request.values.get("show", "all")
@@ -124,25 +124,25 @@ def _lines(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
     store, clock, settings = context.store, context.clock, context.settings
     page: Plain = {"items": [], "next_cursor": None}
     if sign_up_id:
-        see_shift(shift_id, current(), context=context)
-        rows = store.attendance.of_shift(shift_id, [sign_up_id]).values()
-        page["items"] = [line(row, whole_phone=True) for row in rows]
+        get_shift_overview(shift_id, current(), context=context)
+        rows = store.attendance.get_many_in_shift(shift_id, [sign_up_id]).values()
+        page["items"] = [serialise_roster_row(row, whole_phone=True) for row in rows]
     else:
-        criteria = Criteria(shift_id=shift_id, **_FILTERS[filter_name], **_wanted(query))
+        criteria = Criteria(shift_id=shift_id, **_FILTERS[filter_name], **_search_criteria(query))
         cursor = request.args.get("cursor")
-        page = look_at_roster(
+        page = read_roster_page(
             criteria,
             "name",
             cursor,
-            _AT_ONCE,
+            _PAGE_SIZE,
             current(),
             counts=False,
             context=context,
         )
     now = clock()
-    people = [item | {"undo": _undo(item, now, settings)} for item in page["items"]]
+    people = [item | {"undo": _undoable_action(item, now, settings)} for item in page["items"]]
     return {
-        "unmet_words": UNMET_WORDS,
+        "unmet_words": UNMET_LABELS,
         "people": people,
         "next": page["next_cursor"],
         "q": query,
@@ -151,14 +151,14 @@ def _lines(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
     }
 
 
-def _wanted(query: str) -> Plain:
+def _search_criteria(query: str) -> Plain:
     """Interpret a search as the end of a phone number, or part of a name or volunteer number."""
     if query.isascii() and query.isdigit() and 2 <= len(query) <= 11:
         return {"phone_tail": query}
     return {"text": query} if query else {}
 
 
-def _undo(item: Plain, now: Any, settings: ActivitySettings) -> str | None:
+def _undoable_action(item: Plain, now: Any, settings: ActivitySettings) -> str | None:
     """Return the action that can still be undone on a roster row, if any."""
     attendances = item["attendances"]
     open_attendance = next(
@@ -172,4 +172,4 @@ def _undo(item: Plain, now: Any, settings: ActivitySettings) -> str | None:
         ],
         "closes_at": settings.window_of(item)[1],
     }
-    return undoable(row, now, settings.undo_minutes)
+    return undoable_action(row, now, settings.undo_minutes)

@@ -8,27 +8,27 @@ from flask import Response, request
 from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
-from services.activities.domain.roster_lines import MARK_WORDS, SAID, STATUS_WORDS
+from services.activities.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.http.roster_schemas import ExportArgs, LooksArgs, RosterArgs, ViewInput
-from services.activities.http.rosters import download
+from services.activities.http.rosters import download_response
+from services.activities.operations.rosters.authorise_roster import Criteria
 from services.activities.operations.rosters.delete_roster_view import delete_roster_view
 from services.activities.operations.rosters.export_roster import export_roster
-from services.activities.operations.rosters.look_at_roster import look_at_roster
+from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.rosters.save_roster_view import save_roster_view
-from services.activities.operations.rosters.see_roster import Criteria
-from services.activities.pages.roster_words import options, quick
+from services.activities.pages.roster_options import filter_options, quick_filters
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
-from services.activities.views.accesses import accesses
+from services.activities.views.access_log import list_access_log
 from services.activities.views.roster_choices import roster_choices, team_names
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.problems import language
 
-HERE = "/office/rosters"
-_A_PAGE = 50
-WORDS = (
+BASE_PATH = "/office/rosters"
+_PAGE_SIZE = 50
+FILTER_NAMES = (
     "organisation_id", "activity_id", "shift_id", "team_id", "from", "to", "status", "presence",
     "q", "phone_tail", "sort",
 )  # fmt: skip
@@ -43,18 +43,18 @@ def pages(context: Context) -> Pages:
     """Build the pages. Team leaders and people in charge need no role; the operations restrict what
     each caller sees.
     """
-    routes = Pages("rosters", __name__, url_prefix=HERE)
-    _looking(routes, context)
-    _exporting(routes, context)
-    _saving(routes, context.store)
-    _overseeing(routes, context.store)
+    routes = Pages("rosters", __name__, url_prefix=BASE_PATH)
+    _add_search_route(routes, context)
+    _add_export_route(routes, context)
+    _add_saved_view_routes(routes, context.store)
+    _add_access_log_route(routes, context.store)
     return routes
 
 
-def asked_for(params: "MultiDict[str, str]") -> dict[str, Any]:
+def read_filters(params: "MultiDict[str, str]") -> dict[str, Any]:
     """Return the non-empty filters, with ``status`` as a list."""
     filters: dict[str, Any] = {
-        name: params[name].strip() for name in WORDS if params.get(name, "").strip()
+        name: params[name].strip() for name in FILTER_NAMES if params.get(name, "").strip()
     }
     if "status" in filters:
         statuses = [status for text in params.getlist("status") for status in text.split(",")]
@@ -62,7 +62,7 @@ def asked_for(params: "MultiDict[str, str]") -> dict[str, Any]:
     return filters
 
 
-def as_sent(filters: dict[str, Any], settings: ActivitySettings) -> dict[str, str]:
+def to_api_params(filters: dict[str, Any], settings: ActivitySettings) -> dict[str, str]:
     """Convert page filters to API parameters. Dates become instants; ``to`` is inclusive.
 
     Raises NotADay.
@@ -82,19 +82,21 @@ def _midnight(text: str, days: int, settings: ActivitySettings, name: str) -> st
     return datetime.combine(day, time(), settings.zone).isoformat()
 
 
-def _looking(routes: Pages, context: Context) -> None:
+def _add_search_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def rosters() -> Response:
-        filters, caller = asked_for(request.args), current()
+        filters, caller = read_filters(request.args), current()
         form = Form(filters)
 
         def search() -> dict[str, Any]:
             cursor = request.args.get("cursor")
-            params = as_sent(filters, context.settings) | ({"cursor": cursor} if cursor else {})
-            args = RosterArgs().load(params | {"limit": str(_A_PAGE)})
+            params = to_api_params(filters, context.settings) | (
+                {"cursor": cursor} if cursor else {}
+            )
+            args = RosterArgs().load(params | {"limit": str(_PAGE_SIZE)})
             sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
-            return look_at_roster(Criteria(**args), sort, cursor, limit, caller, context=context)
+            return read_roster_page(Criteria(**args), sort, cursor, limit, caller, context=context)
 
         # Every read goes into the access log, so load nothing until the user searches.
         searched = bool(filters or "show" in request.args) and form.attempt(search)
@@ -108,27 +110,27 @@ def _looking(routes: Pages, context: Context) -> None:
         )
         return show(
             "activities/rosters.html", title=t("花名册", "Rosters"), status=form.status, form=form,
-            found=page, choices=options(choices), asked=filters, views=_views(context.store),
+            found=page, choices=filter_options(choices), asked=filters, views=_saved_views(context.store),
             teams=team_names(page["items"], store=context.store) if page else {},
-            quick=quick(context.today),
+            quick=quick_filters(context.today),
             query=urlencode(filters, doseq=True), first=not request.args.get("cursor"),
-            statuses=STATUS_WORDS, marks=MARK_WORDS, said=SAID,
+            statuses=STATUS_LABELS, marks=FLAG_LABELS, said=EXTRA_FIELDS,
         )  # fmt: skip
 
 
-def _views(store: Store) -> list[dict[str, Any]]:
-    rows = store.roster_views.of(current().volunteer_id)
+def _saved_views(store: Store) -> list[dict[str, Any]]:
+    rows = store.roster_views.list_for_owner(current().volunteer_id)
     return [row | {"query": urlencode(row["words"]) or "show=1"} for row in rows]
 
 
-def _exporting(routes: Pages, context: Context) -> None:
+def _add_export_route(routes: Pages, context: Context) -> None:
     @routes.get("/export.<string:kind>")
     @allow("volunteer")
     def export(kind: str) -> Response:
         form = Form()
 
         def work() -> bytes:
-            params = as_sent(asked_for(request.args), context.settings)
+            params = to_api_params(read_filters(request.args), context.settings)
             args = ExportArgs().load(params | {"format": kind})
             sort, file_format = args.pop("sort"), args.pop("format")
             return export_roster(
@@ -136,7 +138,7 @@ def _exporting(routes: Pages, context: Context) -> None:
             )
 
         if form.attempt(work):
-            return download(
+            return download_response(
                 form.result,
                 kind,
                 f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}",
@@ -144,15 +146,15 @@ def _exporting(routes: Pages, context: Context) -> None:
         return show(
             "activities/roster_not_exported.html", title=t("导出失败", "Export failed"),
             status=form.status, form=form,
-            back=(f"{HERE}?{request.query_string.decode()}", t("返回花名册", "Back to the roster")),
+            back=(f"{BASE_PATH}?{request.query_string.decode()}", t("返回花名册", "Back to the roster")),
         )  # fmt: skip
 
 
-def _saving(routes: Pages, store: Store) -> None:
+def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views")
     @allow("volunteer")
     def save() -> Response:
-        filters, form = asked_for(request.form), Form()
+        filters, form = read_filters(request.form), Form()
         saved_filters = {
             name: ",".join(v) if isinstance(v, list) else v for name, v in filters.items()
         }
@@ -161,7 +163,7 @@ def _saving(routes: Pages, store: Store) -> None:
             view = ViewInput().load({"name": request.form.get("name", ""), "words": saved_filters})
             save_roster_view(view["name"], view["words"], current().volunteer_id, store=store)
 
-        back = f"{HERE}?{urlencode(saved_filters) or 'show=1'}"
+        back = f"{BASE_PATH}?{urlencode(saved_filters) or 'show=1'}"
         if form.attempt(work):
             return done(back, "查询已保存。", "View saved.")
         return show(
@@ -174,10 +176,10 @@ def _saving(routes: Pages, store: Store) -> None:
     @allow("volunteer")
     def delete(view_id: str) -> Response:
         delete_roster_view(view_id, current().volunteer_id, store=store)
-        return done(HERE, "查询已删除。", "View deleted.")
+        return done(BASE_PATH, "查询已删除。", "View deleted.")
 
 
-def _overseeing(routes: Pages, store: Store) -> None:
+def _add_access_log_route(routes: Pages, store: Store) -> None:
     @routes.get("/looks")
     @allow("coordinator")
     def seen() -> Response:
@@ -185,6 +187,6 @@ def _overseeing(routes: Pages, store: Store) -> None:
         args = LooksArgs().load({"cursor": cursor} if cursor else {})
         return show(
             "activities/roster_looks.html", title=t("花名册访问记录", "Roster access log"),
-            found=accesses(current(), store=store, **args), statuses=STATUS_WORDS,
-            back=(HERE, t("花名册", "Rosters")),
+            found=list_access_log(current(), store=store, **args), statuses=STATUS_LABELS,
+            back=(BASE_PATH, t("花名册", "Rosters")),
         )  # fmt: skip

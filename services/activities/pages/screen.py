@@ -13,7 +13,7 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.operations.presence.show_code import show_code
-from services.activities.operations.rosters.see_shift import see_shift
+from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.settings import ActivitySettings
 from shared.pages import Pages, answer, show, t
 from shared.web import allow, current
@@ -32,34 +32,34 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def screen(shift_id: str) -> Response:
         """Show the check-in screen."""
-        shift = see_shift(shift_id, current(), context=context)
+        shift = get_shift_overview(shift_id, current(), context=context)
         code = code_of(shift_id)
         return show(
             "activities/screen.html",
             title=t("扫码签到", "Scan to check in"),
             heading=False,
             shift=shift,
-            now=_told(code, shift, context.settings),
-            seconds=max(1, ceil(_left(code).total_seconds())),
+            now=_screen_state(code, shift, context.settings),
+            seconds=max(1, ceil(_time_remaining(code).total_seconds())),
         )
 
     @routes.get("/<string:shift_id>/screen/now")
     @allow("volunteer")
     def now(shift_id: str) -> Response:
         """Return the current code and attendance counts as JSON."""
-        shift = see_shift(shift_id, current(), context=context)
-        return answer(_told(code_of(shift_id), shift, context.settings))
+        shift = get_shift_overview(shift_id, current(), context=context)
+        return answer(_screen_state(code_of(shift_id), shift, context.settings))
 
     @routes.get("/<string:shift_id>/screen/code.svg")
     @allow("volunteer")
     def picture(shift_id: str) -> Response:
         """Serve the current QR code as SVG."""
-        return svg(code_of(shift_id)["url"])
+        return qr_response(code_of(shift_id)["url"])
 
     return routes
 
 
-def svg(text: str) -> Response:
+def qr_response(text: str) -> Response:
     """Serve a QR code with large modules and high contrast, for old phones and projectors."""
     buffer = BytesIO()
     segno.make(text, error="m", micro=False).save(
@@ -70,17 +70,17 @@ def svg(text: str) -> Response:
     return response
 
 
-def _told(code: Plain, shift: Plain, settings: ActivitySettings) -> Plain:
+def _screen_state(code: Plain, shift: Plain, settings: ActivitySettings) -> Plain:
     """Serialise the screen's state. ``left`` is the milliseconds until the next code."""
     step = int(code["next_at"].timestamp()) // settings.code_seconds
     return {
         "digits": f"{code['digits'][:3]} {code['digits'][3:]}",
         "picture": f"/onsite/{shift['shift_id']}/screen/code.svg?step={step}",
-        "left": max(0, round(_left(code).total_seconds() * 1000)),
+        "left": max(0, round(_time_remaining(code).total_seconds() * 1000)),
         "counts": shift["counts"],
     }
 
 
-def _left(code: Plain) -> Any:
+def _time_remaining(code: Plain) -> Any:
     next_at: datetime = code["next_at"]
     return next_at - code["at"]

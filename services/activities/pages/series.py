@@ -5,42 +5,42 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.domain.courses import terms_of
-from services.activities.domain.weeks import MOST_WEEKS
+from services.activities.domain.courses import get_course_terms
+from services.activities.domain.weeks import MAX_WEEKS
 from services.activities.http.inputs import Reason
 from services.activities.http.series import RepeatInput
 from services.activities.operations.publishing.add_lessons import add_lessons
 from services.activities.operations.publishing.cancel_activity import CancelActivity
 from services.activities.operations.publishing.change_series import cancel_series
 from services.activities.operations.publishing.repeat_weekly import (
-    Repeated,
     RepeatWeekly,
+    WeekOutcome,
     repeat_weekly,
     weeks_ahead,
 )
 from services.activities.pages import applicants
 from services.activities.pages.organise_words import outcome
-from services.activities.views.organised import run_by
+from services.activities.views.managed_activity import get_managed_activity
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
 Plain = dict[str, Any]
-_USUAL = 4
+_DEFAULT_WEEKS = 4
 
 
 def pages(context: Context) -> Pages:
     routes = Pages("series_pages", __name__, url_prefix="/organise")
-    _weeks(routes, context)
-    _cancelling(routes, context)
+    _add_repeat_route(routes, context)
+    _add_cancel_route(routes, context)
     return routes
 
 
-def _weeks(routes: Pages, context: Context) -> None:
+def _add_repeat_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/repeat", methods=["GET", "POST"])
     @allow("organiser")
     def repeat(activity_id: str) -> Response:
-        activity = run_by(activity_id, current(), store=context.store)
-        times_input = request.values.get("times", str(_USUAL))
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        times_input = request.values.get("times", str(_DEFAULT_WEEKS))
         form = Form({"times": times_input, "publish": request.args.get("publish") == "1"})
         lessons = request.form.get("as") == "lessons"
 
@@ -55,8 +55,12 @@ def _weeks(routes: Pages, context: Context) -> None:
             url = f"/organise/{activity_id}"
             return done(url, "课次已添加。", "Lessons added to the course.")
         preview = Form()
-        times = int(times_input) if times_input.isdecimal() and 0 < len(times_input) < 3 else _USUAL
-        times = min(max(times, 1), MOST_WEEKS)
+        times = (
+            int(times_input)
+            if times_input.isdecimal() and 0 < len(times_input) < 3
+            else _DEFAULT_WEEKS
+        )
+        times = min(max(times, 1), MAX_WEEKS)
         preview.attempt(lambda: weeks_ahead(activity, times, context=context))
         return show(
             "activities/organise/repeat.html",
@@ -65,17 +69,17 @@ def _weeks(routes: Pages, context: Context) -> None:
             back=(f"/organise/{activity_id}", activity["title"]),
             form=form if form.sent else preview,
             times=times,
-            most=MOST_WEEKS,
+            most=MAX_WEEKS,
             publish=form.ticked("publish"),
             weeks=preview.result or [],
             activity=activity,
-            course=terms_of(activity),
+            course=get_course_terms(activity),
             outcomes=[outcome(week) for week in form.result or []],
-            made=told(form.result or []),
+            made=summarise_weeks(form.result or []),
         )
 
 
-def _cancelling(routes: Pages, context: Context) -> None:
+def _add_cancel_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/series/cancel")
     @allow("organiser")
     def cancel(activity_id: str) -> Any:
@@ -86,8 +90,8 @@ def _cancelling(routes: Pages, context: Context) -> None:
             return cancel_series(message, context=context)
 
         if not form.attempt(submit):
-            return applicants.shown(activity_id, form, context)
-        zh, en = told(form.result)
+            return applicants.render_page(activity_id, form, context)
+        zh, en = summarise_weeks(form.result)
         return done(
             f"/organise/{activity_id}",
             f"已取消{zh}，报名者会收到通知。",
@@ -95,7 +99,7 @@ def _cancelling(routes: Pages, context: Context) -> None:
         )
 
 
-def told(weeks: list[Repeated]) -> tuple[str, str]:
+def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:
     """Describe in Chinese and English how many weeks succeeded and failed."""
     succeeded = sum(week.status == "done" for week in weeks)
     zh, en = f"{succeeded}次", f"{succeeded} date{'' if succeeded == 1 else 's'}"

@@ -3,7 +3,7 @@
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.views.teams import team_life
+from services.activities.views.teams import get_team_overview
 from shared.auth import OutOfScope
 from shared.pages import Pages, fragment
 from shared.web import allow, current
@@ -19,7 +19,7 @@ def pages(context: Context) -> Pages:
         record = context.store.copies.teams([team_id]).get(team_id)
         if record is None or not current().reaches("coordinator", record["organisation_path"]):
             raise OutOfScope()  # renders as an empty fragment
-        overview = team_life(team_id, context=context, now=context.clock())
+        overview = get_team_overview(team_id, context=context, now=context.clock())
         return fragment("activities/parts/team.html", life=overview)
 
     return routes

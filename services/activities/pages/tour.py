@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.operations.presence.prove_presence import codes_of
+from services.activities.operations.presence.prove_presence import get_check_in_codes
 from services.activities.views.tour import SHIFT_LENGTH, next_free_start, tour_progress
 from shared.pages import Pages, fragment, t
 from shared.pages.tour import current_tour, require_tour
@@ -30,8 +30,10 @@ def pages(context: Context) -> Pages:
             )
             sign_up = progress.sign_up
         else:
-            sign_up = next(iter(context.store.mine.present(current().volunteer_id, now)), None)
-        codes = codes_of(context.settings)
+            sign_up = next(
+                iter(context.store.mine.list_open_for_attendance(current().volunteer_id, now)), None
+            )
+        codes = get_check_in_codes(context.settings)
         return fragment(
             "activities/parts/tour.html",
             progress=progress,

@@ -5,21 +5,21 @@ from typing import Any
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.domain.belonging import TASK
-from services.activities.http.steps import BelongsTo
+from services.activities.domain.case_links import TASK
+from services.activities.http.transitions import BelongsTo
 from services.activities.operations.publishing.assign_activity import (
     AssignActivity,
     assign_activity,
 )
-from services.activities.pages.sheet_words import titled
-from services.activities.views.organised import run_by
-from services.activities.views.unassigned import MOST, unassigned
+from services.activities.pages.activity_form_options import case_options
+from services.activities.views.managed_activity import get_managed_activity
+from services.activities.views.unassigned import MAX_UNASSIGNED, list_unassigned
 from shared.pages import Form, Pages, done, fragment, show, t
-from shared.pages.filling import asked
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import Input, QueryNumber
 
-_HERE = "/organise/unassigned"
+_PATH = "/organise/unassigned"
 
 
 class YearArgs(Input):
@@ -30,20 +30,20 @@ def pages(context: Context) -> Pages:
     """Build the list, and a fragment with its count for the plan and report pages."""
     routes = Pages("unassigned", __name__)
 
-    @routes.get(_HERE)
+    @routes.get(_PATH)
     @allow("organiser")
     def listed() -> Response:
-        return _shown(Form(), context)
+        return _render_page(Form(), context)
 
-    @routes.post(f"{_HERE}/<string:activity_id>")
+    @routes.post(f"{_PATH}/<string:activity_id>")
     @allow("organiser")
     def assign(activity_id: str) -> Any:
         form = Form()
         if not form.attempt(lambda: _assign(activity_id, form, context)):
-            return _shown(form, context)
+            return _render_page(form, context)
         title = form.result["title"]
         return done(
-            f"{_HERE}?year={_year(context)}",
+            f"{_PATH}?year={_requested_year(context)}",
             f"“{title}”已归入计划。",
             f"“{title}” has been added to the work plan.",
         )
@@ -51,12 +51,12 @@ def pages(context: Context) -> Pages:
     @routes.get("/activities/parts/unassigned")
     @allow("organiser")
     def number() -> Response:
-        year = _year(context)
-        activities, _ = unassigned(year, current(), context=context)
+        year = _requested_year(context)
+        activities, _ = list_unassigned(year, current(), context=context)
         return fragment(
             "activities/parts/unassigned.html",
             number=len(activities),
-            most=MOST,
+            most=MAX_UNASSIGNED,
             year=year,
             this_year=year == context.today.year,
         )
@@ -64,15 +64,15 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _year(context: Context) -> int:
+def _requested_year(context: Context) -> int:
     """Return the requested year, defaulting to the current one."""
-    return asked(YearArgs())["year"] or context.today.year
+    return load_query(YearArgs())["year"] or context.today.year
 
 
 def _assign(activity_id: str, form: Form, context: Context) -> Any:
     """Link the activity to the selected plan items, keeping its projects."""
     by, chosen = current(), form.load(BelongsTo())["belongs_to"]
-    activity = run_by(activity_id, by, store=context.store)
+    activity = get_managed_activity(activity_id, by, store=context.store)
     linked = context.store.copies.cases(activity.get("belongs_to", ()))
     project_ids = [key for key, case in linked.items() if case["kind"] != TASK]
     return assign_activity(
@@ -80,17 +80,17 @@ def _assign(activity_id: str, form: Form, context: Context) -> Any:
     )
 
 
-def _shown(form: Form, context: Context) -> Response:
-    year = _year(context)
-    activities, items = unassigned(year, current(), context=context)
+def _render_page(form: Form, context: Context) -> Response:
+    year = _requested_year(context)
+    activities, items = list_unassigned(year, current(), context=context)
     return show(
         "activities/organise/unassigned.html",
         title=t("未归类的活动", "Activities not in the plan"),
         back=(f"/desk/plan/{year}", t("工作计划", "Work plan")),
         form=form,
         status=form.status,
-        activities=activities[:MOST],
-        more=len(activities) > MOST,
-        items=titled(items, context.store),
+        activities=activities[:MAX_UNASSIGNED],
+        more=len(activities) > MAX_UNASSIGNED,
+        items=case_options(items, context.store),
         year=year,
     )

@@ -5,7 +5,7 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.domain.voiding import CoordinatorNeeded
 from services.activities.http.inputs import Reason
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -35,8 +35,8 @@ def pages(context: Context) -> Pages:
             return done(
                 back, "活动已作废，不再计入统计。", "Activity voided and excluded from statistics."
             )
-        activity = in_scope(activity_id, caller, store)
-        attendees = store.voiding.attendees(activity_id)
+        activity = get_activity_in_scope(activity_id, caller, store)
+        attendees = store.voiding.count_attendees(activity_id)
         is_allowed = not attendees or caller.reaches("coordinator", activity["organisation_path"])
         log = activity.get("void_log", [])
         title = (
@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
             attendees=attendees,
             obstacle=None if is_allowed else t(CoordinatorNeeded.zh, CoordinatorNeeded.en),
             log=log,
-            people=store.people.those({entry["by"] for entry in log}),
+            people=store.people.get_many({entry["by"] for entry in log}),
         )
 
     return routes

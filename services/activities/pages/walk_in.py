@@ -5,13 +5,13 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.domain.placing import ShiftFull
-from services.activities.domain.roll import Call
-from services.activities.http.presence_schemas import CallInput
+from services.activities.domain.roll import RollCallEntry
+from services.activities.domain.sign_up_rules import ShiftFull
+from services.activities.http.attendance_inputs import CallInput
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.find_walk_in import find_walk_in
-from services.activities.operations.rosters.see_shift import see_shift
-from services.activities.pages.roll import must
+from services.activities.operations.rosters.shift_overview import get_shift_overview
+from services.activities.pages.roll import raise_if_refused
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -26,7 +26,7 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def find(shift_id: str) -> Response:
         """Search for volunteers to add."""
-        return _shown(shift_id, Form(), context)
+        return _render_page(shift_id, Form(), context)
 
     @routes.post("/<string:shift_id>/walk-in")
     @allow("volunteer")
@@ -35,23 +35,23 @@ def pages(context: Context) -> Pages:
         form, full = Form(), []
 
         def act() -> Any:
-            call = Call(**form.load(CallInput()))
+            call = RollCallEntry(**form.load(CallInput()))
             outcome = call_roll(Roll(shift_id, [call], current()), context=context)[0]
             full.extend([call.volunteer_id] if isinstance(outcome.refusal, ShiftFull) else [])
-            return must(outcome)
+            return raise_if_refused(outcome)
 
         if form.attempt(act):
             name = request.form.get("name", "")[:40]
             back = f"/onsite/{shift_id}/walk-in"
             return done(back, f"{name}已报名并签到。", f"{name} has been signed up and checked in.")
-        return _shown(shift_id, form, context, full[0] if full else None)
+        return _render_page(shift_id, form, context, full[0] if full else None)
 
     return routes
 
 
-def _shown(shift_id: str, form: Form, context: Context, full: str | None = None) -> Response:
+def _render_page(shift_id: str, form: Form, context: Context, full: str | None = None) -> Response:
     """Render the search and its results. ``full`` is the volunteer refused for lack of places."""
-    shift = see_shift(shift_id, current(), context=context)
+    shift = get_shift_overview(shift_id, current(), context=context)
     query, search = request.values.get("q", "").strip()[:40], Form()
     people: list[Plain] = []
     if query:

@@ -8,37 +8,37 @@ from zlib import crc32
 from pymongo.client_session import ClientSession
 
 from services.activities.store import activities, messages, people, sign_ups
-from services.activities.store.accesses import Accesses
+from services.activities.store.access_log import AccessLog
 from services.activities.store.activities import Activities
 from services.activities.store.attendance import Attendance
-from services.activities.store.copies import Copies
 from services.activities.store.credits import Credits
-from services.activities.store.followers import Followers
 from services.activities.store.format import FORMAT
 from services.activities.store.learners import Learners
 from services.activities.store.messages import Messages
-from services.activities.store.mine import Mine
 from services.activities.store.news import News
 from services.activities.store.onsite import OnSite
-from services.activities.store.organised import Organised
+from services.activities.store.organiser_queries import OrganiserQueries
 from services.activities.store.overview import Overview
+from services.activities.store.own_sign_ups import OwnSignUps
 from services.activities.store.people import People
 from services.activities.store.photos import Photos
 from services.activities.store.places import Places
 from services.activities.store.programme import Programme
 from services.activities.store.reminders import Reminders
+from services.activities.store.replicas import Copies
 from services.activities.store.roster_views import RosterViews
 from services.activities.store.rosters import Rosters
-from services.activities.store.series import SeriesOf
+from services.activities.store.series import SeriesQueries
+from services.activities.store.sign_up_sync import SignUpSync
 from services.activities.store.sign_ups import SignUps
 from services.activities.store.voiding import Voiding
 from shared.clock import Clock, system_clock
 from shared.storage.format import migrate
-from shared.storage.mongo import PATIENCE_SECONDS, Busy, Db, transaction
+from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
-_TURNS = 64
+_LOCK_COUNT = 64
 OUTBOXES = (
     sign_ups.COLLECTION, activities.COLLECTION, messages.COLLECTION, people.COLLECTION,
 )  # fmt: skip
@@ -49,25 +49,25 @@ class Store:
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self.database = database
-        self._locks = [Lock() for _ in range(_TURNS)]
+        self._locks = [Lock() for _ in range(_LOCK_COUNT)]
         self.activities = Activities(database)
         self.programme = Programme(database)
-        self.series = SeriesOf(database)
+        self.series = SeriesQueries(database)
         self.places = Places(database)
         self.sign_ups = SignUps(database)
-        self.mine = Mine(database)
-        self.followers = Followers(database)
+        self.mine = OwnSignUps(database)
+        self.followers = SignUpSync(database)
         self.attendance = Attendance(database)
         self.credits = Credits(database)
         self.rosters = Rosters(database, clock)
-        self.accesses = Accesses(database)
+        self.accesses = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = RosterViews(database)
         self.on_site = OnSite(database, clock)
         self.people = People(database)
         self.learners = Learners(database)
         self.copies = Copies(database)
-        self.organised = Organised(database, clock)
+        self.organised = OrganiserQueries(database, clock)
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)
@@ -79,8 +79,8 @@ class Store:
         migrate(self.database, FORMAT)
 
     def transaction(
-        self, work: Callable[[ClientSession], Found], *, turn: str | None = None
-    ) -> Found:
+        self, work: Callable[[ClientSession], Result], *, turn: str | None = None
+    ) -> Result:
         """Run ``work`` atomically; see shared.storage.mongo.transaction.
 
         Transactions with the same ``turn`` key are serialised within this process, because on a
@@ -89,7 +89,7 @@ class Store:
         if turn is None:
             return transaction(self.database, work)
         lock = self._locks[crc32(turn.encode()) % len(self._locks)]
-        if not lock.acquire(timeout=PATIENCE_SECONDS):
+        if not lock.acquire(timeout=RETRY_TIMEOUT_SECONDS):
             raise Busy(seconds=2)
         try:
             return transaction(self.database, work)

@@ -56,11 +56,11 @@ from pymongo import ASCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import marking
 
 COLLECTION = "activities"
-_TO_BE_HELD = ("draft", "published")
+_UPCOMING_STATUSES = ("draft", "published")
 INDEXES = [
     IndexModel([("status", ASCENDING), ("starts_at", ASCENDING), ("_id", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
@@ -136,7 +136,7 @@ class Activities:
             pipeline += _WITH_FREE_PLACE
         return list(self.rows.aggregate([*pipeline, {"$limit": limit}]))
 
-    def of_shift(self, shift_id: str, session: ClientSession | None = None) -> Document | None:
+    def get_by_shift(self, shift_id: str, session: ClientSession | None = None) -> Document | None:
         """Return the activity that contains the shift."""
         return self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session)
 
@@ -145,7 +145,7 @@ class Activities:
         query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
         return self.rows.find_one(query, sort=[("published_at", -1)])
 
-    def insert(self, activity: Document, events: Sequence[Fact] = ()) -> None:
+    def insert(self, activity: Document, events: Sequence[OutboxEntry] = ()) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""
         self.rows.insert_one({**activity, "outbox": list(events)})
 
@@ -153,7 +153,7 @@ class Activities:
         """Insert imported activities, which already contain their outboxes."""
         self.rows.insert_many(activities, session=session)
 
-    def existing(self, ids: Sequence[str]) -> set[str]:
+    def existing_ids(self, ids: Sequence[str]) -> set[str]:
         """Return the given ids that are already stored."""
         return {row["_id"] for row in self.rows.find({"_id": {"$in": list(ids)}}, {"_id": 1})}
 
@@ -161,7 +161,7 @@ class Activities:
         self,
         activity: Document,
         changes: Mapping[str, Any],
-        events: Sequence[Fact] = (),
+        events: Sequence[OutboxEntry] = (),
         session: ClientSession | None = None,
     ) -> bool:
         """Update the activity and queue its events. Return False on a revision conflict."""
@@ -176,7 +176,7 @@ class Activities:
         )
         return result.modified_count == 1
 
-    def tell(self, activity_id: str, event: Fact, session: ClientSession) -> None:
+    def add_event(self, activity_id: str, event: OutboxEntry, session: ClientSession) -> None:
         """Add an event to the activity's outbox without changing its revision."""
         self.rows.update_one({"_id": activity_id}, {"$push": {"outbox": event}}, session=session)
 
@@ -191,12 +191,14 @@ class Activities:
             {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
         )
 
-    def note_charge(self, inactive_ids: Sequence[str], active_ids: Sequence[str]) -> None:
+    def flag_inactive_in_charge(
+        self, inactive_ids: Sequence[str], active_ids: Sequence[str]
+    ) -> None:
         """Flag activities whose person in charge is inactive; clear the flag for active ones."""
         if inactive_ids:
             to_flag = {
                 "person_in_charge_id": {"$in": list(inactive_ids)},
-                "status": {"$in": [*_TO_BE_HELD]},
+                "status": {"$in": [*_UPCOMING_STATUSES]},
             }
             self.rows.update_many(to_flag, {"$set": {"in_charge_gone": True}})
         if active_ids:

@@ -18,10 +18,10 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.domain.attendance import first_in
-from services.activities.store.moves import Entry, Exit, Stay
+from services.activities.domain.attendance import first_check_in_time
+from services.activities.store.moves import CheckInUpdate, Exit, IntervalUpdate
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import marking
 
 INDEXES = [
@@ -41,7 +41,7 @@ INDEXES = [
     ),
 ]
 _NO_EVENTS = {"outbox": 0}
-Move = Entry | Exit | Stay
+AttendanceUpdate = CheckInUpdate | Exit | IntervalUpdate
 
 
 class Attendance:
@@ -51,23 +51,25 @@ class Attendance:
         self.rows = database["sign_ups"]
         self._people = database["people"]
 
-    def enter(self, entry: Entry, session: ClientSession | None = None) -> bool:
+    def enter(self, entry: CheckInUpdate, session: ClientSession | None = None) -> bool:
         """Record a check-in with one conditional write and no read."""
         result = self.rows.update_one(entry.filter(), entry.change(), hint="_id_", session=session)
         return result.matched_count == 1
 
-    def leave(self, check_out: Exit) -> bool:
+    def check_out(self, check_out: Exit) -> bool:
         """Record a check-out and its event in one write."""
         result = self.rows.update_one(check_out.filter(), check_out.change(), hint="_id_")
         return result.matched_count == 1
 
-    def write(self, moves: Sequence[Move], session: ClientSession | None = None) -> bool:
+    def write(
+        self, moves: Sequence[AttendanceUpdate], session: ClientSession | None = None
+    ) -> bool:
         """Apply several updates in one round trip. Return False if any condition did not match."""
         writes = [UpdateOne(update.filter(), update.change()) for update in moves]
         result = self.rows.bulk_write(writes, ordered=False, session=session)
         return result.matched_count == len(writes)
 
-    def pairs_on(
+    def lock_and_count_check_ins(
         self, activity_id: str, volunteer_ids: Sequence[str], day: str, session: ClientSession
     ) -> Counter[str]:
         """Lock these volunteers and count their check-ins on ``day`` across the activity."""
@@ -83,7 +85,7 @@ class Attendance:
             pairs[row["volunteer_id"]] += row.get("pairs", {}).get(day, 0)
         return pairs
 
-    def of_shift(
+    def get_many_in_shift(
         self, shift_id: str, sign_up_ids: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
         """Return these sign-ups by id, ignoring any that belong to another shift."""
@@ -91,19 +93,19 @@ class Attendance:
         rows = self.rows.find(query, _NO_EVENTS, session=session)
         return {row["_id"]: row for row in rows}
 
-    def volunteers_of(self, numbers: Sequence[str]) -> dict[str, str]:
+    def volunteer_ids_by_number(self, numbers: Sequence[str]) -> dict[str, str]:
         """Map volunteer numbers to volunteer ids."""
         people = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
         return {person["number"]: person["_id"] for person in people}
 
-    def of_attendance(self, attendance_id: str) -> Document | None:
+    def get_by_attendance_id(self, attendance_id: str) -> Document | None:
         return self.rows.find_one({"intervals.attendance_id": attendance_id}, _NO_EVENTS)
 
     def correct(
         self,
         row: Document,
         interval: Mapping[str, Any],
-        event: Fact,
+        event: OutboxEntry,
         session: ClientSession | None = None,
     ) -> bool:
         """Replace an interval with its next revision. Return False on a revision conflict.
@@ -118,7 +120,7 @@ class Attendance:
             "$addToSet": {"marks": "corrected"},
         }
         others = [other for other in row["intervals"] if other["attendance_id"] != key]
-        if first_check_in := first_in(row, [*others, dict(interval)]):
+        if first_check_in := first_check_in_time(row, [*others, dict(interval)]):
             change["$set"]["first_in_at"] = first_check_in
             if row["status"] == "no_show":
                 change["$set"]["status"] = "accepted"
@@ -129,7 +131,9 @@ class Attendance:
         )
         return result.matched_count == 1
 
-    def count_try(self, sign_up_id: str, now: datetime, window: timedelta) -> Document | None:
+    def record_failed_attempt(
+        self, sign_up_id: str, now: datetime, window: timedelta
+    ) -> Document | None:
         """Count an incorrect code within ``window``. Return the updated sign-up, if it exists."""
         in_window = {"$gt": ["$tries.since", now - window]}
         incremented = {"since": "$tries.since", "count": {"$add": ["$tries.count", 1]}}
@@ -140,19 +144,19 @@ class Attendance:
             return_document=ReturnDocument.AFTER,
         )
 
-    def mark_shower(self, sign_up_id: str) -> None:
+    def mark_code_presenter(self, sign_up_id: str) -> None:
         """Record on the sign-up, if it exists, that the volunteer displays the check-in code.
 
         A later sign-up takes the flag from the person's ``shown`` list.
         """
         self.rows.update_one({"_id": sign_up_id}, {"$set": {"shows_code": True}})
 
-    def forgotten(self, now: datetime, limit: int) -> list[Document]:
+    def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[Document]:
         """Return sign-ups still checked in after check-out has closed, oldest first."""
         query = {"open.at": {"$exists": True}, "closes_at": {"$lt": now}}
         return list(self.rows.find(query, _NO_EVENTS, limit=limit, hint="open").sort("closes_at"))
 
-    def never_came(self, now: datetime, limit: int) -> list[Document]:
+    def list_no_shows(self, now: datetime, limit: int) -> list[Document]:
         """Return accepted sign-ups of finished shifts without any check-in, oldest first."""
         query = {"status": "accepted", "first_in_at": None, "closes_at": {"$lt": now}}
         rows = self.rows.find(query, _NO_EVENTS, limit=limit, hint="never_came")

@@ -10,7 +10,7 @@ from typing import Any
 from pymongo import UpdateOne
 from pymongo.errors import DuplicateKeyError
 
-from services.activities.domain.attendance import first_in
+from services.activities.domain.attendance import first_check_in_time
 from services.activities.domain.credits import BACK_ENTRY, Credit
 from services.activities.store import sign_ups
 from shared.ids import id_from
@@ -23,18 +23,21 @@ class Credits:
     def __init__(self, database: Db) -> None:
         self._rows = database[sign_ups.COLLECTION]
 
-    def note(self, new_credits: Collection[Credit]) -> list[Credit]:
+    def apply_credits(self, new_credits: Collection[Credit]) -> list[Credit]:
         """Store the credits for attendance recorded by this service, and return the others.
 
         Takes one round trip, plus a read if any credit is unknown or already applied.
         """
         if not new_credits:
             return []
-        writes = [UpdateOne(_older(credit), _minutes(credit)) for credit in new_credits]
+        writes = [
+            UpdateOne(_outdated_interval_filter(credit), _credit_update(credit))
+            for credit in new_credits
+        ]
         if self._rows.bulk_write(writes, ordered=False).matched_count == len(new_credits):
             return []
         rows = self._rows.find(
-            {"_id": {"$in": [_row_of(credit) for credit in new_credits]}}, {"intervals": 1}
+            {"_id": {"$in": [_sign_up_id(credit) for credit in new_credits]}}, {"intervals": 1}
         )
         known = {
             interval["attendance_id"]
@@ -46,7 +49,7 @@ class Credits:
 
     def enter(self, row: Document, changes: Mapping[str, Any]) -> bool:
         """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
-        first_check_in = first_in(row, changes["intervals"])
+        first_check_in = first_check_in_time(row, changes["intervals"])
         if row["revision"] == 0:
             first = {"first_in_at": first_check_in} if first_check_in else {}
             try:
@@ -60,20 +63,20 @@ class Credits:
             change["$set"]["first_in_at"] = first_check_in
         else:
             change["$unset"] = {"first_in_at": ""}
-        return self._rows.update_one(sign_ups.as_read(row), change).matched_count == 1
+        return self._rows.update_one(sign_ups.unchanged_filter(row), change).matched_count == 1
 
 
-def _row_of(credit: Credit) -> str:
+def _sign_up_id(credit: Credit) -> str:
     return id_from(credit.shift_id, credit.volunteer_id)
 
 
-def _older(credit: Credit) -> Document:
+def _outdated_interval_filter(credit: Credit) -> Document:
     """Build a filter for the credit's interval, unless it has this journal or a later one."""
     interval = {"attendance_id": credit.attendance_id, "checked_in_by": {"$ne": BACK_ENTRY}}
     interval["journal_id"] = {"$not": {"$gte": credit.journal_id}}
-    return {"_id": _row_of(credit), "intervals": {"$elemMatch": interval}}
+    return {"_id": _sign_up_id(credit), "intervals": {"$elemMatch": interval}}
 
 
-def _minutes(credit: Credit) -> Document:
+def _credit_update(credit: Credit) -> Document:
     fields = {"credited": credit.minutes, "journal_id": credit.journal_id}
     return {"$set": {f"intervals.$.{name}": value for name, value in fields.items()}}

@@ -3,15 +3,15 @@
 CONTRIBUTING.md explains how to add a migration.
 """
 
-from services.activities.domain.belonging import TASK, with_year
+from services.activities.domain.case_links import TASK, with_year
 from services.activities.store import (
-    accesses,
+    access_log,
     activities,
     attendance,
     learners,
     messages,
     news,
-    organised,
+    organiser_queries,
     people,
     photos,
     places,
@@ -21,34 +21,34 @@ from services.activities.store import (
     series,
     sign_ups,
 )
-from services.activities.store import copies as own_copies
+from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.imports import jobs
 from shared.storage import kernel
 from shared.storage.format import Format, Progress, Step, rewrite
-from shared.storage.indexes import together
+from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
-from shared.watch import notes
+from shared.watch import store
 
 
-def _years(database: Db, progress: Progress) -> None:
+def _add_plan_item_years(database: Db, progress: Progress) -> None:
     old = {"kind": TASK, "year": {"$exists": False}}
     rewrite(database["cases"], old, lambda case: {"$set": with_year(case)}, progress)
 
 
-STEPS = (Step(2, "items of the plan have a year", _years),)
-_COLLECTIONS = (activities, places, sign_ups, people, accesses, messages, photos, roster_views)
+STEPS = (Step(2, "items of the plan have a year", _add_plan_item_years),)
+_COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos, roster_views)
 FORMAT = Format(
-    together(
+    merge_indexes(
         kernel.INDEXES,
-        notes.INDEXES,
+        store.INDEXES,
         jobs.INDEXES,
         copies.INDEXES,
         own_copies.INDEXES,
         {module.COLLECTION: module.INDEXES for module in _COLLECTIONS},
         {sign_ups.COLLECTION: attendance.INDEXES + rosters.INDEXES},
         news.INDEXES,
-        organised.INDEXES,
+        organiser_queries.INDEXES,
         learners.INDEXES,
         series.INDEXES,
         reminders.INDEXES,

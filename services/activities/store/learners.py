@@ -15,9 +15,9 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.activities.domain.giving import TRAINING
+from services.activities.domain.role_credits import TRAINING
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_index
 
 INDEXES = {
     "people": [
@@ -38,7 +38,7 @@ class Learners:
         self._rows, self._people = database["sign_ups"], database["people"]
         self._activities = database["activities"]
 
-    def rows(
+    def list_sign_ups(
         self,
         activity_id: str,
         volunteer_ids: Collection[str] = (),
@@ -50,19 +50,21 @@ class Learners:
         rows = self._rows.find(query, {"outbox": 0}, session=session)
         return list(rows.sort([("name_key", 1), ("start", 1)]))
 
-    def of_person(self, volunteer_id: str, since: datetime) -> list[Document]:
+    def list_for_person(self, volunteer_id: str, since: datetime) -> list[Document]:
         """Return a learner's sign-ups for lessons starting after ``since``."""
         query = {"volunteer_id": volunteer_id, "start": {"$gt": since}, "gives": TRAINING}
         return list(self._rows.find(query, {"outbox": 0}, limit=500).sort("start", ASCENDING))
 
-    def asking(self, qualifications: Sequence[str], now: datetime) -> list[Document]:
+    def list_activities_requiring(
+        self, qualifications: Sequence[str], now: datetime
+    ) -> list[Document]:
         """Return upcoming activities that require any of these qualifications, soonest first."""
         query = {"status": "published", "qualifications": {"$in": [*qualifications]}}
         upcoming = {**query, "starts_at": {"$gt": now}}
         activities = self._activities.find(upcoming, {"outbox": 0}, limit=50)
         return list(activities.sort("starts_at", ASCENDING))
 
-    def ending(self, first: str, last: str, limit: int) -> list[Document]:
+    def list_expiring(self, first: str, last: str, limit: int) -> list[Document]:
         """Return people not yet reminded of a qualification expiring between these dates."""
         expiring = {"until": {"$gte": first, "$lte": last}, "void": False, "reminded": None}
         expiring["revoked"] = {"$ne": True}
@@ -78,7 +80,9 @@ class Learners:
         upcoming = {**query, "starts_at": {"$gt": now}}
         return self._activities.find_one(upcoming, {"outbox": 0}, sort=[("starts_at", ASCENDING)])
 
-    def reminded(self, volunteer_id: str, entry: Document, events: Sequence[Fact]) -> None:
+    def mark_reminded(
+        self, volunteer_id: str, entry: Document, events: Sequence[OutboxEntry]
+    ) -> None:
         """Mark an expiry reminder as handled and queue its events."""
         entry_key = {"activity_id": entry["activity_id"], "revision": entry["revision"]}
         self._people.update_one(
@@ -86,8 +90,12 @@ class Learners:
             {"$set": {"earned.$.reminded": True}, "$push": {"outbox": {"$each": list(events)}}},
         )
 
-    def earn(
-        self, volunteer_id: str, entry: Mapping[str, Any], before: Mapping[str, Any], event: Fact
+    def save_result(
+        self,
+        volunteer_id: str,
+        entry: Mapping[str, Any],
+        before: Mapping[str, Any],
+        event: OutboxEntry,
     ) -> bool:
         """Store a course result and its event. Return False if ``before`` is out of date."""
         entry_key = {"activity_id": entry["activity_id"]}

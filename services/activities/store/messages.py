@@ -21,7 +21,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.errors import DuplicateKeyError
 
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_index
 
 COLLECTION = "messages"
 INDEXES = [
@@ -29,7 +29,7 @@ INDEXES = [
     IndexModel([("activity_id", ASCENDING), ("sent_at", DESCENDING)]),
     outbox_index(),
 ]
-_TOLD = ("activity_title", "shift_id", "volunteer_id", "activity_id", "start", "end")
+_RECIPIENT_FIELDS = ("activity_title", "shift_id", "volunteer_id", "activity_id", "start", "end")
 
 
 class Messages:
@@ -42,11 +42,11 @@ class Messages:
     def get(self, message_id: str) -> Document | None:
         return self._rows.find_one({"_id": message_id}, {"outbox": 0})
 
-    def sent_on(self, activity_id: str, day: str) -> int:
+    def count_sent_on(self, activity_id: str, day: str) -> int:
         """Count the activity's messages sent on a local day."""
         return self._rows.count_documents({"activity_id": activity_id, "day": day})
 
-    def insert(self, message: Document, events: Iterable[Fact]) -> bool:
+    def insert(self, message: Document, events: Iterable[OutboxEntry]) -> bool:
         """Insert a message. Return False if its id or daily sequence number is already used."""
         try:
             self._rows.insert_one({**message, "outbox": list(events)})
@@ -54,12 +54,12 @@ class Messages:
             return False
         return True
 
-    def of_activity(self, activity_id: str, limit: int) -> list[Document]:
+    def list_for_activity(self, activity_id: str, limit: int) -> list[Document]:
         """Return the activity's messages, newest first."""
         rows = self._rows.find({"activity_id": activity_id}, {"outbox": 0}, limit=limit)
         return list(rows.sort("sent_at", DESCENDING))
 
-    def to_those_with(self, row: Document, limit: int) -> list[Document]:
+    def list_for_sign_up(self, row: Document, limit: int) -> list[Document]:
         """Return messages to accepted volunteers in this sign-up's shift and role, newest first."""
         query = {"activity_id": row["activity_id"], "statuses": "accepted"}
         query |= {
@@ -69,7 +69,7 @@ class Messages:
         rows = self._rows.find(query, {"outbox": 0}, limit=limit)
         return list(rows.sort("sent_at", DESCENDING))
 
-    def readers(
+    def list_recipients(
         self,
         activity_id: str,
         shift_id: str | None,
@@ -84,7 +84,9 @@ class Messages:
             match["shift_id"] = shift_id
         if role:
             match["role"] = role
-        rows = self._sign_ups.find(match, dict.fromkeys(_TOLD, 1)).sort("start", ASCENDING)
+        rows = self._sign_ups.find(match, dict.fromkeys(_RECIPIENT_FIELDS, 1)).sort(
+            "start", ASCENDING
+        )
         first: dict[str, Document] = {}
         for row in rows:
             first.setdefault(row["volunteer_id"], row)

@@ -6,13 +6,13 @@ from datetime import datetime
 from typing import Any
 
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import FIELD as COMMANDS
 from shared.storage.repeats import marking
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class CheckInUpdate:
     """A check-in update: the sign-up, its new ``open`` value and the limits to enforce.
 
     ``tries``: the limit on incorrect codes since ``tries_since``; None unless a code was typed.
@@ -76,7 +76,7 @@ class Exit:
 
     row: Document
     interval: Mapping[str, Any]
-    event: Fact
+    event: OutboxEntry
     marks: tuple[str, ...] = ()
 
     @property
@@ -98,12 +98,12 @@ class Exit:
 
 
 @dataclass(frozen=True, slots=True)
-class Stay:
+class IntervalUpdate:
     """A check-in and check-out in one update. ``left`` is the check-out's command id."""
 
-    entry: Entry
+    entry: CheckInUpdate
     interval: Mapping[str, Any]
-    event: Fact
+    event: OutboxEntry
     left: str
 
     @property

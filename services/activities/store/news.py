@@ -31,12 +31,12 @@ class News:
     def get(self, news_id: str) -> Document | None:
         return self._news.find_one({"_id": news_id})
 
-    def shown(self, now: datetime, limit: int) -> list[Document]:
+    def list_published(self, now: datetime, limit: int) -> list[Document]:
         """Return the news items that are public now, newest first."""
         match = {"taken_back": False, "shown_from": {"$lte": now}}
         return list(self._news.find(match, sort=[("shown_from", DESCENDING)], limit=limit))
 
-    def latest(self, limit: int) -> list[Document]:
+    def list_latest(self, limit: int) -> list[Document]:
         """Return the latest news items, including scheduled and withdrawn ones."""
         return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=limit))
 
@@ -44,14 +44,14 @@ class News:
         """Insert or replace a news item."""
         self._news.replace_one({"_id": item["_id"]}, item, upsert=True)
 
-    def take_back(self, news_id: str, withdrawn: bool) -> None:
+    def set_withdrawn(self, news_id: str, withdrawn: bool) -> None:
         self._news.update_one({"_id": news_id}, {"$set": {"taken_back": withdrawn}})
 
     def picture(self, picture_id: str) -> bytes | None:
         picture = self._pictures.find_one({"_id": picture_id}, {"data": 1})
         return bytes(picture["data"]) if picture else None
 
-    def pictures(self, places: Iterable[str]) -> dict[str, str]:
+    def picture_ids(self, places: Iterable[str]) -> dict[str, str]:
         """Return the picture id for each of these page positions that has one."""
         if not (positions := [*places]):
             return {}

@@ -6,17 +6,17 @@ from typing import Any
 
 from pymongo import ASCENDING
 
-from services.activities.store.roster_query import found_by
-from services.activities.store.standing import SQUARE, Standing
+from services.activities.store.count_cache import LIVE_COUNTS_TTL, CountCache
+from services.activities.store.roster_query import name_search_filter
 from shared.clock import Clock, system_clock
-from shared.copies import spellings
+from shared.copies import number_variants
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import marking
 
-_SHIFT = "roster_shift_id_status"
-_LONGEST_MILLISECONDS = 3000
-_TAKEN_ALONG = (
+_SHIFT_INDEX = "roster_shift_id_status"
+_TIMEOUT_MS = 3000
+_OFFLINE_FIELDS = (
     "volunteer_id",
     "number",
     "name",
@@ -28,7 +28,7 @@ _TAKEN_ALONG = (
     "intervals",
     "unmet",
 )
-_COUNTED = ("accepted", "no_show")
+_EXPECTED_STATUSES = ("accepted", "no_show")
 
 
 class OnSite:
@@ -37,17 +37,17 @@ class OnSite:
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self._rows = database["sign_ups"]
         self._people = database["people"]
-        self._cache = Standing(clock, SQUARE)
+        self._cache = CountCache(clock, LIVE_COUNTS_TTL)
 
     def counts(self, shift_id: str) -> dict[str, int]:
         """Return {expected, there, left}: the numbers accepted, checked in and checked out."""
-        return self._cache.of(shift_id, lambda: self._count(shift_id))
+        return self._cache.get_or_compute(shift_id, lambda: self._count(shift_id))
 
     def _count(self, shift_id: str) -> dict[str, int]:
         checked_in = {"$cond": [{"$eq": [{"$type": "$open"}, "object"]}, 1, 0]}
         attended = {"$cond": [{"$gt": [{"$size": "$intervals"}, 0]}, 1, 0]}
         pipeline: list[Document] = [
-            {"$match": {"shift_id": shift_id, "status": {"$in": list(_COUNTED)}}},
+            {"$match": {"shift_id": shift_id, "status": {"$in": list(_EXPECTED_STATUSES)}}},
             {"$project": {"there": checked_in, "came": attended}},
             {
                 "$group": {
@@ -58,18 +58,22 @@ class OnSite:
                 }
             },
         ]
-        totals = next(iter(self._rows.aggregate(pipeline, hint=_SHIFT)), {})
+        totals = next(iter(self._rows.aggregate(pipeline, hint=_SHIFT_INDEX)), {})
         return {name: int(totals.get(name, 0)) for name in ("expected", "there", "left")}
 
-    def taken_along(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[Document]:
+    def list_for_offline(
+        self, shift_id: str, statuses: Sequence[str], limit: int
+    ) -> list[Document]:
         """Return the sign-ups for the offline roster, sorted by name."""
         query = {"shift_id": shift_id, "status": {"$in": list(statuses)}}
-        rows = self._rows.find(query, dict.fromkeys(_TAKEN_ALONG, 1), limit=limit, hint=_SHIFT)
+        rows = self._rows.find(
+            query, dict.fromkeys(_OFFLINE_FIELDS, 1), limit=limit, hint=_SHIFT_INDEX
+        )
         return sorted(rows, key=lambda row: (row["pinyin"] or [row["name"]])[0])
 
-    def on_paper(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[Document]:
+    def list_for_print(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[Document]:
         """Return the sign-ups for a printed sign-in sheet, sorted by role and name."""
-        rows = self.taken_along(shift_id, statuses, limit)
+        rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
 
     def known(
@@ -79,16 +83,16 @@ class OnSite:
 
         Within the ``scopes`` paths, also match ``phones``, part of the name or its pinyin.
         """
-        matchers: list[Document] = [found_by(text)]
+        matchers: list[Document] = [name_search_filter(text)]
         matchers += [{"phone": {"$in": list(phones)}}] if phones else []
         inside = [{"organisation_path": {"$regex": f"^{re.escape(path)}"}} for path in scopes]
-        alternatives: list[Document] = [{"number": {"$in": spellings(text)}}]
+        alternatives: list[Document] = [{"number": {"$in": number_variants(text)}}]
         if inside:
             alternatives.append({"$and": [{"$or": inside}, {"$or": matchers}]})
         people = self._people.find({"$or": alternatives, "status": "active"}, limit=limit)
-        return list(people.sort("name", ASCENDING).max_time_ms(_LONGEST_MILLISECONDS))
+        return list(people.sort("name", ASCENDING).max_time_ms(_TIMEOUT_MS))
 
-    def take_back(self, row: Document, day: str) -> bool:
+    def undo_check_in(self, row: Document, day: str) -> bool:
         """Undo the open check-in. Return False if it has changed since it was read."""
         first = min((interval["check_in_at"] for interval in row["intervals"]), default=None)
         change: Document = {"$set": {"open": None}, "$inc": {f"pairs.{day}": -1}}
@@ -101,8 +105,8 @@ class OnSite:
         expected = {"_id": row["_id"], "open.attendance_id": row["open"]["attendance_id"]}
         return self._rows.update_one(expected, change).matched_count == 1
 
-    def reopen(
-        self, row: Document, void: Mapping[str, Any], opened: Mapping[str, Any], event: Fact
+    def undo_check_out(
+        self, row: Document, void: Mapping[str, Any], opened: Mapping[str, Any], event: OutboxEntry
     ) -> bool:
         """Void the last interval and reopen its check-in. Return False on a conflict."""
         expected = {"attendance_id": void["attendance_id"], "revision": void["revision"] - 1}

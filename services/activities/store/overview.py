@@ -15,14 +15,14 @@ class Overview:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def around(
+    def list_around_now(
         self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
     ) -> list[Document]:
         """Return activities of any status starting from ``now - back`` to ``now + ahead``.
 
         The latest comes first. Beyond ``limit``, those furthest from now are left out.
         """
-        if not (inside := _within(paths)):
+        if not (inside := _subtree_conditions(paths)):
             return []
 
         def fetch(span: Document, order: int, count: int) -> list[Document]:
@@ -34,22 +34,26 @@ class Overview:
         started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
         return [*reversed(upcoming), *started]
 
-    def choosing(self, paths: Iterable[str]) -> list[str]:
+    def ids_requiring_approval(self, paths: Iterable[str]) -> list[str]:
         """Return the ids of published activities whose organiser selects the applicants."""
-        query = {"status": "published", "mode": "organiser_chooses", "$or": _within(paths)}
+        query = {
+            "status": "published",
+            "mode": "organiser_chooses",
+            "$or": _subtree_conditions(paths),
+        }
         return [row["_id"] for row in self._rows.find(query, {"_id": 1})] if query["$or"] else []
 
-    def without_charge(self, paths: Iterable[str]) -> int:
+    def count_without_person_in_charge(self, paths: Iterable[str]) -> int:
         """Count published activities whose person in charge has left or is suspended."""
-        query = {"in_charge_gone": True, "status": "published", "$or": _within(paths)}
+        query = {"in_charge_gone": True, "status": "published", "$or": _subtree_conditions(paths)}
         return self._rows.count_documents(query) if query["$or"] else 0
 
     def count_ended(self, paths: Iterable[str]) -> int:
         """Count activities that have ended but are not closed."""
-        inside = _within(paths)
+        inside = _subtree_conditions(paths)
         return self._rows.count_documents({"status": "ended", "$or": inside}) if inside else 0
 
 
-def _within(paths: Iterable[str]) -> list[Document]:
+def _subtree_conditions(paths: Iterable[str]) -> list[Document]:
     """Build the conditions for activities in any of these subtrees."""
     return [{"organisation_path": {"$gte": path, "$lt": path + "\uffff"}} for path in paths]

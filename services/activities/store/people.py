@@ -26,7 +26,7 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.contracts.volunteer_fields import ON_ROSTER
-from shared.copies import Copy
+from shared.copies import Replica
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "people"
@@ -41,15 +41,15 @@ _FIELDS = (
     "organisation_path", "team_ids", "qualifications", "identified",
     *(field.name for field in ON_ROSTER),
 )  # fmt: skip
-_OWN = {"busy": [], "turn": 0}
-_MOST_SHOWN = 200
+_LOCAL_DEFAULTS = {"busy": [], "turn": 0}
+_MAX_PRESENTED_SHIFTS = 200
 
 
-class People(Copy):
+class People(Replica):
     """Repository of volunteer replicas and their busy times."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _OWN)
+        super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
 
     def require(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
         """Return a person who must exist. Raises LookupError if the reference is broken."""
@@ -69,12 +69,12 @@ class People(Copy):
         The name and personal phone of someone who has left or is suspended are withheld.
         """
         rows, contacts = list(activities), {}
-        people = self.those({row["person_in_charge_id"] for row in rows})
+        people = self.get_many({row["person_in_charge_id"] for row in rows})
         for row in rows:
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name, phone = person["name"], row["contact"] or person["phone"]
             if person.get("status", "active") != "active":
-                is_personal = _digits(row["contact"]) == _digits(person["phone"])
+                is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
                 name, phone = "", None if is_personal else row["contact"]
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
         return contacts
@@ -84,7 +84,7 @@ class People(Copy):
         replica = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
         result = self.rows.update_one(
             {"_id": state["volunteer_id"]},
-            {"$setOnInsert": {**replica, **_OWN}},
+            {"$setOnInsert": {**replica, **_LOCAL_DEFAULTS}},
             upsert=True,
             session=session,
         )
@@ -112,7 +112,7 @@ class People(Copy):
         """
         self.rows.update_one(
             {"_id": volunteer_id, "shown": {"$ne": shift_id}},
-            {"$push": {"shown": {"$each": [shift_id], "$slice": -_MOST_SHOWN}}},
+            {"$push": {"shown": {"$each": [shift_id], "$slice": -_MAX_PRESENTED_SHIFTS}}},
         )
 
     def free(self, sign_ups: Iterable[tuple[str, str]]) -> None:
@@ -149,6 +149,6 @@ class People(Copy):
             self.rows.bulk_write(writes, ordered=False)
 
 
-def _digits(phone: str | None) -> str:
+def _normalise_phone(phone: str | None) -> str:
     """Return a phone number's last 11 digits, for comparison regardless of formatting."""
     return "".join(filter(str.isdecimal, phone or ""))[-11:]

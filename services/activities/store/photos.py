@@ -31,12 +31,12 @@ class Photos:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def of_activity(self, activity_id: str) -> list[Document]:
+    def list_for_activity(self, activity_id: str) -> list[Document]:
         """Return an activity's photos in order, without the image data."""
         photos = self._rows.find({"activity_id": activity_id}, {"data": 0})
         return list(photos.sort("place", ASCENDING))
 
-    def same(self, activity_id: str, digest: str) -> Document | None:
+    def get_by_digest(self, activity_id: str, digest: str) -> Document | None:
         """Return the activity's photo with this file digest, if any."""
         return self._rows.find_one({"activity_id": activity_id, "digest": digest}, {"data": 0})
 
@@ -51,7 +51,7 @@ class Photos:
             return False
         return True
 
-    def describe(self, activity_id: str, photo_id: str, alt_text: str) -> bool:
+    def set_alt_text(self, activity_id: str, photo_id: str, alt_text: str) -> bool:
         """Set a photo's alt text. Return False if the photo does not exist."""
         result = self._rows.update_one(
             {"_id": photo_id, "activity_id": activity_id}, {"$set": {"about": alt_text}}

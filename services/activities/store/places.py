@@ -19,7 +19,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.domain.placing import counter_id
+from services.activities.domain.sign_up_rules import counter_id
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "places"
@@ -47,10 +47,10 @@ class Places:
             return {}
         return {row["_id"]: row for row in self.rows.find({"_id": {"$in": place_ids}})}
 
-    def of_activities(self, activity_ids: list[str]) -> list[Document]:
+    def list_for_activities(self, activity_ids: list[str]) -> list[Document]:
         return list(self.rows.find({"activity_id": {"$in": activity_ids}}))
 
-    def of_activity(self, activity_id: str, session: ClientSession) -> dict[str, Document]:
+    def get_for_activity(self, activity_id: str, session: ClientSession) -> dict[str, Document]:
         """Return an activity's counters, keyed by id."""
         counters = self.rows.find({"activity_id": activity_id}, session=session)
         return {row["_id"]: row for row in counters}
@@ -122,7 +122,7 @@ class Places:
         )
         return result.modified_count == 1
 
-    def count(self, place_id: str, session: ClientSession, **deltas: int) -> None:
+    def adjust_counts(self, place_id: str, session: ClientSession, **deltas: int) -> None:
         """Increment or decrement counts, for example ``taken=-1``."""
         self.rows.update_one({"_id": place_id}, {"$inc": deltas}, session=session)
 
@@ -131,7 +131,7 @@ class Places:
     ) -> None:
         """Overwrite the activity's counters from sign-up counts by counter id and status."""
         writes = []
-        for place_id in self.of_activity(activity_id, session):
+        for place_id in self.get_for_activity(activity_id, session):
             rows = counts.get(place_id, {})
             numbers = {
                 "taken": rows.get("accepted", 0) + rows.get("no_show", 0),
@@ -142,12 +142,12 @@ class Places:
         if writes:
             self.rows.bulk_write(writes, session=session)
 
-    def applied(self, activity_ids: list[str]) -> int:
+    def count_applications(self, activity_ids: list[str]) -> int:
         """Count the pending applications to these activities."""
         query = {"activity_id": {"$in": activity_ids}, "applied": {"$gt": 0}}
         return sum(row["applied"] for row in self.rows.find(query, {"applied": 1}))
 
-    def waited_for(self) -> list[Document]:
+    def list_promotable(self) -> list[Document]:
         """Return the counters that have both a free place and a waitlist."""
         return list(
             self.rows.find(

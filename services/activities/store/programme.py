@@ -6,8 +6,8 @@ from typing import Any
 from services.activities.store.activities import COLLECTION
 from shared.storage.mongo import Db, Document
 
-_OVER = ("published", "ended", "closed")
-_BRIEF = dict.fromkeys(
+_PUBLIC_STATUSES = ("published", "ended", "closed")
+_SUMMARY_PROJECTION = dict.fromkeys(
     (
         "status",
         "title",
@@ -32,7 +32,7 @@ class Programme:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def beginning(
+    def list_starting_between(
         self, begin: datetime, end: datetime, limit: int, *, over: bool
     ) -> list[Document]:
         """Return up to ``limit`` activities with an uncancelled shift starting in [begin, end).
@@ -40,27 +40,27 @@ class Programme:
         With ``over``, include ended and closed activities. The order is undefined.
         """
         match: Document = {
-            "status": {"$in": list(_OVER)} if over else "published",
+            "status": {"$in": list(_PUBLIC_STATUSES)} if over else "published",
             "shifts": {"$elemMatch": {"cancelled": None, "start": {"$gte": begin, "$lt": end}}},
         }
-        return list(self._rows.find(match, _BRIEF, limit=limit))
+        return list(self._rows.find(match, _SUMMARY_PROJECTION, limit=limit))
 
     def kinds(self, now: datetime) -> list[str]:
         """Return the kinds of upcoming activities, sorted."""
-        return sorted(self._words("kind", now))
+        return sorted(self._distinct_values("kind", now))
 
     def organisation_ids(self, now: datetime) -> set[str]:
         """Return the ids of organisations with upcoming activities."""
-        return set(self._words("organisation_id", now))
+        return set(self._distinct_values("organisation_id", now))
 
-    def _words(self, field: str, now: datetime) -> list[str]:
+    def _distinct_values(self, field: str, now: datetime) -> list[str]:
         """Return a field's distinct values among upcoming activities, using only the index."""
         upcoming = {"status": "published", "ends_at": {"$gt": now}}
         pipeline: list[Document] = [{"$match": upcoming}, {"$group": {"_id": f"${field}"}}]
         return [row["_id"] for row in self._rows.aggregate(pipeline)]
 
 
-def within(since: datetime | None, until: datetime) -> dict[str, Any]:
+def shift_overlap_filter(since: datetime | None, until: datetime) -> dict[str, Any]:
     """Build a ``shifts`` condition matching an uncancelled shift that overlaps the period."""
     shift: Document = {"start": {"$lt": until}, "cancelled": None}
     if since is not None:

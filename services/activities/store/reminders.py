@@ -23,7 +23,7 @@ class Reminders:
     def __init__(self, database: Db) -> None:
         self._rows = database["sign_ups"]
 
-    def due(self, now: datetime, limit: int) -> list[Document]:
+    def list_due(self, now: datetime, limit: int) -> list[Document]:
         """Return accepted sign-ups whose reminder is due, earliest first."""
         query = {"remind_at": {"$type": "date", "$lte": now}, "status": "accepted"}
         rows = self._rows.find(query, {"outbox": 0}, limit=limit, hint="remind_at")

@@ -5,11 +5,11 @@ import unicodedata
 from dataclasses import dataclass
 from datetime import datetime
 
-from services.activities.store.mine import LONGEST_SHIFT
+from services.activities.store.own_sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Document
 from shared.storage.names import letters, written
 
-_SIGNS = "·•‧・･∙⋅．.'’‘ʼ＇`´-‐‑‒–—"
+_NAME_PUNCTUATION = "·•‧・･∙⋅．.'’‘ʼ＇`´-‐‑‒–—"
 """Punctuation that can appear in personal names."""
 PRESENCE: dict[str, Document] = {
     "in": {"open.at": {"$exists": True}},
@@ -69,7 +69,7 @@ class RosterQuery:
         if self.presence:
             query |= PRESENCE[self.presence]
         if self.text:
-            query["$and"] = [_named(self.text)]
+            query["$and"] = [_name_or_number_filter(self.text)]
         if self.phone_tail:
             query["phone"] = {"$regex": re.escape(self.phone_tail) + "$"}
         return query
@@ -82,25 +82,25 @@ class RosterQuery:
         return {"start": start | {"$gt": self.since - LONGEST_SHIFT}, "end": {"$gt": self.since}}
 
 
-def found_by(text: str) -> Document:
+def name_search_filter(text: str) -> Document:
     """Build a filter for names containing ``text`` as characters, pinyin or initials.
 
     Text with a symbol that does not occur in names is matched literally.
     """
-    if not all(map(_belongs_to_names, text)):
+    if not all(map(_is_name_character, text)):
         return {"name": {"$regex": re.escape(text)}}
     if not (normalised := letters(text)).isascii() or not normalised:
         return {"name": written(text)}
     return {"$or": [{"pinyin": {"$regex": normalised}}, {"name": written(text)}]}
 
 
-def _belongs_to_names(char: str) -> bool:
-    return unicodedata.category(char)[0] in "LNMZ" or char in _SIGNS
+def _is_name_character(char: str) -> bool:
+    return unicodedata.category(char)[0] in "LNMZ" or char in _NAME_PUNCTUATION
 
 
-def _named(text: str) -> Document:
+def _name_or_number_filter(text: str) -> Document:
     """Build a filter that matches ``text`` against the volunteer number or the name."""
     normalised = letters(text)
     if normalised.isascii() and any(char.isdigit() for char in normalised):
         return {"number": {"$regex": re.escape(normalised), "$options": "i"}}
-    return found_by(text)
+    return name_search_filter(text)

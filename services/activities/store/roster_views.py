@@ -23,7 +23,7 @@ class RosterViews:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def of(self, owner: str) -> list[Document]:
+    def list_for_owner(self, owner: str) -> list[Document]:
         """Return a user's saved views, sorted by name."""
         return list(self._rows.find({"owner": owner}).sort("name", ASCENDING))
 

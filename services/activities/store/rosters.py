@@ -9,8 +9,8 @@ from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.activities.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.store.roster_query import RosterQuery
-from services.activities.store.standing import SQUARE, Standing
 from shared.clock import Clock, system_clock
 from shared.storage.mongo import Db, Document
 
@@ -21,8 +21,8 @@ SORTS: dict[str, tuple[str, ...]] = {
     "check_in": ("first_in_at", "_id"),
 }
 _NULLABLE = ("first_in_at",)
-_LONGEST_MILLISECONDS = 5000
-MOST_COUNTED = 10_000
+_TIMEOUT_MS = 5000
+MAX_COUNTED = 10_000
 _SCOPES = (
     *(("activity_id", sort) for sort in SORTS),
     ("shift_id", "status"),
@@ -41,7 +41,9 @@ _BY_NAME = [(field, ASCENDING) for field in ("organisation_ids", *SORTS["name"],
 INDEXES.append(IndexModel(_BY_NAME, name="roster_organisation_ids_name"))
 
 
-def _after(fields: tuple[str, ...], values: list[Any], direction: int) -> Iterator[Document]:
+def _keyset_conditions(
+    fields: tuple[str, ...], values: list[Any], direction: int
+) -> Iterator[Document]:
     """Yield the keyset conditions for the rows after the sort ``values``, nearest first.
 
     Each is one index range: same start and name with a later id, then same start with a later name,
@@ -63,7 +65,7 @@ class Rosters:
 
     def __init__(self, database: Db, clock: Clock = system_clock) -> None:
         self._rows = database["sign_ups"]
-        self._cache = Standing(clock, SQUARE)
+        self._cache = CountCache(clock, LIVE_COUNTS_TTL)
 
     def page(
         self, query: RosterQuery, sort: str, after: list[Any] | None, limit: int
@@ -72,13 +74,15 @@ class Rosters:
 
         ``sort`` is a key of SORTS, prefixed with "-" for descending order.
         """
-        fields, direction = sort_of(sort)
+        fields, direction = parse_sort(sort)
         order = [(field, direction) for field in fields]
         rows: list[Document] = []
-        for condition in _after(fields, after, direction) if after is not None else [{}]:
+        for condition in (
+            _keyset_conditions(fields, after, direction) if after is not None else [{}]
+        ):
             match = {"$and": [query.filter(), condition]}
             cursor = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
-            rows += cursor.sort(order).max_time_ms(_LONGEST_MILLISECONDS).hint(query.index(sort))
+            rows += cursor.sort(order).max_time_ms(_TIMEOUT_MS).hint(query.index(sort))
             if len(rows) > limit:
                 break
         if len(rows) <= limit:
@@ -87,7 +91,7 @@ class Rosters:
 
     def all(self, query: RosterQuery, sort: str) -> Iterator[Document]:
         """Stream all matching rows in order."""
-        fields, direction = sort_of(sort)
+        fields, direction = parse_sort(sort)
         cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
         yield from cursor.sort([(field, direction) for field in fields])
 
@@ -95,14 +99,14 @@ class Rosters:
         """Count the matching rows, stopping at ``limit``."""
         return self._rows.count_documents(query.filter(), limit=limit)
 
-    def counts(self, query: RosterQuery) -> tuple[dict[str, int], bool]:
+    def count_by_status(self, query: RosterQuery) -> tuple[dict[str, int], bool]:
         """Return the row count per status, and whether it is complete (at most 10,000 rows).
 
         Shifts and activities are counted from the index alone. Counts of 1,000 or more are cached
         for two seconds.
         """
-        counts = self._cache.of(repr(query), lambda: self._count(query))
-        return counts, sum(counts.values()) <= MOST_COUNTED
+        counts = self._cache.get_or_compute(repr(query), lambda: self._count(query))
+        return counts, sum(counts.values()) <= MAX_COUNTED
 
     def _count(self, query: RosterQuery) -> dict[str, int]:
         match = query.filter()
@@ -110,12 +114,10 @@ class Rosters:
             del match["activity_id"]
         pipeline: list[Document] = [
             {"$match": match},
-            {"$limit": MOST_COUNTED + 1},
+            {"$limit": MAX_COUNTED + 1},
             {"$group": {"_id": "$status", "rows": {"$sum": 1}}},
         ]
-        groups = self._rows.aggregate(
-            pipeline, hint=query.index("status"), maxTimeMS=_LONGEST_MILLISECONDS
-        )
+        groups = self._rows.aggregate(pipeline, hint=query.index("status"), maxTimeMS=_TIMEOUT_MS)
         return {row["_id"]: row["rows"] for row in groups}
 
     def team_ids(self, query: RosterQuery) -> list[str]:
@@ -123,6 +125,6 @@ class Rosters:
         return list(self._rows.distinct("team_ids", query.filter()))
 
 
-def sort_of(sort: str) -> tuple[tuple[str, ...], int]:
+def parse_sort(sort: str) -> tuple[tuple[str, ...], int]:
     """Return the fields and direction for a sort key such as "-name"."""
     return SORTS[sort.removeprefix("-")], DESCENDING if sort.startswith("-") else ASCENDING

@@ -17,8 +17,8 @@ INDEXES = {
         IndexModel([("copied_from", ASCENDING)]),
     ]
 }
-_WEEK: Document = {"drafted_under": {"$exists": True}}
-_LONGEST_CHAIN = 30
+_OCCURRENCE: Document = {"drafted_under": {"$exists": True}}
+_MAX_COPY_DEPTH = 30
 
 
 def series_of(activity: Document) -> str:
@@ -29,16 +29,16 @@ def series_of(activity: Document) -> str:
     return str(activity["copied_from"] if is_occurrence else activity["_id"])
 
 
-class SeriesOf:
+class SeriesQueries:
     """Read access to activity series."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database["activities"]
 
-    def first(self, activity: Document) -> str:
+    def find_series_id(self, activity: Document) -> str:
         """Return the series id by following copies back to the original activity."""
         current = activity
-        for _ in range(_LONGEST_CHAIN):
+        for _ in range(_MAX_COPY_DEPTH):
             if current.get("series"):
                 return str(current["series"])
             if "drafted_under" not in current or not current["copied_from"]:
@@ -49,23 +49,26 @@ class SeriesOf:
             current = source
         return str(current["_id"])
 
-    def next(self, series: str, since: datetime) -> str | None:
+    def next_activity_id(self, series: str, since: datetime) -> str | None:
         """Return the id of the series' next published activity that ends after ``since``."""
         match = {
-            "$and": [self._members(series), {"status": "published", "ends_at": {"$gt": since}}]
+            "$and": [
+                self._members_filter(series),
+                {"status": "published", "ends_at": {"$gt": since}},
+            ]
         }
         activity = self._rows.find_one(match, {"_id": 1}, sort=[("starts_at", ASCENDING)])
         return activity["_id"] if activity else None
 
-    def of(self, series: str, since: datetime | None = None) -> list[Document]:
+    def list_activities(self, series: str, since: datetime | None = None) -> list[Document]:
         """Return the series' activities, including cancelled ones, by start time from ``since``."""
-        match = self._members(series)
+        match = self._members_filter(series)
         if since is not None:
             match["starts_at"] = {"$gte": since}
         activities = self._rows.find(match, {"outbox": 0})
         return list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
 
-    def _members(self, series: str) -> Document:
+    def _members_filter(self, series: str) -> Document:
         alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]
-        alternatives.append({"copied_from": series, "series": None, **_WEEK})
+        alternatives.append({"copied_from": series, "series": None, **_OCCURRENCE})
         return {"$or": alternatives}

@@ -56,13 +56,13 @@ from pymongo.client_session import ClientSession
 from shared.context import command_key
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import FIELD as COMMANDS
-from shared.storage.repeats import marked, marking
+from shared.storage.repeats import command_id_field, marking
 
 COLLECTION = "sign_ups"
 LIVE = ("applied", "accepted", "waitlisted")
-MOST_AHEAD = 1000
+MAX_WAITLIST_COUNT = 1000
 FLAGGED: Document = {"unmet": {"$type": "string"}}
 
 INDEXES = [
@@ -86,7 +86,7 @@ class Change:
 
     row: Document
     fields: Mapping[str, Any]
-    events: Sequence[Fact] = ()
+    events: Sequence[OutboxEntry] = ()
     left: Mapping[str, Any] | None = None
 
     def update(self) -> Document:
@@ -112,37 +112,39 @@ class SignUps:
     def get(self, sign_up_id: str, session: ClientSession | None = None) -> Document | None:
         return self.rows.find_one({"_id": sign_up_id}, {"outbox": 0}, session=session)
 
-    def of_shift(self, shift_id: str, volunteer_id: str) -> Document | None:
+    def get_for_shift(self, shift_id: str, volunteer_id: str) -> Document | None:
         """Return a volunteer's sign-up for a shift."""
         return self.get(id_from(shift_id, volunteer_id))
 
-    def those(self, sign_up_ids: Iterable[str], session: ClientSession) -> list[Document]:
+    def list_by_ids(self, sign_up_ids: Iterable[str], session: ClientSession) -> list[Document]:
         """Return the sign-ups with these ids, by start time."""
         query = {"_id": {"$in": list(sign_up_ids)}}
         rows = self.rows.find(query, {"outbox": 0}, session=session)
         return list(rows.sort("start", ASCENDING))
 
-    def of_command(self, volunteer_id: str) -> Document | None:
+    def get_by_current_command(self, volunteer_id: str) -> Document | None:
         """Return the sign-up the current command already wrote, if it has an idempotency key."""
         if not (command := command_key.get()):
             return None
         return self.rows.find_one({"volunteer_id": volunteer_id, COMMANDS: command}, {"outbox": 0})
 
-    def insert(self, row: Document, events: Sequence[Fact], session: ClientSession) -> None:
+    def insert(self, row: Document, events: Sequence[OutboxEntry], session: ClientSession) -> None:
         """Insert a sign-up with its events. Raises DuplicateKeyError if it already exists."""
-        self.rows.insert_one({**row, "outbox": list(events), **marked()}, session=session)
+        self.rows.insert_one({**row, "outbox": list(events), **command_id_field()}, session=session)
 
     def save(self, change: Change, session: ClientSession | None = None) -> bool:
         """Apply a change. Return False if the sign-up or its attendance changed meanwhile."""
-        result = self.rows.update_one(as_read(change.row), change.update(), session=session)
+        result = self.rows.update_one(
+            unchanged_filter(change.row), change.update(), session=session
+        )
         return result.modified_count == 1
 
     def save_many(self, changes: Iterable[Change]) -> int:
         """Apply many changes in one round trip, and return how many had no conflict."""
-        writes = [UpdateOne(as_read(change.row), change.update()) for change in changes]
+        writes = [UpdateOne(unchanged_filter(change.row), change.update()) for change in changes]
         return self.rows.bulk_write(writes, ordered=False).modified_count if writes else 0
 
-    def waiting(
+    def list_waitlisted(
         self, shift_id: str, role_id: str, session: ClientSession | None = None
     ) -> Iterable[Document]:
         """Return a role's waitlist in order."""
@@ -152,7 +154,7 @@ class SignUps:
             session=session,
         ).sort("queue", ASCENDING)
 
-    def of_person(
+    def list_for_person(
         self,
         volunteer_id: str,
         now: datetime,
@@ -171,7 +173,7 @@ class SignUps:
         rows = self.rows.find(match, {"outbox": 0}, limit=limit)
         return list(rows.sort([("start", order), ("_id", order)]))
 
-    def position(self, row: Document) -> int:
+    def waitlist_position(self, row: Document) -> int:
         """Return the waitlist position from 1, counting at most 1,000 people ahead."""
         ahead = {
             "shift_id": row["shift_id"],
@@ -179,14 +181,16 @@ class SignUps:
             "status": "waitlisted",
             "queue": {"$lt": row["queue"]},
         }
-        return self.rows.count_documents(ahead, limit=MOST_AHEAD) + 1
+        return self.rows.count_documents(ahead, limit=MAX_WAITLIST_COUNT) + 1
 
-    def not_over(self, volunteer_id: str, now: datetime) -> list[Document]:
+    def list_unfinished(self, volunteer_id: str, now: datetime) -> list[Document]:
         """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""
         query = {"volunteer_id": volunteer_id, "end": {"$gt": now}, "status": {"$in": [*LIVE]}}
         return list(self.rows.find(query, ["volunteer_id", "activity_id"]))
 
-    def ended_by(self, cause: str, volunteer_ids: Sequence[str], now: datetime) -> list[Document]:
+    def list_ended_by(
+        self, cause: str, volunteer_ids: Sequence[str], now: datetime
+    ) -> list[Document]:
         """Return these volunteers' future sign-ups that ``cause`` ended, with only id fields."""
         if not volunteer_ids:
             return []
@@ -194,7 +198,7 @@ class SignUps:
         return list(self.rows.find({**query, "ended.by": cause}, ["volunteer_id", "activity_id"]))
 
 
-def as_read(row: Document) -> Document:
+def unchanged_filter(row: Document) -> Document:
     """Build the optimistic-locking filter for a sign-up.
 
     It also compares attendance, because a check-in does not increase ``revision``.

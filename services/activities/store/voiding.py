@@ -15,9 +15,9 @@ from pymongo.client_session import ClientSession
 from services.activities.domain.credits import BACK_ENTRY
 from services.activities.domain.voiding import SignUpUpdate
 from services.activities.store import activities, sign_ups
-from services.activities.store.titles import squeezed
+from services.activities.store.titles import normalise_title
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 
 _CHECKED_IN = {"open": {"$ne": None}}
 
@@ -38,12 +38,12 @@ class Voiding:
             "status": {"$in": ["published", "ended", "closed"]},
             "ends_at": {"$gt": start},
             "organisation_id": organisation_id,
-            "search": squeezed(title),
+            "search": normalise_title(title),
             "shifts": {"$elemMatch": overlaps},
         }
         return list(self._activities.find(query, ["organisation_path", "results"]))
 
-    def attendees(self, activity_id: str) -> int:
+    def count_attendees(self, activity_id: str) -> int:
         """Count the people with any attendance record at an activity."""
         query = {"activity_id": activity_id, "$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
         return len(self._sign_ups.distinct("volunteer_id", query))
@@ -53,7 +53,9 @@ class Voiding:
         query = {"_id": {"$in": list(activity_ids)}, "void_log": {"$exists": True}}
         return [row["_id"] for row in self._activities.find(query, {"_id": 1})]
 
-    def outdated(self, activity: Document, limit: int, session: ClientSession) -> list[Document]:
+    def list_outdated(
+        self, activity: Document, limit: int, session: ClientSession
+    ) -> list[Document]:
         """Return sign-ups that still have to be voided or restored to match their activity."""
         query: Document = {"voided": {"$ne": None}}
         if activity["voided"]:
@@ -64,7 +66,7 @@ class Voiding:
 
     def save(
         self,
-        updates: Iterable[tuple[Document, SignUpUpdate, Sequence[Fact]]],
+        updates: Iterable[tuple[Document, SignUpUpdate, Sequence[OutboxEntry]]],
         session: ClientSession,
     ) -> None:
         """Write sign-ups that were read in this transaction, each with its events."""

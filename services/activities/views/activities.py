@@ -6,14 +6,14 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.domain import courses
-from services.activities.domain.missing import NoSuchActivity
-from services.activities.domain.placing import counter_id
+from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
-from services.activities.store.programme import within
-from services.activities.store.titles import squeezed
+from services.activities.store.programme import shift_overlap_filter
+from services.activities.store.titles import normalise_title
 from shared import paging
 from shared.auth import Identity, OutOfScope
-from shared.contracts.activity_fields import whole
+from shared.contracts.activity_fields import with_defaults
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import letters, written
@@ -27,31 +27,31 @@ class HalfAPoint(Invalid):
     en = "Provide both latitude and longitude."
 
 
-def activity(activity_id: str, identity: Identity | None, *, store: Store) -> Plain:
+def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> Plain:
     """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
     row = store.activities.get(activity_id)
     if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
         raise NoSuchActivity()
-    return shown(row, store)
+    return serialise_activity(row, store)
 
 
-def activities(
+def search_activities(
     args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
 ) -> Plain:
     """Return a page of activities; ``args`` follows ActivitiesArgs.
 
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
     """
-    match = _match(args, identity, store, now)
+    match = _build_query(args, identity, store, now)
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
     rows = store.activities.page(match, after, args["limit"] + 1, free=args["free"])
     page = rows[: args["limit"]]
     has_more = len(rows) > len(page)
     next_cursor = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if has_more else None
-    return {"items": many_shown(page, store), "next_cursor": next_cursor}
+    return {"items": serialise_activities(page, store), "next_cursor": next_cursor}
 
 
-def _match(
+def _build_query(
     args: Mapping[str, Any], identity: Identity | None, store: Store, now: datetime
 ) -> Document:
     match: Document = {"status": args["status"]}
@@ -60,24 +60,24 @@ def _match(
         match["ends_at"] = {"$gt": begins}
     if args["to"]:
         match["starts_at"] = {"$lt": args["to"]}
-        match["shifts"] = within(begins, args["to"])
+        match["shifts"] = shift_overlap_filter(begins, args["to"])
     match |= {name: args[name] for name in ("kind", "place_id") if args[name]}
     if args["q"]:
-        match["$and"] = [{"$or": _found_by(args["q"])}]
+        match["$and"] = [{"$or": _search_conditions(args["q"])}]
     if (args["latitude"] is None) != (args["longitude"] is None):
         raise HalfAPoint(field="latitude" if args["latitude"] is None else "longitude")
     if args["latitude"] is not None:
         centre = [[args["longitude"], args["latitude"]], args["radius"] / _EARTH_RADIUS_METRES]
         match["point"] = {"$geoWithin": {"$centerSphere": centre}}
-    paths = _paths(args, identity, store)
+    paths = _scope_paths(args, identity, store)
     if paths is not None:
         match["$or"] = [{"organisation_path": {"$regex": f"^{re.escape(p)}"}} for p in paths]
     return match
 
 
-def _found_by(text: str) -> list[Document]:
+def _search_conditions(text: str) -> list[Document]:
     """Build the conditions that match the title (characters, pinyin, initials) or address."""
-    spellings = filter(None, dict.fromkeys((letters(text), squeezed(text))))
+    spellings = filter(None, dict.fromkeys((letters(text), normalise_title(text))))
     return [
         *({"search": {"$regex": re.escape(spelling)}} for spelling in spellings),
         {"title": written(text)},
@@ -85,7 +85,9 @@ def _found_by(text: str) -> list[Document]:
     ]
 
 
-def _paths(args: Mapping[str, Any], identity: Identity | None, store: Store) -> list[str] | None:
+def _scope_paths(
+    args: Mapping[str, Any], identity: Identity | None, store: Store
+) -> list[str] | None:
     """Return the subtrees to list, or None for all. Drafts are limited to the caller's own."""
     requested_path = None
     if args["organisation_id"]:
@@ -103,20 +105,20 @@ def _paths(args: Mapping[str, Any], identity: Identity | None, store: Store) -> 
     return [requested_path]
 
 
-def shown(row: Document, store: Store) -> Plain:
+def serialise_activity(row: Document, store: Store) -> Plain:
     """Serialise one activity for a response."""
-    return many_shown([row], store)[0]
+    return serialise_activities([row], store)[0]
 
 
-def many_shown(rows: Sequence[Document], store: Store) -> list[Plain]:
+def serialise_activities(rows: Sequence[Document], store: Store) -> list[Plain]:
     """Serialise activities with names and place counts, using three queries in total."""
-    counters = {c["_id"]: c for c in store.places.of_activities([row["_id"] for row in rows])}
+    counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
     contacts = store.people.to_call(rows)
     organisations = store.copies.organisations({row["organisation_id"] for row in rows})
-    return [_shown(row, counters, contacts, organisations) for row in rows]
+    return [_serialise(row, counters, contacts, organisations) for row in rows]
 
 
-def _shown(
+def _serialise(
     row: Document,
     counters: Mapping[str, Document],
     contacts: Mapping[str, Document],
@@ -124,12 +126,12 @@ def _shown(
 ) -> Plain:
     in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
     return {
-        **whole(row),
+        **with_defaults(row),
         "activity_id": row["_id"],
-        "take_back_until": _take_back_until(row),
+        "take_back_until": _undo_deadline(row),
         "voided": bool(row.get("voided")),
-        "point": _point(row["point"]),
-        "course": courses.terms_of(row),
+        "point": _serialise_point(row["point"]),
+        "course": courses.get_course_terms(row),
         "organisation": organisations[organisation_id]["name"]
         if organisation_id in organisations
         else "",
@@ -139,30 +141,30 @@ def _shown(
         },
         "contact": (row["contact"] and contacts[row["_id"]]["phone"].replace("—", "")) or None,
         "needs_somebody": bool(row.get("in_charge_gone")),
-        "shifts": counted(row, counters),
+        "shifts": shifts_with_counts(row, counters),
     }
 
 
-def _take_back_until(row: Document) -> datetime | None:
+def _undo_deadline(row: Document) -> datetime | None:
     before = row.get("before")
     return before["until"] if before and before["revision"] == row["revision"] else None
 
 
-def counted(row: Document, counters: Mapping[str, Document]) -> list[Plain]:
+def shifts_with_counts(row: Document, counters: Mapping[str, Document]) -> list[Plain]:
     """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
     return [
-        {**shift, "roles": [_role(shift, role, counters) for role in shift["roles"]]}
+        {**shift, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
         for shift in row["shifts"]
     ]
 
 
-def _role(shift: Document, role: Document, counters: Mapping[str, Document]) -> Plain:
+def _role_with_counts(shift: Document, role: Document, counters: Mapping[str, Document]) -> Plain:
     counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
     counts = {name: counter.get(name, 0) for name in ("taken", "waiting", "applied")}
     return {**role, **counts, "free": max(0, role["places"] - counts["taken"])}
 
 
-def _point(point: Document | None) -> Plain | None:
+def _serialise_point(point: Document | None) -> Plain | None:
     if point is None:
         return None
     longitude, latitude = point["coordinates"]

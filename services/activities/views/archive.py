@@ -5,21 +5,25 @@ from typing import Any
 
 from services.activities.domain.photos import NoSuchPhoto
 from services.activities.store import Store
-from services.activities.views.organised import run_by
+from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
-_MOST_MESSAGES = 100
+_MAX_MESSAGES = 100
 
 
-def photos(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
+def list_archive_photos(activity_id: str, identity: Identity, *, store: Store) -> list[Document]:
     """List an activity's photos without image data. Raises NoSuchActivity, OutOfScope."""
-    return store.photos.of_activity(run_by(activity_id, identity, store=store)["_id"])
+    return store.photos.list_for_activity(
+        get_managed_activity(activity_id, identity, store=store)["_id"]
+    )
 
 
-def photo(activity_id: str, photo_id: str, identity: Identity, *, store: Store) -> Document:
+def get_archive_photo(
+    activity_id: str, photo_id: str, identity: Identity, *, store: Store
+) -> Document:
     """Return a photo with its image data. Raises NoSuchActivity, OutOfScope, NoSuchPhoto."""
-    run_by(activity_id, identity, store=store)
+    get_managed_activity(activity_id, identity, store=store)
     row = store.photos.get(activity_id, photo_id)
     if row is None:
         raise NoSuchPhoto()
@@ -30,8 +34,8 @@ def archive(activity: Document, *, store: Store, now: datetime) -> dict[str, Any
     """Return {photos, numbers, messages, summary}. The caller must check access first."""
     activity_id = activity["_id"]
     return {
-        "photos": store.photos.of_activity(activity_id),
-        "numbers": store.organised.numbers(activity_id, now),
-        "messages": store.messages.of_activity(activity_id, _MOST_MESSAGES),
+        "photos": store.photos.list_for_activity(activity_id),
+        "numbers": store.organised.attendance_totals(activity_id, now),
+        "messages": store.messages.list_for_activity(activity_id, _MAX_MESSAGES),
         "summary": activity.get("summary", ""),
     }

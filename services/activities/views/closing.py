@@ -3,11 +3,11 @@
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain.roster_lines import phone_as_shown
+from services.activities.domain.roster_rows import format_phone
 from services.activities.store import Store
 from shared.storage.mongo import Document
 
-MOST = 200
+MAX_REVIEW_ROWS = 200
 
 
 def closing(activity: Document, *, store: Store, now: datetime) -> dict[str, Any]:
@@ -17,25 +17,27 @@ def closing(activity: Document, *, store: Store, now: datetime) -> dict[str, Any
     role, start, end, check_in_at, interval}. ``interval`` is the one closed automatically.
     """
     activity_id = activity["_id"]
-    totals = store.organised.numbers(activity_id, now)
-    rows = store.organised.to_settle(activity_id, now, MOST, absent=totals["absent"] > 0)
-    if len(rows["still_in"]) < MOST:
+    totals = store.organised.attendance_totals(activity_id, now)
+    rows = store.organised.list_for_review(
+        activity_id, now, MAX_REVIEW_ROWS, absent=totals["absent"] > 0
+    )
+    if len(rows["still_in"]) < MAX_REVIEW_ROWS:
         totals["still_in"] = len(rows["still_in"])
     return {
         "numbers": totals,
-        "photos": store.photos.of_activity(activity_id),
-        **{group: [_line(row) for row in sign_ups] for group, sign_ups in rows.items()},
+        "photos": store.photos.list_for_activity(activity_id),
+        **{group: [_serialise_row(row) for row in sign_ups] for group, sign_ups in rows.items()},
     }
 
 
-def _line(row: Document) -> dict[str, Any]:
+def _serialise_row(row: Document) -> dict[str, Any]:
     fields = ("shift_id", "volunteer_id", "name", "number", "role", "start", "end")
     by_system = [
         interval for interval in row["intervals"] if interval["checked_out_by"] == "system"
     ]
     return {name: row[name] for name in fields} | {
         "sign_up_id": row["_id"],
-        "phone": phone_as_shown(row["phone"], whole=True),
+        "phone": format_phone(row["phone"], whole=True),
         "check_in_at": row["open"]["at"] if row["open"] else None,
         "interval": by_system[-1] if by_system else None,
     }

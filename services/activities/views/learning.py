@@ -7,11 +7,11 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import courses
-from services.activities.domain.placing import LIVE
+from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from shared.storage.mongo import Document
 
 Plain = dict[str, Any]
-_MOST_OPEN = 5
+_MAX_SUGGESTIONS = 5
 
 
 def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
@@ -22,9 +22,13 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
     ``open``: activities that the earned qualifications make the learner eligible for.
     """
     store, today = context.store, context.today
-    rows = _by(store.learners.of_person(volunteer_id, now - timedelta(days=366)), "activity_id")
+    rows = _group_by(
+        store.learners.list_for_person(volunteer_id, now - timedelta(days=366)), "activity_id"
+    )
     activities = store.activities.get_many(rows)
-    learning = [_course(activity, rows[key], context, now) for key, activity in activities.items()]
+    learning = [
+        _course_progress(activity, rows[key], context, now) for key, activity in activities.items()
+    ]
     person = store.people.get(volunteer_id) or {"qualifications": []}
     earned = courses.valid_passes(person)
     expiry_horizon = (today + timedelta(days=60)).isoformat()
@@ -35,47 +39,52 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
         result["following"] = (
             store.learners.next_course(result["qualification"], now) if expires_soon else None
         )
-    qualifications = courses.holds(person, today)
+    qualifications = courses.qualifications_on(person, today)
     names = sorted(
         {result["qualification"] for result in earned if result["qualification"]} & qualifications
     )
-    candidates = store.learners.asking(names, now) if names else []
+    candidates = store.learners.list_activities_requiring(names, now) if names else []
     return {
         "learning": sorted(filter(None, learning), key=lambda course: course["next"]["start"]),
         "passed": sorted(earned, key=lambda result: result["date"], reverse=True),
         "open": [
             activity for activity in candidates if set(activity["qualifications"]) <= qualifications
-        ][:_MOST_OPEN],
+        ][:_MAX_SUGGESTIONS],
         "today": today.isoformat(),
     }
 
 
-def _course(
+def _course_progress(
     activity: Document, rows: Iterable[Document], context: Context, now: datetime
 ) -> Plain | None:
     """Return the learner's progress in a course, or None if they have no lessons left."""
     by_shift = {row["shift_id"]: row for row in rows}
     lessons = [
         {**lesson, "row": by_shift[lesson["shift_id"]]}
-        | {"standing": _standing(lesson, by_shift[lesson["shift_id"]], context, now)}
+        | {"standing": _attendance_status(lesson, by_shift[lesson["shift_id"]], context, now)}
         for lesson in courses.lessons(activity)
         if lesson["shift_id"] in by_shift
     ]
     upcoming = [
-        lesson for lesson in lessons if lesson["end"] > now and lesson["row"]["status"] in LIVE
+        lesson
+        for lesson in lessons
+        if lesson["end"] > now and lesson["row"]["status"] in ACTIVE_STATUSES
     ]
     if not upcoming or activity["status"] == "cancelled":
         return None
-    terms, total = courses.terms_of(activity) or courses.USUAL, len(courses.lessons(activity))
+    terms, total = (
+        courses.get_course_terms(activity) or courses.DEFAULT_TERMS,
+        len(courses.lessons(activity)),
+    )
     return {
         "activity": activity,
         "terms": terms,
         "lessons": lessons,
         "next": upcoming[0],
         "whole": total,
-        "needed": courses.needed(terms, total),
+        "needed": courses.required_lesson_count(terms, total),
         "been": sum(
-            courses.attended(lesson, lesson["row"], context.settings.lesson_percent)
+            courses.has_attended(lesson, lesson["row"], context.settings.lesson_percent)
             for lesson in lessons
         ),
     }
@@ -89,10 +98,10 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
     """
     lessons, min_percent = courses.lessons(activity), context.settings.lesson_percent
     learners = []
-    by_volunteer = _by(context.store.learners.rows(activity["_id"]), "volunteer_id")
+    by_volunteer = _group_by(context.store.learners.list_sign_ups(activity["_id"]), "volunteer_id")
     revoked = {
         volunteer_id
-        for volunteer_id, person in context.store.people.those(by_volunteer).items()
+        for volunteer_id, person in context.store.people.get_many(by_volunteer).items()
         for entry in person.get("earned", ())
         if entry["activity_id"] == activity["_id"] and entry.get("revoked")
     }
@@ -101,11 +110,11 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
         pairs = [(lesson, by_shift.get(lesson["shift_id"])) for lesson in lessons]
         if not by_shift:
             continue
-        outcome = courses.outcome(activity, rows, min_percent, context.zone) or {}
+        outcome = courses.course_result(activity, rows, min_percent, context.zone) or {}
         learners.append(
             {
                 **{name: rows[0][name] for name in ("name", "number", "volunteer_id")},
-                "cells": [_cell(lesson, row, context, now) for lesson, row in pairs],
+                "cells": [_attendance_cell(lesson, row, context, now) for lesson, row in pairs],
                 "attended": outcome["attended"],
                 "passed": not outcome["void"] and volunteer_id not in revoked,
             }
@@ -113,7 +122,7 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
     return {"lessons": lessons, "learners": learners}
 
 
-def _cell(
+def _attendance_cell(
     lesson: Mapping[str, Any], row: Document | None, context: Context, now: datetime
 ) -> Plain | None:
     if row is None:
@@ -122,18 +131,20 @@ def _cell(
         interval["attendance_id"] for interval in row["intervals"] if not interval["void"]
     ]
     return {
-        "standing": _standing(lesson, row, context, now),
+        "standing": _attendance_status(lesson, row, context, now),
         "sign_up_id": row["_id"],
         "attendance_id": attendance_ids[-1] if attendance_ids else None,
     }
 
 
-def _standing(lesson: Mapping[str, Any], row: Document, context: Context, now: datetime) -> str:
+def _attendance_status(
+    lesson: Mapping[str, Any], row: Document, context: Context, now: datetime
+) -> str:
     grace = timedelta(minutes=context.settings.lesson_grace_minutes)
-    return courses.standing(lesson, row, now, grace)
+    return courses.attendance_status(lesson, row, now, grace)
 
 
-def _by(rows: Iterable[Document], name: str) -> dict[str, list[Document]]:
+def _group_by(rows: Iterable[Document], name: str) -> dict[str, list[Document]]:
     groups: defaultdict[str, list[Document]] = defaultdict(list)
     for row in rows:
         groups[row[name]].append(row)

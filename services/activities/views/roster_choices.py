@@ -8,8 +8,8 @@ from services.activities.store import Store
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
-BACK, AHEAD = timedelta(days=60), timedelta(days=90)
-MOST_CHOICES = 300
+LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)
+MAX_CHOICES = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,15 +39,17 @@ def roster_choices(
     organisation = store.copies.organisation(organisation_id) if organisation_id else None
     narrow = organisation and identity.reaches("organiser", organisation["path"])
     activity_paths = [organisation["path"]] if organisation and narrow else paths
-    activities = store.overview.around(activity_paths, now, BACK, AHEAD, MOST_CHOICES)
+    activities = store.overview.list_around_now(
+        activity_paths, now, LOOK_BACK, LOOK_AHEAD, MAX_CHOICES
+    )
     chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)
     if activity_id and chosen is None:
         chosen = store.activities.get(activity_id)
         in_scope = chosen and identity.reaches("organiser", chosen["organisation_path"])
         activities = [chosen, *activities] if chosen and in_scope else activities
     return Choices(
-        organisations=store.copies.organisations_within(paths, MOST_CHOICES),
-        teams=store.copies.teams_within(paths, identity.volunteer_id, MOST_CHOICES),
+        organisations=store.copies.organisations_within(paths, MAX_CHOICES),
+        teams=store.copies.teams_within(paths, identity.volunteer_id, MAX_CHOICES),
         activities=activities,
         shifts=list(chosen["shifts"]) if chosen else [],
     )

@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain import placing
-from services.activities.domain.missing import NoSuchSignUp
+from services.activities.domain import sign_up_rules
+from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.settings import ActivitySettings
 from shared import paging
 from shared.auth import Identity
@@ -15,16 +15,18 @@ from shared.storage.mongo import Document
 Plain = dict[str, Any]
 
 
-def mine(args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime) -> Plain:
+def list_own_sign_ups(
+    args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime
+) -> Plain:
     """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
-    rows = context.store.sign_ups.of_person(
+    rows = context.store.sign_ups.list_for_person(
         volunteer_id, now, after, args["limit"] + 1, past=args["past"]
     )
     page = rows[: args["limit"]]
     has_more = len(rows) > len(page)
     next_cursor = paging.encode([page[-1]["start"], page[-1]["_id"]]) if has_more else None
-    return {"items": many_shown(page, context=context, now=now), "next_cursor": next_cursor}
+    return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 
 def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> Plain:
@@ -35,37 +37,39 @@ def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime)
     is_own = row["volunteer_id"] == identity.volunteer_id
     if not is_own and not identity.reaches("organiser", row["organisation_path"]):
         raise NoSuchSignUp()
-    return shown(row, context=context, now=now)
+    return serialise_sign_up(row, context=context, now=now)
 
 
-def shown(row: Document, *, context: Context, now: datetime) -> Plain:
+def serialise_sign_up(row: Document, *, context: Context, now: datetime) -> Plain:
     """Serialise one sign-up for a response."""
-    return many_shown([row], context=context, now=now)[0]
+    return serialise_sign_ups([row], context=context, now=now)[0]
 
 
-def many_shown(rows: Sequence[Document], *, context: Context, now: datetime) -> list[Plain]:
+def serialise_sign_ups(rows: Sequence[Document], *, context: Context, now: datetime) -> list[Plain]:
     """Serialise sign-ups with their waitlist position, cancellation deadline and contact."""
     if not rows:
         return []
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
     contacts = context.store.people.to_call(activities.values())
     accepted_ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
-    people = context.store.people.those(accepted_ids) if accepted_ids else {}
+    people = context.store.people.get_many(accepted_ids) if accepted_ids else {}
     return [
         {
             **row,
             "sign_up_id": row["_id"],
-            "position": context.store.sign_ups.position(row)
+            "position": context.store.sign_ups.waitlist_position(row)
             if row["status"] == "waitlisted"
             else None,
             "contact": contacts[row["activity_id"]] if row["status"] == "accepted" else None,
-            **_answerable(row, activities[row["activity_id"]], people, now, context.settings),
+            **_deadline_and_conflict(
+                row, activities[row["activity_id"]], people, now, context.settings
+            ),
         }
         for row in rows
     ]
 
 
-def _answerable(
+def _deadline_and_conflict(
     row: Document,
     activity: Document,
     people: Mapping[str, Document],
@@ -74,9 +78,9 @@ def _answerable(
 ) -> Plain:
     """Return {withdraw_until, overlaps}: the cancellation deadline and any conflicting shift."""
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
-    until = placing.withdraw_until(activity, row, settings.withdrawal_grace, busy)
+    until = sign_up_rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now
     return {
         "withdraw_until": until if until is not None and until >= now else None,
-        "overlaps": placing.clash(busy, row) if live else None,
+        "overlaps": sign_up_rules.find_clash(busy, row) if live else None,
     }

@@ -6,10 +6,10 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import courses
 
-_A_FEW, _MEMBERS = 5, 1000
+_MAX_ACTIVITIES, _MAX_MEMBERS = 5, 1000
 
 
-def team_life(team_id: str, *, context: Context, now: datetime) -> dict[str, Any]:
+def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[str, Any]:
     """Return a team's upcoming and past activities and qualification gaps: {ahead, over, lacking}.
 
     A gap is {name, people, members, course}: ``people`` out of ``members`` lack the qualification,
@@ -17,13 +17,13 @@ def team_life(team_id: str, *, context: Context, now: datetime) -> dict[str, Any
     """
     store = context.store
     team_filter = {"team_ids": team_id, "status": {"$in": ["published", "ended", "closed"]}}
-    upcoming = store.organised.activities(team_filter, {"starts_at": {"$gt": now}}, _A_FEW)
+    upcoming = store.organised.activities(team_filter, {"starts_at": {"$gt": now}}, _MAX_ACTIVITIES)
     past = store.organised.activities(
-        team_filter, {"starts_at": {"$lte": now}}, _A_FEW, newest=True
+        team_filter, {"starts_at": {"$lte": now}}, _MAX_ACTIVITIES, newest=True
     )
     needed = sorted({name for activity in upcoming for name in activity["qualifications"]})
-    members = store.people.of_team(team_id, _MEMBERS) if needed else []
-    member_qualifications = [courses.holds(member, context.today) for member in members]
+    members = store.people.of_team(team_id, _MAX_MEMBERS) if needed else []
+    member_qualifications = [courses.qualifications_on(member, context.today) for member in members]
     lacking = [
         {
             "name": name,

@@ -6,8 +6,8 @@ from math import ceil
 from typing import Literal
 
 from services.activities.context import Context
-from services.activities.domain.placing import LIVE
-from services.activities.store.mine import LONGEST_SHIFT
+from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
+from services.activities.store.own_sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Document
 
 # The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
@@ -37,9 +37,9 @@ def next_free_start(volunteer_id: str, *, context: Context) -> datetime:
     """Return the first start for the tour's shift at which the volunteer has no other shift."""
     now = context.clock()
     start = _whole_minute(now) + _LEAD_TIME
-    for sign_up in context.store.mine.since(volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS):
+    for sign_up in context.store.mine.list_since(volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS):
         overlaps = sign_up["start"] < start + SHIFT_LENGTH and start < sign_up["end"]
-        if overlaps and sign_up["status"] in LIVE:
+        if overlaps and sign_up["status"] in ACTIVE_STATUSES:
             start = sign_up["end"]
     return start
 
@@ -52,7 +52,7 @@ def tour_progress(
     if activity is None:
         return Progress("publish")
     shift = activity["shifts"][0]
-    sign_up = context.store.sign_ups.of_shift(shift["shift_id"], volunteer_id)
+    sign_up = context.store.sign_ups.get_for_shift(shift["shift_id"], volunteer_id)
     if sign_up is None or sign_up["status"] == "withdrawn":
         is_open = activity["status"] == "published" and now < shift["start"]
         return Progress("sign_up" if is_open else "missed", activity)

@@ -4,16 +4,16 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain.belonging import TASK
+from services.activities.domain.case_links import TASK
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
-MOST = 50
-_HELD = {"$in": ["published", "ended", "closed"]}
-_ITEMS, _LATEST = 200, 200
+MAX_UNASSIGNED = 50
+_COUNTED_STATUSES = {"$in": ["published", "ended", "closed"]}
+_MAX_PLAN_ITEMS, _MAX_SAMPLED = 200, 200
 
 
-def unassigned(
+def list_unassigned(
     year: int, by: Identity, *, context: Context
 ) -> tuple[list[Document], list[Document]]:
     """Return a year's unlinked activities that have started, and its plan items to choose from.
@@ -23,18 +23,25 @@ def unassigned(
     lists are empty if the year has no open plan items.
     """
     store, now, paths = context.store, context.clock(), by.paths("organiser")
-    items = [item for item in store.copies.open_cases(TASK, paths, _ITEMS) if item["year"] == year]
+    items = [
+        item
+        for item in store.copies.open_cases(TASK, paths, _MAX_PLAN_ITEMS)
+        if item["year"] == year
+    ]
     if not items:
         return [], []
-    owner_filter = store.organised.hers(by.volunteer_id, paths)
+    owner_filter = store.organised.owner_filter(by.volunteer_id, paths)
     year_start, year_end = (
         datetime(number, 1, 1, tzinfo=context.zone) for number in (year, year + 1)
     )
-    started = {"status": _HELD, "starts_at": {"$gte": year_start, "$lt": min(now, year_end)}}
+    started = {
+        "status": _COUNTED_STATUSES,
+        "starts_at": {"$gte": year_start, "$lt": min(now, year_end)},
+    }
     unlinked = {**started, "belongs_to": {"$nin": store.copies.tasks_of(year)}}
-    activities = store.organised.activities(owner_filter, unlinked, MOST + 1, newest=True)
+    activities = store.organised.activities(owner_filter, unlinked, MAX_UNASSIGNED + 1, newest=True)
     suggestions = (
-        _likely(owner_filter, started, {item["_id"] for item in items}, context)
+        _suggest_items(owner_filter, started, {item["_id"] for item in items}, context)
         if activities
         else {}
     )
@@ -43,12 +50,12 @@ def unassigned(
     ], items
 
 
-def _likely(
+def _suggest_items(
     owner_filter: Document, started: Document, items: set[str], context: Context
 ) -> dict[str, Any]:
     """Map each activity kind to the plan item of its latest linked activity."""
     linked = {**started, "belongs_to": {"$in": [*items]}}
-    rows = context.store.organised.activities(owner_filter, linked, _LATEST, newest=True)
+    rows = context.store.organised.activities(owner_filter, linked, _MAX_SAMPLED, newest=True)
     return {
         row["kind"]: next(item_id for item_id in row["belongs_to"] if item_id in items)
         for row in reversed(rows)

@@ -7,7 +7,12 @@ Beneficiaries have no account, so an organiser enters their evaluation and their
 from datetime import date, timedelta
 from typing import Any
 
-from services.hours.cases.records import ALIKE, WHO, revoking, whom
+from services.hours.cases.records import (
+    RECORD_OPTIONS,
+    VOLUNTEER_FIELD,
+    get_subject,
+    revocation_steps,
+)
 from services.hours.domain.rewards.records import (
     ORGANISER,
     SERVED,
@@ -23,10 +28,10 @@ from shared.cases.kind import Record
 from shared.pages.words import day
 
 _LOOK_BACK = timedelta(days=92)
-_MOST = 200
+_MAX_ACTIVITIES = 200
 
 
-def _said(case: Case) -> None:
+def _prepare_evaluation(case: Case) -> None:
     """Validate a new evaluation and add its activity details and due date.
 
     Raises NoSuchActivity, OutOfScope, AboutOneself, NoSuchVolunteer, SpeakerMissing, NotOverYet,
@@ -37,7 +42,7 @@ def _said(case: Case) -> None:
     if activity is None:
         raise NoSuchActivity(field="activity_id")
     case.by.must_reach("organiser", store.copies.path_of(activity))
-    volunteer_id = whom(case)["_id"]
+    volunteer_id = get_subject(case)["_id"]
     if (values["kind"] == SERVED) is (values["said_by"] is None):
         raise SpeakerMissing(field="said_by")
     if activity["end"] > case.at:
@@ -68,10 +73,10 @@ def _due_day(activity: Record, context: Any) -> date:
     return deadline
 
 
-def _activities(by: Identity, context: Any) -> list[tuple[str, str]]:
+def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     """Return the caller's activities that ended in the last three months, as choices."""
     now, paths = context.clock(), by.paths("organiser")
-    activities = context.store.copies.ended(paths, now - _LOOK_BACK, now, _MOST)
+    activities = context.store.copies.ended(paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES)
     return [
         (activity["_id"], f"{day(activity['end'])} {activity['title']}") for activity in activities
     ]
@@ -82,8 +87,8 @@ EVALUATIONS = Kind(
     ("服务评价", "Evaluations"),
     "evaluations",
     fields=(
-        WHO,
-        Field(name="activity_id", zh="活动", en="activity", kind="id", choose=_activities),
+        VOLUNTEER_FIELD,
+        Field(name="activity_id", zh="活动", en="activity", kind="id", choose=_activity_choices),
         Field(name="activity_title", zh="活动", en="activity", asked=False),
         Field(
             name="kind",
@@ -127,12 +132,12 @@ EVALUATIONS = Kind(
             about="The deadline under Order 67, article 11.",
         ),
     ),
-    steps=revoking(),
+    steps=revocation_steps(),
     files="organiser",
-    begin=_said,
+    begin=_prepare_evaluation,
     about=(
         "活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
         "Record within ten working days of the activity (Order 67, articles 10 and 11).",
     ),
-    **ALIKE,
+    **RECORD_OPTIONS,
 )

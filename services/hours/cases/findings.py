@@ -3,13 +3,13 @@ wallets during an investigation.
 """
 
 from services.hours.cases.freezes import FREEZES
+from services.hours.domain.findings.anomaly import MAX_PEOPLE
 from services.hours.domain.findings.refusals import (
     ConcernedHerself,
     FindingSettled,
     NoSuchFinding,
     NotInFinding,
 )
-from services.hours.domain.findings.suspicion import MOST_PEOPLE
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.standing import rows_of
 from shared.cases.taking import file_in
@@ -45,12 +45,12 @@ def _freeze(case: Case) -> None:
     row["decision"] |= {"number": case.by.number, "frozen": frozen}
 
 
-_WHY = Field(name="reason", zh="理由", en="reason", least=2, most=500)
-_WHOSE = Field(
-    name="volunteer_ids", zh="冻结对象", en="wallets to freeze", kind="ids", most=MOST_PEOPLE,
+_REASON = Field(name="reason", zh="理由", en="reason", least=2, most=500)
+_WALLET_OWNERS = Field(
+    name="volunteer_ids", zh="冻结对象", en="wallets to freeze", kind="ids", most=MAX_PEOPLE,
     needed=False, blank=[],
 )  # fmt: skip
-_NEVER = {"people": ConcernedHerself, "recorders": ConcernedHerself}
+_CONFLICTS_OF_INTEREST = {"people": ConcernedHerself, "recorders": ConcernedHerself}
 FINDINGS = Kind(
     "finding",
     ("异常线索", "Anomalies"),
@@ -63,12 +63,12 @@ FINDINGS = Kind(
     },
     steps=(
         Step(
-            "dismiss", "排除线索", "Dismiss", to="dismissed", never=_NEVER, asks=(_WHY,),
+            "dismiss", "排除线索", "Dismiss", to="dismissed", never=_CONFLICTS_OF_INTEREST, asks=(_REASON,),
             then=_dismiss, mark="decision",
         ),
         Step(
-            "freeze", "冻结时间币", "Freeze wallets", to="frozen", never=_NEVER,
-            asks=(_WHY, _WHOSE), then=_freeze, mark="decision",
+            "freeze", "冻结时间币", "Freeze wallets", to="frozen", never=_CONFLICTS_OF_INTEREST,
+            asks=(_REASON, _WALLET_OWNERS), then=_freeze, mark="decision",
         ),
     ),
     missing=NoSuchFinding,

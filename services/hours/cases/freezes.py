@@ -27,7 +27,7 @@ def _freeze(case: Case) -> Record | None:
         case.record["volunteer_id"],
         case.record["reason"],
     )
-    person = _somebody_elses(volunteer_id, case.by, case.context)
+    person = _get_wallet_owner(volunteer_id, case.by, case.context)
     for last in case.rows.latest(
         {"volunteer_id": volunteer_id, "lifted": None}, None, 1, case.session
     ):
@@ -44,18 +44,18 @@ def _freeze(case: Case) -> Record | None:
     return None
 
 
-def _free(case: Case) -> None:
+def _unfreeze(case: Case) -> None:
     volunteer_id, reason = case.record["volunteer_id"], case.record["lifted"]["reason"]
     case.tell(PurseUnfrozen, volunteer_id=volunteer_id, reason=reason)
     case.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), case.session)
 
 
-def free(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:
+def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:
     """Unfreeze a volunteer's wallet.
 
     Raises NoSuchVolunteer, OutOfScope, OwnPurse, FrozeItHerself, NotFrozen.
     """
-    person = _somebody_elses(volunteer_id, by, context)
+    person = _get_wallet_owner(volunteer_id, by, context)
     [step] = FREEZES.steps
     rows = rows_of(FREEZES, context).latest({"volunteer_id": person["_id"]}, None, 1)
     if not any(freeze["lifted"] is None or is_repeat(freeze) for freeze in rows):
@@ -63,7 +63,7 @@ def free(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Docum
     return take(step, volunteer_id, {"reason": reason}, kind=FREEZES, by=by, context=context)
 
 
-def _somebody_elses(volunteer_id: str, by: Identity, context: Any) -> Document:
+def _get_wallet_owner(volunteer_id: str, by: Identity, context: Any) -> Document:
     """Return the wallet's owner, who must be in scope and not the caller.
 
     Raises NoSuchVolunteer, OutOfScope, OwnPurse.
@@ -77,7 +77,7 @@ def _somebody_elses(volunteer_id: str, by: Identity, context: Any) -> Document:
     return person
 
 
-WHY = Field(
+REASON = Field(
     name="reason",
     zh="理由",
     en="reason",
@@ -91,13 +91,13 @@ FREEZES = Kind(
     "freezes",
     fields=(
         Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person"),
-        WHY,
+        REASON,
         Field(name="by", zh="冻结人", en="frozen by", kind="person", asked=False),
     ),
     states={"frozen": ("已冻结", "Frozen"), "lifted": ("已解冻", "Unfrozen")},
     steps=(
         Step(
-            "unfreeze", "解冻", "Unfreeze", to="lifted", asks=(WHY,), then=_free,
+            "unfreeze", "解冻", "Unfreeze", to="lifted", asks=(REASON,), then=_unfreeze,
             never={"volunteer_id": OwnPurse, "by": FrozeItHerself},
         ),
     ),

@@ -15,8 +15,8 @@ from services.hours.domain.notice.refusals import (
     OwnLine,
 )
 from services.hours.domain.refusals import NoSuchJournal
-from services.hours.operations.reverse_journal import reverse_in
-from services.hours.views.statement import line_of
+from services.hours.operations.reverse_journal import reverse_in_transaction
+from services.hours.views.statement import serialise_entry
 from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
@@ -28,7 +28,7 @@ from shared.pages import t, words
 from shared.web.problems import language
 
 
-def _object(case: Case) -> Record | None:
+def _open_objection(case: Case) -> Record | None:
     """Hold the entry and notify its volunteer of the reason, without naming the objector.
 
     A second objection by the same person to the same entry returns the first. Raises NoSuchJournal,
@@ -75,18 +75,18 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:
         raise NeedsAnotherPerson
 
 
-def _take_back(case: Case) -> None:
+def _reverse_credit(case: Case) -> None:
     """Reverse the credit, unless it is already reversed, and release the hold."""
     store, key = case.context.store, case.record["journal_id"]
     journal = store.journals.find(key, case.session)
     chain = store.journals.chains([journal["attendance_id"]], case.session) if journal else []
     if journal and not any(entry.get("reverses") == key for entry in chain):
         reason = case.record["decision"]["reason"]
-        reverse_in(case.session, journal, reason, context=case.context, at=case.at)
-    _let_go(case)
+        reverse_in_transaction(case.session, journal, reason, context=case.context, at=case.at)
+    _release_hold(case)
 
 
-def _let_go(case: Case) -> None:
+def _release_hold(case: Case) -> None:
     """Release the hold and notify both the volunteer and the objector."""
     row = case.record
     case.context.store.notices.hold(row["journal_id"], -1, case.session)
@@ -96,12 +96,12 @@ def _let_go(case: Case) -> None:
     case.tell(Told, **event_data, volunteer_id=row["by"])
 
 
-def _hours(record: Record, context: Any) -> list[Fact]:
+def _entry_details(record: Record, context: Any) -> list[Fact]:
     """Return the detail rows that describe the disputed entry."""
     journal = context.store.journals.find(record["journal_id"])
     if journal is None:
         return []
-    line = line_of(journal, context.zone, language())
+    line = serialise_entry(journal, context.zone, language())
     span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
     entry = (line["back_entry"] or {}).get("back_entry_id")
     href = f"/office/back-entries/{entry}"
@@ -114,16 +114,16 @@ def _hours(record: Record, context: Any) -> list[Fact]:
     ]
 
 
-_WHY = Field(
+_REASON = Field(
     name="reason", zh="理由", en="reason", least=2, most=500,
     hint=("双方都会看到。", "The volunteer and the objector will see this."),
 )  # fmt: skip
-_DECIDE: dict[str, Any] = {
+_DECISION_OPTIONS: dict[str, Any] = {
     "at": "decide",
     "mark": "decision",
     "never": {"volunteer_id": NeedsAnotherPerson, "by": NeedsAnotherPerson},
     "may": _must_not_have_recorded,
-    "asks": (_WHY,),
+    "asks": (_REASON,),
 }
 OBJECTIONS = Kind(
     "objection",
@@ -144,17 +144,17 @@ OBJECTIONS = Kind(
     steps=(
         Step(
             "uphold", "异议成立：冲销该时长", "Uphold and reverse the hours", to="upheld",
-            then=_take_back, **_DECIDE,
+            then=_reverse_credit, **_DECISION_OPTIONS,
         ),
         Step(
             "dismiss", "异议不成立：继续公示", "Dismiss and keep the hours", to="dismissed",
-            then=_let_go, **_DECIDE,
+            then=_release_hold, **_DECISION_OPTIONS,
         ),
     ),
     files="volunteer",
-    begin=_object,
+    begin=_open_objection,
     hers="by",
-    more=_hours,
+    more=_entry_details,
     about=(
         "公示期内被提出异议的时长暂缓生效，待您处理。提出人的姓名不会公开。",
         "Disputed hours are on hold until you decide. The objector's name is not shown.",

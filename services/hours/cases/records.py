@@ -17,7 +17,7 @@ from services.hours.domain.rewards.records import (
     AlreadyRevoked,
     NoSuchRecord,
     NotRevoked,
-    must_be_possible,
+    validate_record_date,
 )
 from services.hours.views.access import authorise_read
 from shared.auth import Identity
@@ -35,8 +35,8 @@ from shared.ids import command_id, id_from
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
-WHO = Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
-WHY = Field(
+VOLUNTEER_FIELD = Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
+REASON = Field(
     name="reason",
     zh="撤销的理由",
     en="reason for revoking",
@@ -57,7 +57,7 @@ LEVELS = {
     "nation": ("国家", "National"),
 }
 _DATE = Field(name="date", zh="日期", en="date", kind="date")
-ALIKE: dict[str, Any] = {
+RECORD_OPTIONS: dict[str, Any] = {
     "states": {"stands": ("有效", "Valid"), "revoked": ("已撤销", "Revoked")},
     "reads": "organiser",
     "waits": False,
@@ -66,13 +66,13 @@ ALIKE: dict[str, Any] = {
 }
 
 
-def revoking(then: Callable[[Case], None] | None = None) -> tuple[Step, ...]:
+def revocation_steps(then: Callable[[Case], None] | None = None) -> tuple[Step, ...]:
     """Return the transitions common to these records: revocation only."""
     never = {"volunteer_id": AboutOneself}
-    return (Step("revoke", "撤销", "Revoke", to="revoked", never=never, asks=(WHY,), then=then),)
+    return (Step("revoke", "撤销", "Revoke", to="revoked", never=never, asks=(REASON,), then=then),)
 
 
-def whom(case: Case) -> Document:
+def get_subject(case: Case) -> Document:
     """Return the volunteer the record is about. Raises AboutOneself, NoSuchVolunteer."""
     volunteer_id = case.typed["volunteer_id"]
     if volunteer_id == case.by.volunteer_id:
@@ -83,7 +83,7 @@ def whom(case: Case) -> Document:
     return person
 
 
-def records_of(
+def list_records(
     kind: Kind, volunteer_id: str, cursor: str | None, limit: int, *, by: Identity, context: Context
 ) -> dict[str, Any]:
     """Return a page {items, next_cursor} of records, newest first, including revoked ones.
@@ -100,23 +100,25 @@ def _award(case: Case) -> None:
 
     Raises OutOfScope, DateImpossible, AboutOneself, NoSuchVolunteer.
     """
-    person, values = whom(case), case.typed
+    person, values = get_subject(case), case.typed
     case.by.must_reach("coordinator", person["organisation_path"])
-    must_be_possible(date.fromisoformat(values["date"]), case.today)
+    validate_record_date(date.fromisoformat(values["date"]), case.today)
     organisation = case.context.store.copies.organisation(person["organisation_id"]) or {}
     case.record |= {
         "organisation_id": person["organisation_id"],
         "organisation_path": person["organisation_path"],
         "unit": values["unit"] or organisation.get("name", ""),
     }
-    case.tell(HonourAwarded, **_told(case.record))
+    case.tell(HonourAwarded, **_honour_event_data(case.record))
 
 
-def _tell_revoked(case: Case) -> None:
-    case.tell(HonourRevoked, **_told(case.record), reason=case.record["revoked"]["reason"])
+def _publish_honour_revoked(case: Case) -> None:
+    case.tell(
+        HonourRevoked, **_honour_event_data(case.record), reason=case.record["revoked"]["reason"]
+    )
 
 
-def _told(row: Record) -> dict[str, Any]:
+def _honour_event_data(row: Record) -> dict[str, Any]:
     names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
     data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
     return {**data, "level": row.get("level")}
@@ -157,7 +159,7 @@ _REINSTATE = Step(
     since=("revoked",),
     never={"volunteer_id": AboutOneself},
     may=_check_revoked_by_office,
-    asks=(replace(WHY, zh="恢复的理由", en="reason for reinstating"),),
+    asks=(replace(REASON, zh="恢复的理由", en="reason for reinstating"),),
     then=_reinstate_training,
     mark="reinstated",
     undo=True,
@@ -167,7 +169,7 @@ HONOURS = Kind(
     ("荣誉", "Honours"),
     "honours",
     fields=(
-        WHO,
+        VOLUNTEER_FIELD,
         _TITLE,
         _DATE,
         Field(
@@ -192,29 +194,29 @@ HONOURS = Kind(
             about="The level of the awarding body.",
         ),
     ),
-    steps=revoking(_tell_revoked),
+    steps=revocation_steps(_publish_honour_revoked),
     begin=_award,
-    **ALIKE,
+    **RECORD_OPTIONS,
 )
 TRAININGS = Kind(
     "training",
     ("培训", "Training"),
     "trainings",
     fields=(
-        replace(WHO, asked=False),
+        replace(VOLUNTEER_FIELD, asked=False),
         replace(_TITLE, asked=False),
         Field(name="minutes", zh="时长", en="duration", kind="minutes", asked=False),
         replace(_DATE, asked=False),
         Field(name="unit", zh="举办单位", en="provider", asked=False),
         Field(name="content", zh="内容", en="content", asked=False),
     ),
-    steps=(*revoking(_revoke_training), _REINSTATE),
+    steps=(*revocation_steps(_revoke_training), _REINSTATE),
     about=(
         "撤销课程的培训记录，其授予的资格同时失效，直到人工恢复。",
         "Revoking a course's training also withdraws its qualification, until it is reinstated.",
     ),
     files="organiser",
-    **ALIKE,
+    **RECORD_OPTIONS,
 )
 
 
@@ -235,7 +237,7 @@ def record_training(
         by.must_reach("organiser", people[volunteer_id]["organisation_path"])
     if by.volunteer_id in people:
         raise AboutOneself(field="volunteer_ids")
-    must_be_possible(date.fromisoformat(typed["date"]), context.today)
+    validate_record_date(date.fromisoformat(typed["date"]), context.today)
     common = {
         **typed,
         "organisation_path": organisation["path"],
@@ -246,7 +248,7 @@ def record_training(
     keys = {id_from(command, volunteer_id): volunteer_id for volunteer_id in volunteer_ids}
 
     def write(session: ClientSession) -> list[Document]:
-        if existing := rows.some([*keys], session):
+        if existing := rows.find_many([*keys], session):
             return sorted(existing, key=lambda row: [*keys].index(row["_id"]))
         records = [
             {"_id": key, "volunteer_id": volunteer_id, **common}

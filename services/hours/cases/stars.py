@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from services.hours.domain.journals import volunteer_account
-from services.hours.domain.stars import held, star_of
-from services.hours.operations.tell import tell_star
+from services.hours.domain.stars import current_star, star_for_minutes
+from services.hours.operations.tell import star_reached_event
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.context import request_id
@@ -55,7 +55,7 @@ class WhyMissing(Invalid):
     en = "Enter a reason for rejecting the application."
 
 
-def _reached(case: Case) -> Record | None:
+def _prepare_application(case: Case) -> Record | None:
     """Apply for the highest star the caller qualifies for, or return their open application."""
     store, volunteer_id = case.context.store, case.by.volunteer_id
     person = store.copies.person(volunteer_id)
@@ -67,10 +67,10 @@ def _reached(case: Case) -> Record | None:
     if pending := case.rows.standing(volunteer_id, case.session):
         return pending
     name = volunteer_account(volunteer_id)
-    account = store.accounts.of([name], case.session).get(name, {"minutes": 0})
-    star = star_of(account["minutes"], rules.stars)
-    if star <= held(
-        account, star, store.cases.star(volunteer_id, case.session), on_application=True
+    account = store.accounts.get_many([name], case.session).get(name, {"minutes": 0})
+    star = star_for_minutes(account["minutes"], rules.stars)
+    if star <= current_star(
+        account, star, store.cases.granted_star(volunteer_id, case.session), on_application=True
     ):
         raise NoStarToApplyFor
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
@@ -84,14 +84,16 @@ def _reached(case: Case) -> Record | None:
     return None
 
 
-def _tell_star(case: Case) -> None:
+def _publish_star_awarded(case: Case) -> None:
     """Publish the award under the event id an automatic award would have, so it is sent once."""
     row = case.record
-    event = tell_star(row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get())
+    event = star_reached_event(
+        row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get()
+    )
     case.facts += seal([event])
 
 
-def _tell_why(case: Case) -> None:
+def _publish_star_declined(case: Case) -> None:
     row = case.record
     case.tell(
         StarDeclined,
@@ -101,7 +103,7 @@ def _tell_why(case: Case) -> None:
     )
 
 
-WHY = Field(
+REASON = Field(
     name="reason",
     zh="理由",
     en="reason",
@@ -113,7 +115,7 @@ WHY = Field(
         "Required if you reject the application. The volunteer will see this.",
     ),
 )
-_HERS = {"volunteer_id": OwnApplication}
+_NOT_THE_APPLICANT = {"volunteer_id": OwnApplication}
 STARS = Kind(
     "application",
     ("星级申请", "Star applications"),
@@ -143,9 +145,9 @@ STARS = Kind(
             to="granted",
             at="decide",
             mark="decision",
-            asks=(replace(WHY, needed=False, blank=None),),
-            never=_HERS,
-            then=_tell_star,
+            asks=(replace(REASON, needed=False, blank=None),),
+            never=_NOT_THE_APPLICANT,
+            then=_publish_star_awarded,
         ),
         Step(
             "decline",
@@ -154,13 +156,13 @@ STARS = Kind(
             to="declined",
             at="decide",
             mark="decision",
-            asks=(WHY,),
-            never=_HERS,
-            then=_tell_why,
+            asks=(REASON,),
+            never=_NOT_THE_APPLICANT,
+            then=_publish_star_declined,
         ),
     ),
     files="volunteer",
-    begin=_reached,
+    begin=_prepare_application,
     about=(
         "计时规则规定星级须申请的，达到标准的志愿者提交申请后在此审核。",
         "Review applications from organisations that do not award stars automatically.",

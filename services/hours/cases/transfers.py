@@ -7,7 +7,7 @@ organisation decides. After a merger or dissolution (a succession) the successor
 
 from typing import Any
 
-from services.hours.domain.notice.custody import last_of
+from services.hours.domain.notice.custody import final_successor
 from services.hours.domain.notice.custody_refusals import (
     HasSuccessor,
     InACircle,
@@ -25,14 +25,14 @@ from shared.contracts.hours_people import TransferDecided as Told
 from shared.storage.repeats import is_repeat
 
 
-def _ask(case: Case) -> Record | None:
+def _prepare_transfer(case: Case) -> Record | None:
     """Validate a new transfer request.
 
     Raises ToItself, NoSuchOrganisation, ReceiverClosed, TransferAsked, NotActive.
     """
     copies, volunteer_id = case.context.store.copies, case.by.volunteer_id
     from_id, to_id = case.record["from_id"], case.record["to_id"]
-    if from_id == to_id and case.context.store.cases.keeper(volunteer_id, from_id) == from_id:
+    if from_id == to_id and case.context.store.cases.custodian(volunteer_id, from_id) == from_id:
         raise ToItself(field="to_organisation_id")
     copies.known_organisation(from_id, field="from_organisation_id")
     receiver = copies.known_organisation(to_id, field="to_organisation_id")
@@ -48,13 +48,13 @@ def _ask(case: Case) -> Record | None:
     return None
 
 
-def _take_over(case: Case) -> None:
+def _accept_transfer(case: Case) -> None:
     """Accept a transfer and notify the volunteer. Raises NotActive."""
     case.context.store.copies.must_be_active(case.record["volunteer_id"], case.session)
-    _tell(case)
+    _publish_decision(case)
 
 
-def _tell(case: Case) -> None:
+def _publish_decision(case: Case) -> None:
     row = case.record
     receiver = case.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
     case.tell(
@@ -63,7 +63,7 @@ def _tell(case: Case) -> None:
     )  # fmt: skip
 
 
-_WHY = Field(
+_REASON = Field(
     name="reason",
     zh="说明",
     en="reason",
@@ -71,10 +71,10 @@ _WHY = Field(
     most=500,
     hint=("本人会看到。", "The volunteer will see this."),
 )
-_ANSWER: dict[str, Any] = {
-    "at": "decide", "mark": "decision", "never": {"volunteer_id": OwnTransfer}, "asks": (_WHY,)
+_DECISION_OPTIONS: dict[str, Any] = {
+    "at": "decide", "mark": "decision", "never": {"volunteer_id": OwnTransfer}, "asks": (_REASON,)
 }  # fmt: skip
-_WAY = (
+_ORGANISATION_FIELDS = (
     Field(name="from_organisation_id", zh="原组织", en="from", kind="organisation", key="from_id"),
     Field(name="to_organisation_id", zh="转入组织", en="to", kind="organisation", key="to_id"),
 )
@@ -84,7 +84,7 @@ TRANSFERS = Kind(
     "custody",
     fields=(
         Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person", asked=False),
-        *_WAY,
+        *_ORGANISATION_FIELDS,
     ),
     states={
         "asked": ("待答复", "Pending"),
@@ -93,12 +93,26 @@ TRANSFERS = Kind(
         "withdrawn": ("已撤回", "Withdrawn"),
     },
     steps=(
-        Step("accept", "同意转入", "Accept transfer", to="accepted", then=_take_over, **_ANSWER),
-        Step("decline", "不同意", "Decline", to="declined", then=_tell, **_ANSWER),
+        Step(
+            "accept",
+            "同意转入",
+            "Accept transfer",
+            to="accepted",
+            then=_accept_transfer,
+            **_DECISION_OPTIONS,
+        ),
+        Step(
+            "decline",
+            "不同意",
+            "Decline",
+            to="declined",
+            then=_publish_decision,
+            **_DECISION_OPTIONS,
+        ),
         Step("withdraw", "撤回", "Withdraw", to="withdrawn", role=HERSELF, mark="decision"),
     ),
     files="volunteer",
-    begin=_ask,
+    begin=_prepare_transfer,
     alike={"kind": "transfer"},
     place="to",
     about=(
@@ -110,7 +124,7 @@ TRANSFERS = Kind(
 )
 
 
-def _succeed(case: Case) -> None:
+def _prepare_succession(case: Case) -> None:
     """Record a successor. The caller must administer both organisations.
 
     Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle.
@@ -126,7 +140,7 @@ def _succeed(case: Case) -> None:
     successors = store.cases.successors(case.session)
     if from_id in successors:
         raise HasSuccessor
-    if last_of(to_id, successors) == from_id:
+    if final_successor(to_id, successors) == from_id:
         raise InACircle
     case.record |= {"to_path": organisation["path"]}
     case.record["decision"] |= {"by": case.by.volunteer_id, "at": case.at}
@@ -142,7 +156,7 @@ SUCCESSIONS = Kind(
     ("机构合并承接", "Mergers"),
     "custody",
     fields=(
-        *_WAY,
+        *_ORGANISATION_FIELDS,
         Field(name="reason", zh="理由", en="reason", least=2, most=500, key="decision.reason"),
     ),
     states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
@@ -161,7 +175,7 @@ SUCCESSIONS = Kind(
         ),
     ),
     files="administrator",
-    begin=_succeed,
+    begin=_prepare_succession,
     alike={"kind": "succession"},
     place="to",
     about=(

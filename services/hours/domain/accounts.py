@@ -1,10 +1,10 @@
 """Parse the ids of accounts in the hours ledger."""
 
-SELDOM = ("back_minutes",)
+OPTIONAL_COUNTERS = ("back_minutes",)
 """Counters that most account documents omit."""
 
 
-def named_by(key: str) -> dict[str, str]:
+def parse_account_id(key: str) -> dict[str, str]:
     """Return the organisation and month encoded in an "issued:" account id, otherwise {}."""
     if not key.startswith("issued:"):
         return {}

@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from services.hours.domain.claims import Claim, Count, Session
 from services.hours.domain.counting import count_all, count_one
-from services.hours.domain.days import Days
-from services.hours.domain.long_days import LongDay, long_days
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.long_days import LongDay, group_long_days
 from services.hours.domain.rules import DAY
 
 Claims = Mapping[str, Claim]
@@ -47,7 +47,7 @@ class Allocation(NamedTuple):
 def allocate(
     changes: Mapping[str, Claim | None],
     active_claims: Claims,
-    days: Days,
+    days: DailyLimits,
     recount_ids: Collection[str] = (),
 ) -> Allocation:
     """Return the postings that apply ``changes`` (None removes a claim) and recount the attendances
@@ -59,7 +59,7 @@ def allocate(
     if not active_claims and len(changes) == 1:
         [new] = changes.values()
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
-            return _first(new)
+            return _allocate_single(new)
     after = {key: claim for key, claim in {**active_claims, **changes}.items() if claim is not None}
     counts = count_all(after.values(), days)
     changed_claims = [
@@ -72,19 +72,24 @@ def allocate(
         if key in changes:
             if new or old:
                 postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
-        elif new and counts[key] != new.count and _within_reach(new, near):
+        elif new and counts[key] != new.count and _is_within_reach(new, near):
             postings.append(Posting(key, new, counts[key], new, key in recount_ids))
     sessions = {claim.session for claim in changed_claims}
-    sessions_before, sessions_after = _held(active_claims.values()), _held(after.values())
+    sessions_before, sessions_after = (
+        _attended_sessions(active_claims.values()),
+        _attended_sessions(after.values()),
+    )
     turnouts = {
         session: (session in sessions_after) - (session in sessions_before) for session in sessions
     }
     deltas = {session: delta for session, delta in turnouts.items() if delta}
     recounted = [after[key] for key in recount_ids if key in after]
-    return Allocation(postings, deltas, _long_days(postings, recounted, after, counts, days))
+    return Allocation(
+        postings, deltas, _affected_long_days(postings, recounted, after, counts, days)
+    )
 
 
-def _first(new: Claim) -> Allocation:
+def _allocate_single(new: Claim) -> Allocation:
     """Allocate a claim with no other claims nearby (the common fast path)."""
     plain = new.terms.plain
     count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
@@ -92,12 +97,12 @@ def _first(new: Claim) -> Allocation:
     return Allocation([posting], {} if new.void else {new.session: 1})
 
 
-def _long_days(
+def _affected_long_days(
     postings: Iterable[Posting],
     recounted: Iterable[Claim],
     claims: Claims,
     counts: Mapping[str, Count],
-    days: Days,
+    days: DailyLimits,
 ) -> dict[date, LongDay]:
     """Return the days on which minutes held over the daily limit may have changed."""
     affected_days = {days.day_of(claim) for claim in recounted if claim.count.held}
@@ -106,12 +111,12 @@ def _long_days(
             affected_days.add(days.day_of(posting.credited))
         if posting.reversed and posting.reversed.count.held:
             affected_days.add(days.day_of(posting.reversed))
-    return long_days(affected_days, claims.values(), counts, days) if affected_days else {}
+    return group_long_days(affected_days, claims.values(), counts, days) if affected_days else {}
 
 
-def _within_reach(claim: Claim, changed_claims: Iterable[Claim]) -> bool:
+def _is_within_reach(claim: Claim, changed_claims: Iterable[Claim]) -> bool:
     return any(abs(claim.check_in - other.check_in) <= REACH for other in changed_claims)
 
 
-def _held(claims: Iterable[Claim]) -> set[Session]:
+def _attended_sessions(claims: Iterable[Claim]) -> set[Session]:
     return {claim.session for claim in claims if not claim.void}

@@ -6,14 +6,14 @@ from datetime import date, datetime
 from typing import Any
 
 from services.hours.domain.claims import Claim, Impossible
-from services.hours.domain.days import Days
-from services.hours.domain.journals import entry_of
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import entry_number
 
-Known = Iterable[Mapping[str, Any]]
+JournalSummaries = Iterable[Mapping[str, Any]]
 """Journals, or projections of them."""
 
 
-def newer(claims: Sequence[Claim], journals: Known) -> list[Claim]:
+def newer(claims: Sequence[Claim], journals: JournalSummaries) -> list[Claim]:
     """Return the claims whose revision is newer than any in ``journals``.
 
     Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
@@ -32,7 +32,9 @@ def newer(claims: Sequence[Claim], journals: Known) -> list[Claim]:
     return [claim for claim in claims if claim.revision > revisions.get(claim.attendance_id, -1)]
 
 
-def touched(claims: Sequence[Claim], journals: Known, days: Days) -> list[Claim]:
+def interacting_claims(
+    claims: Sequence[Claim], journals: JournalSummaries, days: DailyLimits
+) -> list[Claim]:
     """Return all claims of each volunteer whose new claims interact with ``journals``.
 
     A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
@@ -51,12 +53,14 @@ def touched(claims: Sequence[Claim], journals: Known, days: Days) -> list[Claim]
         claim
         for person, own_claims in claims_by_person.items()
         for claim in own_claims
-        if _long(own_claims, by_person[person], days)
-        or any(_touch(own_claim, other) for own_claim in own_claims for other in by_person[person])
+        if _may_exceed_daily_limit(own_claims, by_person[person], days)
+        or any(
+            _interacts(own_claim, other) for own_claim in own_claims for other in by_person[person]
+        )
     ]
 
 
-def _touch(claim: Claim, journal: Mapping[str, Any]) -> bool:
+def _interacts(claim: Claim, journal: Mapping[str, Any]) -> bool:
     if (
         claim.attendance_id == journal["attendance_id"]
         or claim.session.shift_id == journal["shift_id"]
@@ -69,19 +73,23 @@ def _touch(claim: Claim, journal: Mapping[str, Any]) -> bool:
     )
 
 
-def _long(claims: Sequence[Claim], journals: Known, days: Days) -> bool:
+def _may_exceed_daily_limit(
+    claims: Sequence[Claim], journals: JournalSummaries, days: DailyLimits
+) -> bool:
     """Return whether the claims and journals together may exceed a daily limit."""
     # A credit and its reversal share a window; any corrected window may be the active one.
     others = {
         (journal["attendance_id"], *journal["window"].values()): journal for journal in journals
     }
-    lengths = [_length(journal["window"]) for journal in others.values()]
+    lengths = [_window_minutes(journal["window"]) for journal in others.values()]
     lengths += [claim.end - claim.start for claim in claims]
     if not days.source.may_pass(sum(lengths), len(lengths)):
         return False
     lengths_by_day: defaultdict[date, list[int]] = defaultdict(list)
     for journal in others.values():
-        lengths_by_day[days.day_at(journal["check_in_at"])].append(_length(journal["window"]))
+        lengths_by_day[days.day_at(journal["check_in_at"])].append(
+            _window_minutes(journal["window"])
+        )
     for claim in claims:
         lengths_by_day[days.day_of(claim)].append(claim.end - claim.start)
     return any(
@@ -90,15 +98,15 @@ def _long(claims: Sequence[Claim], journals: Known, days: Days) -> bool:
     )
 
 
-def _length(window: Mapping[str, datetime]) -> int:
+def _window_minutes(window: Mapping[str, datetime]) -> int:
     """Return the window's length in minutes."""
     return int((window["end"] - window["start"]).total_seconds() // 60)
 
 
-def free_places(journals: Known) -> dict[str, int]:
+def next_entry_numbers(journals: JournalSummaries) -> dict[str, int]:
     """Return the next journal sequence number of each attendance that has journals."""
     next_entries: dict[str, int] = {}
     for journal in journals:
         key = journal["attendance_id"]
-        next_entries[key] = max(next_entries.get(key, 0), entry_of(journal) + 1)
+        next_entries[key] = max(next_entries.get(key, 0), entry_number(journal) + 1)
     return next_entries

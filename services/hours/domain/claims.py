@@ -8,20 +8,20 @@ from typing import Any, NamedTuple
 from services.hours.domain.rules import DAY, Rules, Source
 from services.hours.domain.rules.terms import Terms
 from services.hours.domain.times import (
-    instant_of,
+    from_epoch_minute,
     local,
-    minute_of,
-    moment_of,
-    month_of,
+    parse_timestamp,
+    to_epoch_minute,
+    to_local_month,
     volume_of,
 )
 
 BACK_ENTRY = "back_entry"
 """The check-in method of a back-entered attendance."""
-_EARLY = 2 * 60
+_SESSION_LEAD_MINUTES = 2 * 60
 _YEARS = range(2000, 2101)
-_FIRST, _LAST = (minute_of(datetime(year, 1, 2, tzinfo=UTC)) for year in (2000, 2100))
-_LONGEST_REASON = 500
+_FIRST, _LAST = (to_epoch_minute(datetime(year, 1, 2, tzinfo=UTC)) for year in (2000, 2100))
+_MAX_REASON_LENGTH = 500
 
 
 class Impossible(ValueError):
@@ -46,7 +46,7 @@ class Count(NamedTuple):
     """The daily limit, set only when minutes are held."""
 
 
-NOTHING = Count(0)
+ZERO_COUNT = Count(0)
 
 
 class Session(NamedTuple):
@@ -84,33 +84,33 @@ class Claim:
     terms: Terms
     record: dict[str, Any]
     entry: int = -1
-    count: Count = NOTHING
+    count: Count = ZERO_COUNT
 
 
-def claim_of(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
+def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     """Build the claim for an ``attendance_recorded`` event.
 
     The organisation's rules on the shift's start date in ``zone`` apply. Raises Impossible.
     """
     check_in_at = datetime.fromisoformat(data["check_in_at"])
     check_out_at = datetime.fromisoformat(data["check_out_at"])
-    shift_start, begins = moment_of(data["shift_start"])
-    shift_end, ends = moment_of(data["shift_end"])
-    check_in, check_out = minute_of(check_in_at), minute_of(check_out_at)
+    shift_start, begins = parse_timestamp(data["shift_start"])
+    shift_end, ends = parse_timestamp(data["shift_end"])
+    check_in, check_out = to_epoch_minute(check_in_at), to_epoch_minute(check_out_at)
     times = (check_in_at, check_out_at, shift_start, shift_end)
     void = data["void"]
-    if not _possible(check_in, check_out, begins, ends):
-        _must_be_possible(*times, void)
-    rules = rules_of(data, begins, source, zone)
+    if not _is_plausible(check_in, check_out, begins, ends):
+        _validate_times(*times, void)
+    rules = rules_for_record(data, begins, source, zone)
     start, end = rules.window(check_in, check_out, begins, ends)
     if void:
         end = start
-    day = begins + (check_in - begins + _EARLY) // DAY * DAY
-    account = f"issued:{data['organisation_id']}:{month_of(day, zone)}"
-    needed = rules.needed(begins, ends) if rules.minimum_share and not void else 0
-    record = _record(data, times, (start, end))
+    day = begins + (check_in - begins + _SESSION_LEAD_MINUTES) // DAY * DAY
+    account = f"issued:{data['organisation_id']}:{to_local_month(day, zone)}"
+    needed = rules.required_minutes(begins, ends) if rules.minimum_share and not void else 0
+    record = _journal_fields(data, times, (start, end))
     record |= {"volume": volume_of(check_in), "day": day}
-    record["rules"] = rules_snapshot = rules.kept(end - start, needed)
+    record["rules"] = rules_snapshot = rules.to_snapshot(end - start, needed)
     return Claim(
         data["attendance_id"],
         data["volunteer_id"],
@@ -126,13 +126,13 @@ def claim_of(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     )
 
 
-def rules_of(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
+def rules_for_record(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
     """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
     rules = source.rules_for(record["organisation_path"], local(begins, zone)[0])
-    return rules.strict() if record["checked_in_by"] == BACK_ENTRY else rules
+    return rules.for_back_entries() if record["checked_in_by"] == BACK_ENTRY else rules
 
 
-def _record(
+def _journal_fields(
     data: Mapping[str, Any], times: tuple[datetime, ...], window: tuple[int, int]
 ) -> dict[str, Any]:
     check_in_at, check_out_at, shift_start, shift_end = times
@@ -155,17 +155,17 @@ def _record(
         "checked_out_by": data["checked_out_by"],
         "recorded_by": data["recorded_by"],
         "void": data["void"],
-        "reason": data["reason"] and data["reason"][:_LONGEST_REASON],
-        "window": {"start": instant_of(window[0]), "end": instant_of(window[1])},
+        "reason": data["reason"] and data["reason"][:_MAX_REASON_LENGTH],
+        "window": {"start": from_epoch_minute(window[0]), "end": from_epoch_minute(window[1])},
     }
 
 
-def _possible(check_in: int, check_out: int, begins: int, ends: int) -> bool:
+def _is_plausible(check_in: int, check_out: int, begins: int, ends: int) -> bool:
     """Check the times cheaply; full validation runs only if this fails."""
     return _FIRST < begins < ends < _LAST and _FIRST < check_in < check_out < check_in + DAY < _LAST
 
 
-def _must_be_possible(
+def _validate_times(
     check_in_at: datetime,
     check_out_at: datetime,
     shift_start: datetime,

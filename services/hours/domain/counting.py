@@ -10,28 +10,28 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 
 from services.hours.domain.claims import Claim, Count, Session
-from services.hours.domain.days import Days
+from services.hours.domain.daily_limits import DailyLimits
 
 
-def count_all(claims: Iterable[Claim], days: Days) -> dict[str, Count]:
+def count_all(claims: Iterable[Claim], days: DailyLimits) -> dict[str, Count]:
     """Return each claim's count by attendance id."""
     ordered = sorted(claims, key=lambda claim: (claim.check_in, claim.attendance_id))
-    present = _present(ordered)
+    present = _minutes_by_session(ordered)
     covered: list[tuple[int, int]] = []
     travelled: set[Session] = set()
     used: dict[date, int] = {}
     counts = {}
     for claim in ordered:
         if claim.void or claim.end <= claim.start:
-            counts[claim.attendance_id] = Count(0, short=_short(claim, present))
-        elif _short(claim, present):
+            counts[claim.attendance_id] = Count(0, short=_is_too_short(claim, present))
+        elif _is_too_short(claim, present):
             counts[claim.attendance_id] = Count(0, short=True)
         else:
-            overlap = _cover(covered, claim.start, claim.end)
+            overlap = _merge_window(covered, claim.start, claim.end)
             count = count_one(claim, overlap, travelled=claim.session in travelled)
             if count.travel:
                 travelled.add(claim.session)
-            counts[claim.attendance_id] = _within_the_day(claim, count, used, days)
+            counts[claim.attendance_id] = _apply_daily_limit(claim, count, used, days)
     return counts
 
 
@@ -41,12 +41,14 @@ def count_one(claim: Claim, overlap: int, *, travelled: bool) -> Count:
     ``overlap`` is the minutes already credited to other claims; ``travelled`` is whether travel
     time for this shift has already been added.
     """
-    minutes, rest = claim.terms.minutes_of(claim.end - claim.start - overlap)
+    minutes, rest = claim.terms.credited_minutes(claim.end - claim.start - overlap)
     travel = claim.terms.travel if minutes and not travelled else 0
     return Count(minutes + travel, overlap, False, rest, travel)
 
 
-def _within_the_day(claim: Claim, count: Count, used: dict[date, int], days: Days) -> Count:
+def _apply_daily_limit(
+    claim: Claim, count: Count, used: dict[date, int], days: DailyLimits
+) -> Count:
     """Return the count with any minutes over the daily limit held for approval."""
     day = days.day_of(claim)
     limit = days.limit_of(claim, day)
@@ -58,7 +60,7 @@ def _within_the_day(claim: Claim, count: Count, used: dict[date, int], days: Day
     return count._replace(minutes=counts, held=count.minutes - counts, limit=limit)
 
 
-def _present(claims: Sequence[Claim]) -> dict[Session, int]:
+def _minutes_by_session(claims: Sequence[Claim]) -> dict[Session, int]:
     """Return the minutes attended per session."""
     minutes_by_session: dict[Session, int] = {}
     for claim in claims:
@@ -68,11 +70,11 @@ def _present(claims: Sequence[Claim]) -> dict[Session, int]:
     return minutes_by_session
 
 
-def _short(claim: Claim, present: dict[Session, int]) -> bool:
+def _is_too_short(claim: Claim, present: dict[Session, int]) -> bool:
     return not claim.void and present[claim.session] < claim.needed
 
 
-def _cover(covered: list[tuple[int, int]], start: int, end: int) -> int:
+def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
     """Merge a window into the sorted, disjoint ``covered``; return the overlap in minutes."""
     first = bisect_left(covered, start, key=lambda part: part[1])
     last = bisect_right(covered, end, key=lambda part: part[0])

@@ -9,11 +9,11 @@ from datetime import date, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.domain.journals import minutes_of
-from services.hours.domain.times import local, minute_of
+from services.hours.domain.times import local, to_epoch_minute
 
 LANGUAGES = ("zh", "en")
-Shown = tuple[date, str]
-_MUCH_LONGER = 30  # minutes; a slightly late check-out needs no explanation
+LocalTime = tuple[date, str]
+_LATE_CHECK_OUT_MINUTES = 30  # minutes; a slightly late check-out needs no explanation
 _NOTES = {
     "void": {"zh": "此考勤已作废：{reason}", "en": "this attendance was voided: {reason}"},
     "outside": {"zh": "在场时间不在场次时间内", "en": "the attendance was outside the shift"},
@@ -66,13 +66,13 @@ _DAYS = {
 }
 
 
-class Told(NamedTuple):
+class ExplanationParts(NamedTuple):
     """The language-independent parts of an explanation."""
 
     journal: Mapping[str, Any]
     minutes: int
     today: date
-    clocks: tuple[Shown, Shown, Shown, Shown, Shown, Shown]
+    clocks: tuple[LocalTime, LocalTime, LocalTime, LocalTime, LocalTime, LocalTime]
     """Check-in, check-out, shift start and end, and start and end of the credited window."""
     notes: list[str]
 
@@ -83,67 +83,75 @@ def explain(journal: Mapping[str, Any], zone: tzinfo, language: str) -> str:
         minutes, reason = -minutes_of(journal), journal["reason"]
         if language == "zh":
             return f"冲销 {minutes} 分钟：{reason}"
-        return f"{_minutes(minutes)} reversed: {reason}"
-    return _say(_look(journal, zone), language)
+        return f"{_format_minutes(minutes)} reversed: {reason}"
+    return _render(_collect_parts(journal, zone), language)
 
 
-def explain_in_all(journal: Mapping[str, Any], zone: tzinfo) -> dict[str, str]:
+def explain_in_all_languages(journal: Mapping[str, Any], zone: tzinfo) -> dict[str, str]:
     """Return the explanation of a credit or reversal in each language."""
     if journal["kind"] == "reversal":
         return {language: explain(journal, zone, language) for language in LANGUAGES}
-    parts = _look(journal, zone)
-    return {language: _say(parts, language) for language in LANGUAGES}
+    parts = _collect_parts(journal, zone)
+    return {language: _render(parts, language) for language in LANGUAGES}
 
 
-def _look(credit: Mapping[str, Any], zone: tzinfo) -> Told:
+def _collect_parts(credit: Mapping[str, Any], zone: tzinfo) -> ExplanationParts:
     window = credit["window"]
-    start, end = minute_of(window["start"]), minute_of(window["end"])
-    check_in, check_out = minute_of(credit["check_in_at"]), minute_of(credit["check_out_at"])
-    ends = minute_of(credit["shift_end"])
+    start, end = to_epoch_minute(window["start"]), to_epoch_minute(window["end"])
+    check_in, check_out = (
+        to_epoch_minute(credit["check_in_at"]),
+        to_epoch_minute(credit["check_out_at"]),
+    )
+    ends = to_epoch_minute(credit["shift_end"])
     clocks = (
         local(check_in, zone),
         local(check_out, zone),
-        local(minute_of(credit["shift_start"]), zone),
+        local(to_epoch_minute(credit["shift_start"]), zone),
         local(ends, zone),
         local(start, zone),
         local(end, zone),
     )
     minutes = minutes_of(credit)
-    notes = _notes(credit, minutes, end - start)
+    notes = _note_keys(credit, minutes, end - start)
     if start < end and not credit["void"]:
-        notes = ["longer"] * (end == ends <= check_out - _MUCH_LONGER) + notes
+        notes = ["longer"] * (end == ends <= check_out - _LATE_CHECK_OUT_MINUTES) + notes
         notes = ["from"] * (start > check_in) + ["until"] * (end not in (check_out, ends)) + notes
-    return Told(credit, minutes, clocks[0][0], clocks, notes)
+    return ExplanationParts(credit, minutes, clocks[0][0], clocks, notes)
 
 
-def _say(parts: Told, language: str) -> str:
-    check_in, check_out, starts, ends, first, last = _clocks(parts, language)
+def _render(parts: ExplanationParts, language: str) -> str:
+    check_in, check_out, starts, ends, first, last = _format_times(parts, language)
     if language == "zh":
         back = "evidence" in parts.journal
         times = f"补录 {check_in}–{check_out}" if back else f"{check_in} 签到、{check_out} 签退"
         sentence = f"{starts}–{ends} 的场次，{times}，计 {parts.minutes} 分钟"
     else:
-        counts = f"{_minutes(parts.minutes)} credited"
+        counts = f"{_format_minutes(parts.minutes)} credited"
         sentence = f"Attended {check_in}–{check_out} (shift {starts}–{ends}), {counts}"
     if not parts.notes:
         return sentence
     journal = parts.journal
     facts = {"start": first, "end": last, "overlap": journal["overlap"], **journal["rules"]}
-    facts |= {"reason": journal["reason"] or "—", "counts": _count(journal["overlap"])}
-    facts["after"] = minute_of(journal["check_out_at"]) - minute_of(journal["shift_end"])
-    facts["asked"] = _minutes(journal["rules"]["needed"])
+    facts |= {"reason": journal["reason"] or "—", "counts": _count_verb(journal["overlap"])}
+    facts["after"] = to_epoch_minute(journal["check_out_at"]) - to_epoch_minute(
+        journal["shift_end"]
+    )
+    facts["asked"] = _format_minutes(journal["rules"]["needed"])
     for name in ("rest", "travel", "held", "limit"):
         facts[name] = journal.get(name, 0)
-    facts |= {"resting": _minutes(facts["rest"]), "travelling": _minutes(facts["travel"])}
+    facts |= {
+        "resting": _format_minutes(facts["rest"]),
+        "travelling": _format_minutes(facts["travel"]),
+    }
     if evidence := journal.get("evidence"):
         facts |= {"filed": evidence["filed_number"], "approved": evidence["approved_number"]}
-    facts["limiting"] = _minutes(facts["limit"])
+    facts["limiting"] = _format_minutes(facts["limit"])
     facts["are"] = "is" if facts["held"] == 1 else "are"
     notes = (_NOTES[note][language].format_map(facts) for note in parts.notes)
     return ("；" if language == "zh" else "; ").join([sentence, *notes])
 
 
-def _clocks(parts: Told, language: str) -> list[str]:
+def _format_times(parts: ExplanationParts, language: str) -> list[str]:
     """Format the times, adding the day where it differs from the day of check-in."""
     days = _DAYS[language]
     return [
@@ -152,7 +160,7 @@ def _clocks(parts: Told, language: str) -> list[str]:
     ]
 
 
-def _notes(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
+def _note_keys(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
     """Return the keys of the notes to append. ``inside`` is the minutes within the shift."""
     if credit["void"]:
         return ["void"]
@@ -162,8 +170,8 @@ def _notes(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
     if credit["short"]:
         notes.append("short")
     else:
-        notes += _roundings(credit, minutes, inside)
-    ended = credit["checked_out_by"] == "system" and credit["reason"] and not _corrected(credit)
+        notes += _adjustment_note_keys(credit, minutes, inside)
+    ended = credit["checked_out_by"] == "system" and credit["reason"] and not _is_corrected(credit)
     if ended:
         notes.append("ended")
     elif credit["checked_out_by"] == "system":
@@ -176,11 +184,11 @@ def _notes(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
     return notes
 
 
-def _corrected(credit: Mapping[str, Any]) -> bool:
+def _is_corrected(credit: Mapping[str, Any]) -> bool:
     return bool(credit["attendance_revision"] > 1)
 
 
-def _roundings(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
+def _adjustment_note_keys(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
     """Return the note keys for breaks, rounding, travel time and held minutes."""
     rest, travel, held = (credit.get(name, 0) for name in ("rest", "travel", "held"))
     notes = ["rest"] if rest else []
@@ -189,9 +197,9 @@ def _roundings(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str
     return notes + ["travel"] * bool(travel) + ["held"] * bool(held)
 
 
-def _minutes(number: int) -> str:
+def _format_minutes(number: int) -> str:
     return f"{number} minute{'' if number == 1 else 's'}"
 
 
-def _count(number: int) -> str:
+def _count_verb(number: int) -> str:
     return "counts" if number == 1 else "count"

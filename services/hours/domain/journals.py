@@ -11,16 +11,18 @@ from typing import Any
 from services.hours.domain.allocation import Posting
 from services.hours.domain.claims import Claim, Count, Session
 from services.hours.domain.rules.terms import Terms
-from services.hours.domain.times import minute_of
+from services.hours.domain.times import to_epoch_minute
 
 Journal = dict[str, Any]
-SHARED = "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
-MENDED = "考勤已更正 / the attendance was corrected"
-_OF_THE_JOURNAL = {
+OVERLAP_REASON = (
+    "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
+)
+CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
+_JOURNAL_ONLY_FIELDS = {
     "_id", "kind", "lines", "overlap", "short", "at", "reverses", "commands",
     "rest", "travel", "held", "limit",
 }  # fmt: skip
-_SELDOM = ("rest", "travel", "held", "limit")
+_OPTIONAL_FIELDS = ("rest", "travel", "held", "limit")
 
 
 def journal_id(attendance_id: str, entry: int) -> str:
@@ -28,7 +30,7 @@ def journal_id(attendance_id: str, entry: int) -> str:
     return f"{attendance_id}-{entry:03d}"
 
 
-def entry_of(journal: Mapping[str, Any]) -> int:
+def entry_number(journal: Mapping[str, Any]) -> int:
     """Return the journal's sequence number in its attendance's chain."""
     return int(journal["_id"].rpartition("-")[2])
 
@@ -56,10 +58,12 @@ def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
         "lines": _lines(claim, count.minutes),
         "at": at,
     }
-    return journal | _seldom(count) if count.rest or count.travel or count.held else journal
+    return (
+        journal | _optional_fields(count) if count.rest or count.travel or count.held else journal
+    )
 
 
-def reversal(claim: Claim, reason: str, at: datetime) -> Journal:
+def build_reversal(claim: Claim, reason: str, at: datetime) -> Journal:
     """Build the journal that reverses an active credit."""
     return {
         "_id": journal_id(claim.attendance_id, claim.entry + 1),
@@ -67,7 +71,7 @@ def reversal(claim: Claim, reason: str, at: datetime) -> Journal:
         **claim.record,
         "overlap": claim.count.overlap,
         "short": claim.count.short,
-        **_seldom(claim.count),
+        **_optional_fields(claim.count),
         "lines": _lines(claim, -claim.count.minutes),
         "reverses": journal_id(claim.attendance_id, claim.entry),
         "reason": reason,
@@ -75,7 +79,9 @@ def reversal(claim: Claim, reason: str, at: datetime) -> Journal:
     }
 
 
-def journals_of(posting: Posting, next_entry: int, reason: str, at: datetime) -> list[Journal]:
+def journals_for_posting(
+    posting: Posting, next_entry: int, reason: str, at: datetime
+) -> list[Journal]:
     """Return the one or two journals of a posting, the reversal first.
 
     ``next_entry`` is the next sequence number in the attendance's chain; ``reason`` is recorded on
@@ -83,34 +89,34 @@ def journals_of(posting: Posting, next_entry: int, reason: str, at: datetime) ->
     """
     journals = []
     if posting.reversed:
-        journals.append(reversal(posting.reversed, reason, at))
+        journals.append(build_reversal(posting.reversed, reason, at))
         next_entry = posting.reversed.entry + 2
     if posting.credited:
         journals.append(credit(posting.credited, posting.counted, next_entry, at))
     return journals
 
 
-def reason_of(posting: Posting) -> str:
+def reversal_reason(posting: Posting) -> str:
     """Return the default reason for a posting's reversal."""
     if not posting.asked or posting.credited is None:
-        return SHARED
-    return posting.credited.record["reason"] or MENDED
+        return OVERLAP_REASON
+    return posting.credited.record["reason"] or CORRECTED_REASON
 
 
-def standing(journals: Iterable[Journal]) -> list[Claim]:
+def unreversed_claims(journals: Iterable[Journal]) -> list[Claim]:
     """Return the claims of the unreversed credits. ``journals`` must include their reversals."""
     all_journals = list(journals)
     reversed_ids = {
         journal["reverses"] for journal in all_journals if journal["kind"] == "reversal"
     }
     return [
-        claim_from(journal)
+        claim_from_journal(journal)
         for journal in all_journals
         if journal["kind"] == "credit" and journal["_id"] not in reversed_ids
     ]
 
 
-def claim_from(journal: Mapping[str, Any]) -> Claim:
+def claim_from_journal(journal: Mapping[str, Any]) -> Claim:
     """Rebuild a credit's claim, with the rules that applied when it was posted."""
     source = journal["lines"][1]["account"]
     window = journal["window"]
@@ -118,27 +124,27 @@ def claim_from(journal: Mapping[str, Any]) -> Claim:
         journal["attendance_id"],
         journal["volunteer_id"],
         journal["attendance_revision"],
-        minute_of(journal["check_in_at"]),
-        minute_of(window["start"]),
-        minute_of(window["end"]),
+        to_epoch_minute(journal["check_in_at"]),
+        to_epoch_minute(window["start"]),
+        to_epoch_minute(window["end"]),
         journal["void"],
         Session(source, journal["shift_id"], journal["day"]),
         journal["rules"]["needed"],
-        Terms.of(journal["rules"]),
-        {key: value for key, value in journal.items() if key not in _OF_THE_JOURNAL},
-        entry_of(journal),
+        Terms.from_snapshot(journal["rules"]),
+        {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS},
+        entry_number(journal),
         Count(
             minutes_of(journal),
             journal["overlap"],
             journal["short"],
-            *(journal.get(name, 0) for name in _SELDOM),
+            *(journal.get(name, 0) for name in _OPTIONAL_FIELDS),
         ),
     )
 
 
-def _seldom(count: Count) -> dict[str, int]:
+def _optional_fields(count: Count) -> dict[str, int]:
     """Return the count's optional fields that are not zero."""
-    return {name: value for name in _SELDOM if (value := getattr(count, name))}
+    return {name: value for name in _OPTIONAL_FIELDS if (value := getattr(count, name))}
 
 
 def _lines(claim: Claim, minutes: int) -> list[dict[str, Any]]:

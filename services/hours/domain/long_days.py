@@ -5,10 +5,10 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from services.hours.domain.claims import Claim, Count
-from services.hours.domain.days import Days
-from services.hours.domain.rules.levels import need_of, need_of_all
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.rules.approval_levels import combine_approvals, required_approval
 
-_TOLD = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
+_SUMMARY_FIELDS = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
 
 
 class LongDay(NamedTuple):
@@ -27,8 +27,8 @@ class LongDay(NamedTuple):
         return sum(count.held for _, count in self.claims)
 
 
-def long_days(
-    dates: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: Days
+def group_long_days(
+    dates: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: DailyLimits
 ) -> dict[date, LongDay]:
     """Group the non-void claims by the given dates."""
     claims_by_day: dict[date, list[tuple[Claim, Count]]] = {day: [] for day in dates}
@@ -38,16 +38,18 @@ def long_days(
     return {day: LongDay(tuple(day_claims)) for day, day_claims in sorted(claims_by_day.items())}
 
 
-def note_of(volunteer_id: str, day: date, long_day: LongDay, days: Days) -> dict[str, Any]:
+def build_approval_request(
+    volunteer_id: str, day: date, long_day: LongDay, days: DailyLimits
+) -> dict[str, Any]:
     """Build the day's approval document: a summary and the next approval stage required."""
     needs = [
-        need_of(
+        required_approval(
             claim.record["organisation_path"], count.limit, days.rules_of(claim).day_limit_parent
         )
         for claim, count in long_day.claims
         if count.held
     ]
-    need = need_of_all(needs) if needs else None
+    need = combine_approvals(needs) if needs else None
     recorders = {staff_id for claim, _ in long_day.claims for staff_id in _recorders(claim)} - {
         None
     }
@@ -59,7 +61,7 @@ def note_of(volunteer_id: str, day: date, long_day: LongDay, days: Days) -> dict
         "stage": need and need.stage,
         "ceiling": need and need.ceiling,
         "path": need and need.path,
-        "claims": [_shown(claim, count) for claim, count in long_day.claims],
+        "claims": [_summarise_claim(claim, count) for claim, count in long_day.claims],
         "recorded_by": sorted(recorders),
     }
 
@@ -69,9 +71,9 @@ def _recorders(claim: Claim) -> list[str | None]:
     return [claim.record["recorded_by"], claim.record.get("evidence", {}).get("approved_by")]
 
 
-def _shown(claim: Claim, count: Count) -> dict[str, Any]:
+def _summarise_claim(claim: Claim, count: Count) -> dict[str, Any]:
     return {
-        **{key: claim.record[key] for key in _TOLD},
+        **{key: claim.record[key] for key in _SUMMARY_FIELDS},
         "minutes": count.minutes,
         "held": count.held,
     }

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from services.hours.domain.refusals import PeriodInvalid
 
-LONGEST_MONTHS = 120
+MAX_MONTHS = 120
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,9 +16,9 @@ class Period:
 
     def __post_init__(self) -> None:
         """Raise PeriodInvalid if the range is reversed or longer than ten years."""
-        if not 0 <= _number(self.last) - _number(self.first) < LONGEST_MONTHS:
-            raise PeriodInvalid(field="to", months=LONGEST_MONTHS)
+        if not 0 <= _month_index(self.last) - _month_index(self.first) < MAX_MONTHS:
+            raise PeriodInvalid(field="to", months=MAX_MONTHS)
 
 
-def _number(month: str) -> int:
+def _month_index(month: str) -> int:
     return int(month[:4]) * 12 + int(month[5:])

@@ -10,7 +10,7 @@ from services.hours.context import Context
 from services.hours.domain.rules.refusals import NoSuchLongDay
 from services.hours.operations.rules.decide_long_day import Decision, decide_long_day
 from services.hours.store import Store
-from services.hours.views.rules.long_days import long_days_of, waiting_for
+from services.hours.views.rules.long_days import list_pending_approvals, list_volunteer_long_days
 from shared.numbers import MINUTES
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -75,7 +75,7 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "approvals", __name__, url_prefix="/api/v1/approvals", description="Extra hours"
     )
-    _reading(routes, context.store)
+    _add_read_routes(routes, context.store)
 
     @routes.post("/<string:volunteer_id>/<string:day>")
     @allow("coordinator")
@@ -89,7 +89,7 @@ def blueprint(context: Context) -> Blueprint:
         approve = body["decision"] == "approve"
         return decide_long_day(
             volunteer_id,
-            _day(day),
+            _parse_day(day),
             Decision(approve, body["reason"], body["minutes_up_to"]),
             by=current(),
             context=context,
@@ -98,14 +98,14 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def _reading(routes: Blueprint, store: Store) -> None:
+def _add_read_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, LongDays())
     def get_approvals(args: dict[str, Any]) -> dict[str, Any]:
         """List extra hours awaiting your approval, oldest first."""
-        return waiting_for(current(), **args, store=store)
+        return list_pending_approvals(current(), **args, store=store)
 
     @routes.get("/me")
     @allow("volunteer")
@@ -113,10 +113,10 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.response(200, LongDays())
     def get_my_long_days(args: dict[str, Any]) -> dict[str, Any]:
         """List your extra hours and their decisions, newest first."""
-        return long_days_of(current().volunteer_id, **args, store=store)
+        return list_volunteer_long_days(current().volunteer_id, **args, store=store)
 
 
-def _day(text: str) -> date:
+def _parse_day(text: str) -> date:
     """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
     try:
         return date.fromisoformat(text)

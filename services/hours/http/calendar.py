@@ -8,17 +8,17 @@ from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
 from services.hours.store import Store
-from services.hours.views.notice.calendar import year_of
+from services.hours.views.notice.calendar import calendar_for_year
 from shared.auth import Identity
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, Prose
 
-_DAY = validate.Range(min=date(2017, 1, 1), max=date(2100, 12, 31))
+_DATE_RANGE = validate.Range(min=date(2017, 1, 1), max=date(2100, 12, 31))
 
 
 class DayArgs(Input):
-    day = fields.Date(required=True, validate=_DAY)
+    day = fields.Date(required=True, validate=_DATE_RANGE)
 
 
 class DayBody(DayArgs):
@@ -50,7 +50,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, Year())
     def get_year(year: int) -> dict[str, Any]:
         """List a year's holidays and make-up working days."""
-        return year_of(year, store=context.store, language=language())
+        return calendar_for_year(year, store=context.store, language=language())
 
     @routes.put("/days")
     @allow("administrator")
@@ -58,8 +58,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, DayOut())
     def put_day(body: dict[str, Any]) -> dict[str, Any]:
         """Mark a date as a working or non-working day for deadlines."""
-        by = of_all(context.store)
-        context.store.calendar.say(**body, by=by.volunteer_id, at=context.clock())
+        by = require_root_administrator(context.store)
+        context.store.calendar.set_override(**body, by=by.volunteer_id, at=context.clock())
         return body
 
     @routes.delete("/days")
@@ -68,13 +68,13 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def delete_day(args: dict[str, Any]) -> None:
         """Delete a calendar exception. Safe to repeat."""
-        of_all(context.store)
-        context.store.calendar.forget(args["day"])
+        require_root_administrator(context.store)
+        context.store.calendar.delete_override(args["day"])
 
     return routes
 
 
-def of_all(store: Store) -> Identity:
+def require_root_administrator(store: Store) -> Identity:
     """Return the caller, who must administer the root organisation: the calendar is site-wide."""
     by, root = current(), store.copies.root()
     by.must_reach("administrator", root["path"] if root else "/")

@@ -10,14 +10,14 @@ from services.hours.domain.certificates.certificate import CertificateRequest
 from services.hours.http import certificate_schemas as schemas
 from services.hours.operations.certificates.check_certificate import check_certificate
 from services.hours.operations.certificates.issue_certificates import issue_certificates
-from services.hours.operations.certificates.name_issuer import name_issuer
-from services.hours.operations.certificates.prepare_paper import prepare_paper
+from services.hours.operations.certificates.prepare_download import prepare_download
 from services.hours.operations.certificates.revoke_certificate import revoke_certificate
-from services.hours.views.certificates.drawing import drawn
-from services.hours.views.certificates.keys import key_of
-from services.hours.views.certificates.mine import certificates_of, summary
+from services.hours.operations.certificates.set_signatories import set_signatories
+from services.hours.views.certificates.keys import get_public_key
+from services.hours.views.certificates.listing import list_own_certificates, summarise_certificate
+from services.hours.views.certificates.rendering import render_certificate
 from shared.web import allow, current, sends
-from shared.web.caller import household
+from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
 
 Plain = dict[str, Any]
@@ -28,14 +28,14 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "certificates", __name__, url_prefix="/api/v1/certificates", description="Certificates"
     )
-    _own(routes, context)
-    _paper(routes, context)
-    _checks(routes, context)
-    _offices(routes, context)
+    _add_holder_routes(routes, context)
+    _add_pdf_route(routes, context)
+    _add_verification_routes(routes, context)
+    _add_office_routes(routes, context)
     return routes
 
 
-def _own(routes: Blueprint, context: Context) -> None:
+def _add_holder_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("volunteer")
     @routes.arguments(schemas.CertificateBody())
@@ -47,7 +47,11 @@ def _own(routes: Blueprint, context: Context) -> None:
             **{**body, "activity_ids": frozenset(activity_ids) if activity_ids else None}
         )
         certificates = issue_certificates(certificate_request, by=current(), context=context)
-        return {"items": [summary(certificate, context.url) for certificate in certificates]}
+        return {
+            "items": [
+                summarise_certificate(certificate, context.url) for certificate in certificates
+            ]
+        }
 
     @routes.get("")
     @allow("volunteer")
@@ -56,30 +60,30 @@ def _own(routes: Blueprint, context: Context) -> None:
     def get_my_certificates(args: Plain) -> Plain:
         """List your certificates, newest first."""
         volunteer_id = current().volunteer_id
-        return certificates_of(volunteer_id, args["cursor"], args["limit"], context=context)
+        return list_own_certificates(volunteer_id, args["cursor"], args["limit"], context=context)
 
 
-def _paper(routes: Blueprint, context: Context) -> None:
+def _add_pdf_route(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
     @sends(routes, "application/pdf")
     def get_paper(number: str) -> Response:
         """Download your valid certificate as a PDF."""
-        certificate, signer = prepare_paper(number, by=current(), context=context)
-        pdf = drawn(certificate, signer, context=context)
+        certificate, signer = prepare_download(number, by=current(), context=context)
+        pdf = render_certificate(certificate, signer, context=context)
         response = Response(pdf, mimetype="application/pdf")
         response.headers["Content-Disposition"] = f'inline; filename="certificate-{number}.pdf"'
         return response
 
 
-def _checks(routes: Blueprint, context: Context) -> None:
+def _add_verification_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>/check")
     @allow("public")
     @routes.arguments(schemas.CheckArgs(), location="query")
     @routes.response(200, schemas.CheckAnswer())
     def get_check(args: Plain, number: str) -> Plain:
         """Verify a certificate by its number and code."""
-        address = household()
+        address = client_network()
         return check_certificate(number, args["code"], address=address, context=context)
 
     @routes.get("/keys/<string:key_id>")
@@ -87,7 +91,7 @@ def _checks(routes: Blueprint, context: Context) -> None:
     @routes.response(200, schemas.KeyAnswer())
     def get_key(key_id: str) -> Plain:
         """Get an organisation's current or retired public key."""
-        return key_of(key_id, store=context.store)
+        return get_public_key(key_id, store=context.store)
 
     @routes.get("/keys/<string:key_id>.pem")
     @allow("public")
@@ -95,11 +99,11 @@ def _checks(routes: Blueprint, context: Context) -> None:
     def get_key_file(key_id: str) -> Response:
         """Download a public key for `kindhours certificate check --key`."""
         return Response(
-            key_of(key_id, store=context.store)["pem"], mimetype="application/x-pem-file"
+            get_public_key(key_id, store=context.store)["pem"], mimetype="application/x-pem-file"
         )
 
 
-def _offices(routes: Blueprint, context: Context) -> None:
+def _add_office_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:number>/revoke")
     @allow("coordinator")
     @routes.arguments(schemas.RevokeBody())
@@ -107,7 +111,7 @@ def _offices(routes: Blueprint, context: Context) -> None:
     def post_revocation(body: Plain, number: str) -> Plain:
         """Revoke a certificate. Its hours are unaffected."""
         revoked = revoke_certificate(number, body["reason"], by=current(), context=context)
-        return {**summary(revoked, context.url), "code": "", "check_url": ""}
+        return {**summarise_certificate(revoked, context.url), "code": "", "check_url": ""}
 
     def load_issuer(organisation_id: str) -> Plain:
         organisation = context.store.copies.known_organisation(organisation_id)
@@ -133,5 +137,5 @@ def _offices(routes: Blueprint, context: Context) -> None:
 
         Sub-organisations without their own signatories inherit them.
         """
-        issuer = name_issuer(organisation_id, body, by=current(), context=context)
+        issuer = set_signatories(organisation_id, body, by=current(), context=context)
         return issuer, etag(issuer)

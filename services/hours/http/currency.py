@@ -13,10 +13,10 @@ from services.hours.views.access import authorise_read
 from services.hours.views.ledger.wallet import (
     must_reach_team,
     organisation_wallets,
-    team_wallet_of,
-    wallet_of,
+    read_team_wallet,
+    read_wallet,
 )
-from services.hours.views.ledger.wallet_statement import lines_of, wallet_statement
+from services.hours.views.ledger.wallet_statement import serialise_wallet_entries, wallet_statement
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
@@ -27,16 +27,16 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "currency", __name__, url_prefix="/api/v1/currency", description="Time credits"
     )
-    _wallets(routes, context)
-    _statements(routes, context)
-    _gifts(routes, context)
+    _add_wallet_routes(routes, context)
+    _add_statement_routes(routes, context)
+    _add_gift_routes(routes, context)
     return routes
 
 
-def _wallets(routes: Blueprint, context: Context) -> None:
+def _add_wallet_routes(routes: Blueprint, context: Context) -> None:
     def wallet(volunteer_id: str) -> dict[str, Any]:
         authorise_read(volunteer_id, current(), context=context)
-        return wallet_of(volunteer_id, context.today, store=context.store)
+        return read_wallet(volunteer_id, context.today, store=context.store)
 
     @routes.get("/me")
     @allow("volunteer")
@@ -57,7 +57,7 @@ def _wallets(routes: Blueprint, context: Context) -> None:
     @routes.response(200, schemas.TeamPurse())
     def get_team_wallet(team_id: str) -> dict[str, Any]:
         """Get a team's wallet (its members or coordinators)."""
-        return team_wallet_of(team_id, current(), store=context.store)
+        return read_team_wallet(team_id, current(), store=context.store)
 
     @routes.get("/organisations/<string:organisation_id>")
     @allow("organiser")
@@ -67,7 +67,7 @@ def _wallets(routes: Blueprint, context: Context) -> None:
         return organisation_wallets(organisation_id, current(), store=context.store)
 
 
-def _statements(routes: Blueprint, context: Context) -> None:
+def _add_statement_routes(routes: Blueprint, context: Context) -> None:
     def statement(wallet: str, args: dict[str, Any]) -> dict[str, Any]:
         page = (args["cursor"], args["limit"])
         return wallet_statement(wallet, *page, context=context, language=language())
@@ -99,9 +99,9 @@ def _statements(routes: Blueprint, context: Context) -> None:
         return statement(team_wallet(team_id), args)
 
 
-def _gifts(routes: Blueprint, context: Context) -> None:
+def _add_gift_routes(routes: Blueprint, context: Context) -> None:
     def line(journal: Document, wallet: str) -> dict[str, Any]:
-        return lines_of([journal], wallet, context=context, language=language())[0]
+        return serialise_wallet_entries([journal], wallet, context=context, language=language())[0]
 
     @routes.post("/donations")
     @allow("volunteer")

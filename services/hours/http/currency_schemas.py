@@ -5,7 +5,7 @@ from marshmallow import Schema, fields
 from shared.numbers import MINUTES
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
 
-_MOST = 100_000 * 60
+_MAX_MINUTES = 100_000 * 60
 
 
 class StatementArgs(CursorArgs):
@@ -15,7 +15,7 @@ class StatementArgs(CursorArgs):
 class Gift(Input):
     """An irreversible gift of at least one minute."""
 
-    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
     reason = Prose(load_default=None, allow_none=True, max=200)
 
 

@@ -10,7 +10,7 @@ from services.hours.context import Context
 from shared.cases.routes import add_filing, add_step, routes
 from shared.web.schemas import Instant
 
-_MOST = 200
+_MAX_PAGE_SIZE = 200
 
 
 class Custody(Schema):
@@ -30,5 +30,5 @@ def blueprints(context: Context) -> list[Blueprint]:
     successions = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
     add_filing(successions, SUCCESSIONS, context, Custody())
     add_step(successions, SUCCESSIONS, context, "revoke", Custody())
-    options: dict[str, Any] = {"answer": Custody(), "lines": _MOST, "key": "transfer_id"}
+    options: dict[str, Any] = {"answer": Custody(), "lines": _MAX_PAGE_SIZE, "key": "transfer_id"}
     return [routes(TRANSFERS, context, "transfers", **options), successions]

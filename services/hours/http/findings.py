@@ -7,9 +7,13 @@ from flask_smorest import Blueprint
 from services.hours.cases.findings import FINDINGS
 from services.hours.context import Context
 from services.hours.http import findings_schemas as schemas
-from services.hours.operations.findings.ask_for_look import ask_for_look
-from services.hours.store.findings.rows import Wanted
-from services.hours.views.findings.findings import findings_in_scope, one_finding, shown
+from services.hours.operations.findings.request_scan import request_scan
+from services.hours.store.findings.rows import FindingFilter
+from services.hours.views.findings.findings import (
+    findings_in_scope,
+    read_finding,
+    serialise_finding,
+)
 from shared.cases import schemas as steps
 from shared.cases import take
 from shared.web import allow, current
@@ -27,7 +31,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.Findings())
     def get_findings(args: Plain) -> Plain:
         """List anomalies in your organisations, newest first."""
-        query = Wanted((), args["kind"], args["status"])
+        query = FindingFilter((), args["kind"], args["status"])
         organisation_id, cursor, limit = args["organisation_id"], args["cursor"], args["limit"]
         return findings_in_scope(
             organisation_id, query, cursor, limit, by=current(), store=context.store
@@ -38,23 +42,23 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.FindingInFull())
     def get_finding(finding_id: str) -> Plain:
         """Get an anomaly and the entries it is based on."""
-        return one_finding(finding_id, by=current(), context=context)
+        return read_finding(finding_id, by=current(), context=context)
 
-    _settling(routes, context)
+    _add_action_routes(routes, context)
     return routes
 
 
-def _settling(routes: Blueprint, context: Context) -> None:
+def _add_action_routes(routes: Blueprint, context: Context) -> None:
     def settle(name: str, key: str, body: Plain) -> Plain:
         finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
-        return shown(finding, store=context.store)
+        return serialise_finding(finding, store=context.store)
 
     @routes.post("/look")
     @allow("administrator")
     @routes.response(202, schemas.Asked())
     def post_look() -> Plain:
         """Request an anomaly scan. It starts within a minute."""
-        return {"asked_at": ask_for_look(context=context)}
+        return {"asked_at": request_scan(context=context)}
 
     @routes.post("/<string:finding_id>/dismiss")
     @allow("coordinator")

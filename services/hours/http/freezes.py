@@ -5,7 +5,7 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
-from services.hours.cases.freezes import FREEZES, free
+from services.hours.cases.freezes import FREEZES, unfreeze_wallet
 from services.hours.context import Context
 from shared.cases import file, schemas
 from shared.web import allow, current
@@ -44,6 +44,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, Freeze())
     def post_unfreeze(body: dict[str, Any], volunteer_id: str) -> dict[str, Any]:
         """Unfreeze a wallet frozen by another coordinator."""
-        return free(volunteer_id, body["reason"], by=current(), context=context)
+        return unfreeze_wallet(volunteer_id, body["reason"], by=current(), context=context)
 
     return routes

@@ -9,8 +9,8 @@ from services.hours.domain.periods import Period
 from services.hours.http import schemas
 from services.hours.store import Store
 from services.hours.views.access import authorise_read
-from services.hours.views.balance import balance_of
-from services.hours.views.statement import statement_of
+from services.hours.views.balance import get_balance
+from services.hours.views.statement import read_statement
 from services.hours.views.totals import totals_by_month, totals_by_organisation
 from shared.web import allow, current
 from shared.web.problems import language
@@ -19,16 +19,16 @@ from shared.web.problems import language
 def blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/hours."""
     routes = Blueprint("hours", __name__, url_prefix="/api/v1/hours", description="Hours")
-    _balances(routes, context)
-    _statements(routes, context)
-    _totals(routes, context.store)
+    _add_balance_routes(routes, context)
+    _add_statement_routes(routes, context)
+    _add_totals_route(routes, context.store)
     return routes
 
 
-def _balances(routes: Blueprint, context: Context) -> None:
+def _add_balance_routes(routes: Blueprint, context: Context) -> None:
     def balance(volunteer_id: str) -> dict[str, Any]:
         authorise_read(volunteer_id, current(), context=context)
-        return balance_of(volunteer_id, context.today, store=context.store)
+        return get_balance(volunteer_id, context.today, store=context.store)
 
     @routes.get("/me")
     @allow("volunteer")
@@ -48,11 +48,11 @@ def _balances(routes: Blueprint, context: Context) -> None:
         )
 
 
-def _statements(routes: Blueprint, context: Context) -> None:
+def _add_statement_routes(routes: Blueprint, context: Context) -> None:
     def statement(volunteer_id: str, args: dict[str, Any]) -> dict[str, Any]:
         authorise_read(volunteer_id, current(), context=context)
         page = (args["cursor"], args["limit"])
-        return statement_of(volunteer_id, *page, context=context, language=language())
+        return read_statement(volunteer_id, *page, context=context, language=language())
 
     @routes.get("/me/statement")
     @allow("volunteer")
@@ -71,7 +71,7 @@ def _statements(routes: Blueprint, context: Context) -> None:
         return statement(volunteer_id, args)
 
 
-def _totals(routes: Blueprint, store: Store) -> None:
+def _add_totals_route(routes: Blueprint, store: Store) -> None:
     @routes.get("/totals")
     @allow("organiser")
     @routes.arguments(schemas.TotalsArgs(), location="query")

@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 from services.hours.context import Context
 from services.hours.http import schemas
 from services.hours.operations.reverse_journal import reverse_journal
-from services.hours.views.statement import line_of
+from services.hours.views.statement import serialise_entry
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -23,6 +23,6 @@ def blueprint(context: Context) -> Blueprint:
     def post_reversal(body: dict[str, Any], journal_id: str) -> dict[str, Any]:
         """Reverse another volunteer's credit, giving a reason."""
         reversal = reverse_journal(journal_id, body["reason"], by=current(), context=context)
-        return line_of(reversal, context.zone, language())
+        return serialise_entry(reversal, context.zone, language())
 
     return routes

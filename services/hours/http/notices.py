@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 from services.hours.cases.objections import OBJECTIONS
 from services.hours.context import Context
 from services.hours.http import notice_schemas as schemas
-from services.hours.views.notice.duties import duties_of
+from services.hours.views.notice.duties import list_deadlines
 from services.hours.views.notice.public_notice import public_notice
 from shared.cases.routes import routes as routes_of
 from shared.web import allow, current
@@ -36,7 +36,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def duties(context: Context) -> Blueprint:
+def deadlines_blueprint(context: Context) -> Blueprint:
     """Build the route under /api/v1/duties."""
     routes = Blueprint("duties", __name__, url_prefix="/api/v1/duties", description="Deadlines")
 
@@ -46,7 +46,7 @@ def duties(context: Context) -> Blueprint:
     @routes.response(200, schemas.Duties())
     def get_duties(args: dict[str, Any]) -> dict[str, Any]:
         """List pending tasks with their owners and deadlines, overdue first."""
-        return duties_of(
+        return list_deadlines(
             args["organisation_id"],
             by=current(),
             context=context,
@@ -57,7 +57,7 @@ def duties(context: Context) -> Blueprint:
     return routes
 
 
-def objections(context: Context) -> Blueprint:
+def objections_blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/objections."""
     response_schema = schemas.Objection()
     return routes_of(OBJECTIONS, context, "objections", answer=response_schema, key="objection_id")

@@ -8,7 +8,7 @@ from marshmallow import Schema, fields
 from services.hours.context import Context
 from services.hours.operations.rules.confirm_rules import confirm_rules
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.operations.rules.take_back_rules import take_back_rules
+from services.hours.operations.rules.withdraw_rules import withdraw_rules
 from services.hours.views.rules.rules_in_force import rules_history, rules_in_force
 from shared.storage.mongo import Document
 from shared.web import allow, current
@@ -86,12 +86,12 @@ class History(Schema):
 def blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/rules."""
     routes = Blueprint("rules", __name__, url_prefix="/api/v1/rules", description="Rules")
-    _reading(routes, context)
-    _setting(routes, context)
+    _add_read_routes(routes, context)
+    _add_change_routes(routes, context)
     return routes
 
 
-def _reading(routes: Blueprint, context: Context) -> None:
+def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(RulesArgs(), location="query")
@@ -110,7 +110,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
         return rules_history(**args, by=current(), store=context.store)
 
 
-def _setting(routes: Blueprint, context: Context) -> None:
+def _add_change_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(RulesBody())
@@ -131,4 +131,4 @@ def _setting(routes: Blueprint, context: Context) -> None:
     @routes.response(200, Row())
     def delete_rules(row_id: str) -> Document:
         """Withdraw a rule change not yet in force. It stays in the history."""
-        return take_back_rules(row_id, by=current(), context=context)
+        return withdraw_rules(row_id, by=current(), context=context)

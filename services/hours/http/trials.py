@@ -8,9 +8,14 @@ from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
 from services.hours.operations.rules.apply_rules import apply_rules
-from services.hours.operations.rules.try_rules import try_rules
+from services.hours.operations.rules.simulate_rules import simulate_rules
 from services.hours.store import Store
-from services.hours.views.rules.trials import lines_of, table_of, trial_of, trials_of
+from services.hours.views.rules.trials import (
+    export_simulation_results,
+    list_simulation_results,
+    list_simulations,
+    read_simulation,
+)
 from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.problems import language
@@ -101,26 +106,26 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "trials", __name__, url_prefix="/api/v1/rules/trials", description="Rule simulations"
     )
-    _reading(routes, context.store)
-    _deciding(routes, context)
+    _add_read_routes(routes, context.store)
+    _add_write_routes(routes, context)
     return routes
 
 
-def _reading(routes: Blueprint, store: Store) -> None:
+def _add_read_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(TrialsArgs(), location="query")
     @routes.response(200, Trials())
     def get_trials(args: dict[str, Any]) -> dict[str, Any]:
         """List an organisation's simulations, newest first."""
-        return trials_of(**args, by=current(), store=store)
+        return list_simulations(**args, by=current(), store=store)
 
     @routes.get("/<string:trial_id>")
     @allow("coordinator")
     @routes.response(200, Trial())
     def get_trial(trial_id: str) -> Document:
         """Get a simulation's progress and totals."""
-        return trial_of(trial_id, by=current(), store=store)
+        return read_simulation(trial_id, by=current(), store=store)
 
     @routes.get("/<string:trial_id>/lines")
     @allow("coordinator")
@@ -128,7 +133,7 @@ def _reading(routes: Blueprint, store: Store) -> None:
     @routes.response(200, TrialLines())
     def get_trial_lines(args: dict[str, Any], trial_id: str) -> dict[str, Any]:
         """List the change for each volunteer, largest loss first."""
-        return lines_of(trial_id, **args, by=current(), store=store)
+        return list_simulation_results(trial_id, **args, by=current(), store=store)
 
     @routes.get("/<string:trial_id>/table")
     @allow("coordinator")
@@ -137,20 +142,20 @@ def _reading(routes: Blueprint, store: Store) -> None:
     def get_trial_table(args: dict[str, str], trial_id: str) -> Response:
         """Download a simulation's results as Excel or CSV."""
         kind = args["format"]
-        data = table_of(trial_id, kind, language(), by=current(), store=store)
+        data = export_simulation_results(trial_id, kind, language(), by=current(), store=store)
         response = Response(data, mimetype=_TYPES[kind])
         response.headers["Content-Disposition"] = f'attachment; filename="trial.{kind}"'
         return response
 
 
-def _deciding(routes: Blueprint, context: Context) -> None:
+def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(TrialBody())
     @routes.response(202, Trial())
     def post_trial(body: dict[str, Any]) -> Document:
         """Start a simulation on a past period. Poll until it is `counted`."""
-        return try_rules(**body, by=current(), context=context)
+        return simulate_rules(**body, by=current(), context=context)
 
     @routes.post("/<string:trial_id>/apply")
     @allow("coordinator")

@@ -8,8 +8,8 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.allocation import Allocation, Claims, allocate
 from services.hours.domain.claims import Claim
-from services.hours.domain.days import Days
-from services.hours.domain.long_days import note_of
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.long_days import build_approval_request
 from services.hours.store import Store
 
 Changes = Mapping[str, Mapping[str, Claim | None]]
@@ -19,7 +19,7 @@ Changes = Mapping[str, Mapping[str, Claim | None]]
 def allocate_all(
     changes: Changes,
     credited: Mapping[str, Claims],
-    days: Days,
+    days: DailyLimits,
     *,
     store: Store,
     session: ClientSession,
@@ -40,25 +40,25 @@ def allocate_all(
     }
     if not over_limit:
         return allocations
-    approved = store.approvals.approved(
+    approved = store.approvals.approved_limits(
         [(person, day) for person, dates in over_limit.items() for day in dates], session
     )
     for person, limits in approved.items():
         own_limits = replace(days, approved=limits)
         allocations[person] = allocate(changes[person], credited.get(person, {}), own_limits, again)
-    store.approvals.note(
+    store.approvals.save_days(
         [
-            note_of(person, day, its, days)
+            build_approval_request(person, day, its, days)
             for person, allocation in allocations.items()
             for day, its in allocation.long_days.items()
-            if day in _changed(allocation, days)
+            if day in _changed_days(allocation, days)
         ],
         session,
     )
     return allocations
 
 
-def _changed(allocation: Allocation, days: Days) -> set[date]:
+def _changed_days(allocation: Allocation, days: DailyLimits) -> set[date]:
     claims = [
         claim for posting in allocation.postings for claim in (posting.credited, posting.reversed)
     ]

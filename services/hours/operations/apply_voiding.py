@@ -10,9 +10,9 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journals import entry_of
+from services.hours.domain.journals import entry_number
 from services.hours.operations.late.approve_back_entry import credit_back_entry
-from services.hours.operations.reverse_journal import reverse_in
+from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.contracts.envelope import Event
 
 
@@ -29,11 +29,13 @@ def _update_back_entry(entry_id: str, context: Context, session: ClientSession) 
     store, now = context.store, context.clock()
     entry = store.back_entries.get(entry_id, session)
     reason = store.copies.lock_void_reason(entry["activity_id"], session)
-    last = max(store.journals.chains([entry_id], session), key=entry_of)
+    last = max(store.journals.chains([entry_id], session), key=entry_number)
     if reason is not None and last["kind"] == "credit":
-        reverse_in(session, last, reason, context=context, at=now)
+        reverse_in_transaction(session, last, reason, context=context, at=now)
     elif reason is None and entry.get("voided"):
-        credit_back_entry(entry, context=context, session=session, at=now, place=entry_of(last) + 1)
+        credit_back_entry(
+            entry, context=context, session=session, at=now, place=entry_number(last) + 1
+        )
     else:
         return
     store.back_entries.save(entry_id, {"$set": {"voided": reason is not None}}, session)

@@ -10,11 +10,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.chains import free_places, newer, touched
-from services.hours.domain.claims import Claim, Impossible, claim_of
-from services.hours.domain.days import Days
-from services.hours.domain.findings.lines import trace_of
-from services.hours.domain.journals import Journal, standing
+from services.hours.domain.chains import interacting_claims, newer, next_entry_numbers
+from services.hours.domain.claims import Claim, Impossible, build_claim
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.findings.credit_rows import extract_device_trace
+from services.hours.domain.journals import Journal, unreversed_claims
 from services.hours.operations.allocate_all import allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store
@@ -32,7 +32,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     day is over its limit. Learners and other participants earn no hours; whether a role earns hours
     never changes.
     """
-    days = Days(context.store.rules.book(), context.zone)
+    days = DailyLimits(context.store.rules.book(), context.zone)
     outcomes: list[Outcome] = []
     newest: dict[str, Claim] = {}
     requests: dict[str, str] = {}
@@ -42,12 +42,12 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
             outcomes.append(_DONE)
             continue
         try:
-            claim = claim_of(event["data"], days.source, days.zone)
+            claim = build_claim(event["data"], days.source, days.zone)
         except Impossible as error:
             outcomes.append(Poison(str(error)))
             continue
         outcomes.append(_DONE)
-        if trace := trace_of(event["data"]):
+        if trace := extract_device_trace(event["data"]):
             traces.append(trace)
         previous = newest.get(claim.attendance_id)
         if previous is None or claim.revision > previous.revision:
@@ -68,22 +68,22 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
 def _allocate(
     claims: Sequence[Claim],
     requests: Mapping[str, str],
-    days: Days,
+    days: DailyLimits,
     store: Store,
     session: ClientSession,
 ) -> list[Entry]:
     """Compute each volunteer's postings from the new claims and the existing credits."""
-    summaries = store.journals.glance(claims, session)
+    summaries = store.journals.nearby_summaries(claims, session)
     fresh = newer(claims, summaries)
-    interacting = touched(fresh, summaries, days)
-    journals = _look_closely(interacting, store, session) if interacting else []
+    interacting = interacting_claims(fresh, summaries, days)
+    journals = _load_affected_journals(interacting, store, session) if interacting else []
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
-    for active in standing(journals):
+    for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
     changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
     for claim in newer(fresh, journals):
         changes[claim.volunteer_id][claim.attendance_id] = claim
-    next_entries = free_places(journals)
+    next_entries = next_entry_numbers(journals)
     allocations = allocate_all(changes, credited, days, store=store, session=session)
     return [
         Entry(person, allocation, next_entries, requests[person])
@@ -91,7 +91,7 @@ def _allocate(
     ]
 
 
-def _look_closely(
+def _load_affected_journals(
     claims: Sequence[Claim], store: Store, session: ClientSession
 ) -> Iterable[Journal]:
     """Load every journal that the claims may affect.
@@ -105,7 +105,9 @@ def _look_closely(
             journal["_id"]: journal for journal in store.journals.chains(corrected, session)
         }
         old_claims = [
-            claim for claim in standing(journals.values()) if claim.attendance_id in corrected
+            claim
+            for claim in unreversed_claims(journals.values())
+            if claim.attendance_id in corrected
         ]
         if old_claims:
             journals |= {

@@ -18,7 +18,7 @@ def is_unidentified(event: Event) -> bool:
     return event["data"].get("identified") is False
 
 
-def people_of(events: Iterable[Event]) -> set[str]:
+def volunteer_ids_in(events: Iterable[Event]) -> set[str]:
     return {event["data"]["volunteer_id"] for event in events}
 
 
@@ -26,7 +26,7 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> 
     """Credit identified volunteers' events and hold the rest. Returns one outcome per event."""
     if not any(map(is_unidentified, events)):
         return credit(events)
-    flagged = people_of(filter(is_unidentified, events))
+    flagged = volunteer_ids_in(filter(is_unidentified, events))
     people = store.copies.people(flagged)
     waiting = {
         person_id for person_id in flagged if not people.get(person_id, {}).get("identified", False)
@@ -41,7 +41,7 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> 
 
 def credit_identified(volunteer_ids: Iterable[str], credit: Credit, *, store: Store) -> None:
     """Credit the held attendances of volunteers who are now identified. Safe to rerun."""
-    rows = store.unidentified.of(volunteer_ids)
+    rows = store.unidentified.list_for_volunteers(volunteer_ids)
     people = store.copies.people({row["volunteer_id"] for row in rows})
     identified = {key for key, person in people.items() if person.get("identified", True)}
     ready = [row for row in rows if row["volunteer_id"] in identified]

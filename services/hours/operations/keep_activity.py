@@ -10,10 +10,10 @@ from shared.contracts.envelope import Event
 
 def keep_activity(events: Sequence[Event], *, store: Store) -> None:
     """Store the highest revision of each activity, regardless of arrival order."""
-    store.copies.kept["activities"].keep(_state(event["data"]) for event in events)
+    store.copies.kept["activities"].keep(_to_replica(event["data"]) for event in events)
 
 
-def _state(data: Mapping[str, Any]) -> dict[str, Any]:
+def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
     shifts = [
         {
             "shift_id": shift["shift_id"],

@@ -11,7 +11,7 @@ from shared.contracts.volunteers import VolunteerRegistered
 def keep_volunteer(events: Sequence[Event], *, store: Store) -> None:
     """Update the volunteer replicas; events may arrive in any order."""
     store.copies.kept["people"].keep(event["data"] for event in events)
-    store.people.keep_registrations(
+    store.people.save_registrations(
         (event["data"]["volunteer_id"], datetime.fromisoformat(event["time"]))
         for event in events
         if event["type"] == VolunteerRegistered.type

@@ -11,14 +11,14 @@ from services.hours.context import Context
 from services.hours.domain.allocation import Allocation, Posting
 from services.hours.domain.journals import (
     Journal,
-    entry_of,
-    journals_of,
-    reason_of,
+    entry_number,
+    journals_for_posting,
+    reversal_reason,
     volunteer_account,
 )
 from services.hours.domain.late.evidence import back_minutes_of
-from services.hours.domain.stars import may_differ, new_stars
-from services.hours.operations.tell import tell_correction, tell_credit, tell_star
+from services.hours.domain.stars import has_custom_star_rules, new_stars
+from services.hours.operations.tell import hours_corrected_event, star_reached_event, tell_credit
 from services.hours.store import Store
 from services.hours.store.accounts import Change
 from shared.contracts.envelope import Event
@@ -46,36 +46,36 @@ def post_journals(
     events: list[Event] = []
     for entry in entries:
         for posting in entry.allocation.postings:
-            written, event = _post(entry, posting, context.zone, at)
+            written, event = _build_posting(entry, posting, context.zone, at)
             journals += written
             events.append(event)
     if not journals:
         return []
-    changes = _fold(entries, journals)
+    changes = _sum_by_account(entries, journals)
     people = [volunteer_account(entry.volunteer_id) for entry in entries]
-    accounts = context.store.accounts.of(people, session)
+    accounts = context.store.accounts.get_many(people, session)
     today = at.astimezone(context.zone).date()
-    thresholds = _thresholds(entries, context.settings.stars, today, context.store, session)
-    events += _tell_stars(entries, changes, accounts, thresholds, at)
+    thresholds = _star_thresholds(entries, context.settings.stars, today, context.store, session)
+    events += _star_events(entries, changes, accounts, thresholds, at)
     block = context.store.journals.append(journals, accounts, events, at, session)
     context.store.accounts.add(changes, block, session)
     return journals
 
 
-def _post(
+def _build_posting(
     entry: Entry, posting: Posting, zone: tzinfo, at: datetime
 ) -> tuple[list[Journal], Event]:
     """Build one posting's journals and the event that notifies the volunteer."""
-    reason = entry.reason if posting.asked and entry.reason else reason_of(posting)
-    written = journals_of(posting, entry.free.get(posting.attendance_id, 0), reason, at)
+    reason = entry.reason if posting.asked and entry.reason else reversal_reason(posting)
+    written = journals_for_posting(posting, entry.free.get(posting.attendance_id, 0), reason, at)
     last = written[-1]
-    if posting.credited and not entry_of(last):
+    if posting.credited and not entry_number(last):
         return written, tell_credit(last, zone, entry.request_id)
     before = posting.reversed.count.minutes if posting.reversed else 0
-    return written, tell_correction(last, before, reason, zone, entry.request_id)
+    return written, hours_corrected_event(last, before, reason, zone, entry.request_id)
 
 
-def _fold(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Change]:
+def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Change]:
     """Sum journal lines and attendance counts into one change per account."""
     changes: defaultdict[str, Change] = defaultdict(Change)
     for journal in journals:
@@ -91,7 +91,7 @@ def _fold(entries: Sequence[Entry], journals: Sequence[Journal]) -> dict[str, Ch
     return changes
 
 
-def _thresholds(
+def _star_thresholds(
     entries: Sequence[Entry],
     defaults: Sequence[int],
     today: date,
@@ -104,7 +104,7 @@ def _thresholds(
     """
     people = [entry.volunteer_id for entry in entries]
     book = store.rules.book()
-    if not may_differ(book):
+    if not has_custom_star_rules(book):
         return dict.fromkeys(people, defaults)
     replicas = store.copies.people(people, session)
     paths = {
@@ -117,7 +117,7 @@ def _thresholds(
     }
 
 
-def _tell_stars(
+def _star_events(
     entries: Sequence[Entry],
     changes: Mapping[str, Change],
     accounts: Mapping[str, Document],
@@ -135,5 +135,7 @@ def _tell_stars(
         minutes = account.get("minutes", 0) + change.minutes
         for star in new_stars(minutes, account.get("star", 0), thresholds[entry.volunteer_id]):
             change.star = star
-            events.append(tell_star(entry.volunteer_id, star, minutes, at, entry.request_id))
+            events.append(
+                star_reached_event(entry.volunteer_id, star, minutes, at, entry.request_id)
+            )
     return events

@@ -5,8 +5,14 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.days import Days
-from services.hours.domain.journals import Journal, claim_from, entry_of, journal_id, standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import (
+    Journal,
+    claim_from_journal,
+    entry_number,
+    journal_id,
+    unreversed_claims,
+)
 from services.hours.domain.refusals import AlreadyReversed, NoSuchJournal, NotACredit, OwnHours
 from services.hours.operations.allocate_all import Changes, allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
@@ -27,39 +33,39 @@ def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) ->
         journal = context.store.journals.find(key, session)
         if journal is None:
             raise NoSuchJournal
-        must_be_hers_to_reverse(journal, by, context.store)
+        authorise_reversal(journal, by, context.store)
         chain = context.store.journals.chains([journal["attendance_id"]], session)
         if existing := next((other for other in chain if other.get("reverses") == key), None):
             if is_repeat(existing):
                 return existing
             raise AlreadyReversed
-        return reverse_in(session, journal, reason, context=context, at=context.clock())
+        return reverse_in_transaction(session, journal, reason, context=context, at=context.clock())
 
     return context.store.transaction(write)
 
 
-def reverse_in(
+def reverse_in_transaction(
     session: ClientSession, journal: Journal, reason: str, *, context: Context, at: datetime
 ) -> Journal:
     """Reverse an active credit in the open transaction and return the reversal."""
-    claim = claim_from(journal)
+    claim = claim_from_journal(journal)
     person = claim.volunteer_id
-    near = standing(context.store.journals.near([claim], session))
+    near = unreversed_claims(context.store.journals.near([claim], session))
     own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
     # If the attendance was moved by days, the query may find only its first, reversed credit.
     own_claims[claim.attendance_id] = claim
-    days = Days(context.store.rules.book(), context.zone)
+    days = DailyLimits(context.store.rules.book(), context.zone)
     removal: Changes = {person: {claim.attendance_id: None}}
     allocations = allocate_all(
         removal, {person: own_claims}, days, store=context.store, session=session
     )
     entry = Entry(person, allocations[person], {}, request_id.get(), reason)
     written = post_journals([entry], context=context, session=session, at=at)
-    reversal_id = journal_id(claim.attendance_id, entry_of(journal) + 1)
+    reversal_id = journal_id(claim.attendance_id, entry_number(journal) + 1)
     return next(other for other in written if other["_id"] == reversal_id)
 
 
-def must_be_hers_to_reverse(journal: Journal, by: Identity, store: Store) -> None:
+def authorise_reversal(journal: Journal, by: Identity, store: Store) -> None:
     """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
     organisation = store.copies.organisation(journal["organisation_id"])
     by.must_reach("coordinator", (organisation or {"path": journal["organisation_path"]})["path"])

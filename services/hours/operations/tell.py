@@ -9,10 +9,10 @@ from datetime import datetime, tzinfo
 from functools import lru_cache
 from typing import Any
 
-from services.hours.domain.explanations import explain_in_all
+from services.hours.domain.explanations import explain_in_all_languages
 from services.hours.domain.journals import Journal, minutes_of
 from shared.context import request_id as current_request
-from shared.contracts.envelope import Contract, Event, instant
+from shared.contracts.envelope import Contract, Event, format_instant
 from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import id_from, new_id
@@ -20,34 +20,38 @@ from shared.ids import id_from, new_id
 
 def tell_credit(credit: Journal, zone: tzinfo, request_id: str) -> Event:
     """Build ``hours_credited`` for an attendance's first credit."""
-    data = _data(credit, minutes_of(credit), explain_in_all(credit, zone))
-    return _event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
+    data = _journal_payload(credit, minutes_of(credit), explain_in_all_languages(credit, zone))
+    return _build_event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
 
 
-def tell_correction(
+def hours_corrected_event(
     journal: Journal, before: int, reason: str, zone: tzinfo, request_id: str
 ) -> Event:
     """Build ``hours_corrected`` for a credit that replaces ``before`` minutes, or a reversal."""
     minutes = minutes_of(journal) if journal["kind"] == "credit" else 0
-    data = _data(journal, minutes, explain_in_all(journal, zone))
+    data = _journal_payload(journal, minutes, explain_in_all_languages(journal, zone))
     data |= {"minutes_before": before, "reason": reason}
-    return _event(HoursCorrected, new_id(), journal["_id"], journal["at"], data, request_id)
+    return _build_event(HoursCorrected, new_id(), journal["_id"], journal["at"], data, request_id)
 
 
-def tell_star(volunteer_id: str, star: int, minutes: int, at: datetime, request_id: str) -> Event:
+def star_reached_event(
+    volunteer_id: str, star: int, minutes: int, at: datetime, request_id: str
+) -> Event:
     """Build ``star_reached``, with a deterministic id per volunteer and star."""
     event_id = id_from("star_reached", volunteer_id, str(star))
     data = {"volunteer_id": volunteer_id, "star": star, "minutes": minutes}
-    return _event(StarReached, event_id, volunteer_id, at, data, request_id)
+    return _build_event(StarReached, event_id, volunteer_id, at, data, request_id)
 
 
-def tell_receiver(journal: Mapping[str, Any], data: Mapping[str, Any]) -> Event:
+def minutes_received_event(journal: Mapping[str, Any], data: Mapping[str, Any]) -> Event:
     """Build ``minutes_received`` for a transfer from another volunteer."""
     request_id, key = current_request.get(), journal["_id"]
-    return _event(MinutesReceived, new_id(), key, journal["at"], data, request_id)
+    return _build_event(MinutesReceived, new_id(), key, journal["at"], data, request_id)
 
 
-def _data(journal: Journal, minutes: int, explanation: Mapping[str, str]) -> dict[str, Any]:
+def _journal_payload(
+    journal: Journal, minutes: int, explanation: Mapping[str, str]
+) -> dict[str, Any]:
     return {
         "journal_id": journal["_id"],
         "attendance_id": journal["attendance_id"],
@@ -57,8 +61,8 @@ def _data(journal: Journal, minutes: int, explanation: Mapping[str, str]) -> dic
         "shift_id": journal["shift_id"],
         "organisation_id": journal["organisation_id"],
         "organisation_path": journal["organisation_path"],
-        "check_in_at": instant(journal["check_in_at"]),
-        "check_out_at": instant(journal["check_out_at"]),
+        "check_in_at": format_instant(journal["check_in_at"]),
+        "check_out_at": format_instant(journal["check_out_at"]),
         "minutes": minutes,
         "explanation": explanation,
         "attendance_revision": journal["attendance_revision"],
@@ -67,12 +71,12 @@ def _data(journal: Journal, minutes: int, explanation: Mapping[str, str]) -> dic
 
 
 @lru_cache(maxsize=16)
-def _time(at: datetime) -> str:
+def _format_time(at: datetime) -> str:
     """Format the timestamp; cached because all events of a batch share it."""
-    return instant(at)
+    return format_instant(at)
 
 
-def _event(
+def _build_event(
     contract: type[Contract],
     event_id: str,
     subject: str,
@@ -85,7 +89,7 @@ def _event(
         "source": "/hours",
         "type": contract.type,
         "specversion": "1.0",
-        "time": _time(at),
+        "time": _format_time(at),
         "subject": subject,
         "dataversion": contract.version,
         "requestid": request_id,

@@ -3,21 +3,21 @@
 from services.hours.context import Context
 from services.hours.pages import (
     account,
-    certificates_mine,
     check_certificate,
     corrections,
     health,
     honours,
     long_days,
+    my_certificates,
+    my_hours,
     notice,
     office,
-    pass_book,
     public,
     shop,
     transfer,
     wallet,
 )
-from services.hours.pages.office.desk import Desk
+from services.hours.pages.office.common import Desk
 from shared.pages import Pages
 
 
@@ -25,14 +25,14 @@ def blueprints(context: Context) -> list[Pages]:
     """Return all page blueprints of this service."""
     return [
         check_certificate.pages(context),
-        pass_book.pages(context),
+        my_hours.pages(context),
         corrections.pages(context),
         wallet.pages(context),
         shop.pages(context),
         notice.pages(context),
-        certificates_mine.pages(context),
-        honours.stars(context),
-        honours.honours(context),
+        my_certificates.pages(context),
+        honours.star_pages(context),
+        honours.honour_pages(context),
         transfer.pages(context),
         public.pages(context),
         long_days.pages(context.store),

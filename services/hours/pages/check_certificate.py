@@ -7,14 +7,19 @@ from zoneinfo import ZoneInfo
 from flask import Response, make_response, render_template, request
 
 from services.hours.context import Context
-from services.hours.domain.certificates.page_words import PAGE_WORDS
+from services.hours.domain.certificates.formatting import (
+    format_date,
+    format_duration,
+    format_spans,
+    sex,
+)
+from services.hours.domain.certificates.labels import LABELS
+from services.hours.domain.certificates.page_labels import PAGE_LABELS
 from services.hours.domain.certificates.refusals import TooManyChecks
-from services.hours.domain.certificates.wording import clock_times, day, length, sex
-from services.hours.domain.certificates.words import WORDS
 from services.hours.operations.certificates.check_certificate import check_certificate
 from shared.pages import Pages
 from shared.web import allow
-from shared.web.caller import household
+from shared.web.caller import client_network
 from shared.web.problems import language
 
 _STATUS = {"unknown": 404, "too_many": 429}
@@ -49,7 +54,7 @@ def pages(context: Context) -> Pages:
         return verify(number)
 
     def verify(number: str) -> Response:
-        address = household()
+        address = client_network()
         try:
             result = check_certificate(
                 number, request.args.get("c", ""), address=address, context=context
@@ -63,7 +68,7 @@ def pages(context: Context) -> Pages:
 
 def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
     lang = language()
-    labels, state = PAGE_WORDS[lang], result["state"]
+    labels, state = PAGE_LABELS[lang], result["state"]
     since = result.get("since")
     params = {
         "since": f"{since.astimezone(zone):%Y-%m-%d %H:%M}" if since else "",
@@ -71,14 +76,14 @@ def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
     }
     body = render_template(
         "hours/certificate.html",
-        words={**WORDS[lang], **labels},
+        words={**LABELS[lang], **labels},
         state=state,
         more=labels[f"{state}_more"].format_map(params) if state else "",
         certificate=result.get("certificate"),
-        printed_day=lambda iso: day(iso, lang),
-        length=lambda minutes: length(minutes, lang),
+        printed_day=lambda iso: format_date(iso, lang),
+        length=lambda minutes: format_duration(minutes, lang),
         sex=lambda value: sex(value, lang),
-        clocks=lambda spans: clock_times(spans, zone, lang),
+        clocks=lambda spans: format_spans(spans, zone, lang),
     )
     response = make_response(body, _STATUS.get(state or "", 200))
     response.headers.update(_HEADERS)

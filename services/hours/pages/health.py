@@ -8,7 +8,7 @@ from shared.version import VERSION
 from shared.watch.pages import pages as health_pages
 from shared.web import allow
 
-_WORK = {
+_HANDLER_LABELS = {
     "hours.end_access": Both("结束已失效的登录", "Revoking access tokens"),
     "hours.keep_volunteer": Both("更新志愿者资料", "Updating volunteers"),
     "hours.keep_organisation": Both("更新组织资料", "Updating organisations"),
@@ -42,4 +42,7 @@ def routes(store: Store) -> list[Pages]:
             version=VERSION,
         )
 
-    return [routes, health_pages("hours", Both("服务时长", "Hours"), _WORK, store.database)]
+    return [
+        routes,
+        health_pages("hours", Both("服务时长", "Hours"), _HANDLER_LABELS, store.database),
+    ]

@@ -7,23 +7,23 @@ from flask import Response, request
 from services.hours.cases import RECORDS
 from services.hours.cases.stars import STARS
 from services.hours.context import Context
-from services.hours.pages.reading import LINES, cursor, onward
-from services.hours.views.balance import balance_of
-from services.hours.views.stars import star_by_rules
+from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
+from services.hours.views.balance import get_balance
+from services.hours.views.stars import get_star_rating
 from shared.cases import file
 from shared.cases.reading import hers
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
 
-def stars(context: Context) -> Pages:
+def star_pages(context: Context) -> Pages:
     """Build the star rating page and its application route."""
     routes = Pages("stars", __name__, url_prefix="/stars")
 
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
-        return _stars(Form(), context)
+        return _render_stars(Form(), context)
 
     @routes.post("/apply")
     @allow("volunteer")
@@ -36,12 +36,12 @@ def stars(context: Context) -> Pages:
                 "申请已提交，审核结果会通知您。",
                 "Application submitted. We will notify you of the decision.",
             )
-        return _stars(form, context)
+        return _render_stars(form, context)
 
     return routes
 
 
-def honours(context: Context) -> Pages:
+def honour_pages(context: Context) -> Pages:
     """Build the page listing the caller's honours, training and evaluations."""
     routes = Pages("honours", __name__, url_prefix="/honours")
 
@@ -53,7 +53,7 @@ def honours(context: Context) -> Pages:
         kinds = {kind: RECORDS[kind]} if kind in RECORDS else RECORDS
         after = cursor() if kind in RECORDS else None
         records = {
-            name: hers(record_kind, after, LINES, by=by, context=context)
+            name: hers(record_kind, after, PAGE_SIZE, by=by, context=context)
             for name, record_kind in kinds.items()
         }
         return show(
@@ -62,7 +62,7 @@ def honours(context: Context) -> Pages:
             back=("/hours", t("我的时长", "My hours")),
             found=records,
             onward={
-                name: onward(f"/honours?kind={name}", page["next_cursor"])
+                name: next_page_url(f"/honours?kind={name}", page["next_cursor"])
                 for name, page in records.items()
             },
         )
@@ -70,17 +70,17 @@ def honours(context: Context) -> Pages:
     return routes
 
 
-def _stars(form: Form, context: Context) -> Response:
+def _render_stars(form: Form, context: Context) -> Response:
     by, today = current(), context.today
-    account: Any = context.store.accounts.volunteer(by.volunteer_id) or {"minutes": 0}
-    star = star_by_rules(by.volunteer_id, account, today, store=context.store)
+    account: Any = context.store.accounts.find_for_volunteer(by.volunteer_id) or {"minutes": 0}
+    star = get_star_rating(by.volunteer_id, account, today, store=context.store)
     return show(
         "hours/stars.html",
         title=t("我的星级", "My star rating"),
         status=form.status,
         back=("/hours", t("我的时长", "My hours")),
         form=form,
-        balance=balance_of(by.volunteer_id, today, store=context.store),
+        balance=get_balance(by.volunteer_id, today, store=context.store),
         star=star,
-        applications=hers(STARS, None, LINES, by=by, context=context)["items"],
+        applications=hers(STARS, None, PAGE_SIZE, by=by, context=context)["items"],
     )

@@ -2,9 +2,9 @@
 
 from flask import Response
 
-from services.hours.pages.reading import LINES, cursor, onward
+from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
-from services.hours.views.rules.long_days import long_days_of
+from services.hours.views.rules.long_days import list_volunteer_long_days
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
@@ -19,13 +19,13 @@ def pages(store: Store) -> Pages:
     @allow("volunteer")
     def mine() -> Response:
         """Show each day with its attendances and decisions."""
-        page = long_days_of(current().volunteer_id, cursor(), LINES, store=store)
+        page = list_volunteer_long_days(current().volunteer_id, cursor(), PAGE_SIZE, store=store)
         return show(
             "hours/long_days.html",
             title=t("超限时长", "Extra hours"),
             back=("/hours", t("我的时长", "My hours")),
             items=page["items"],
-            next_href=onward(HREF, page["next_cursor"]),
+            next_href=next_page_url(HREF, page["next_cursor"]),
         )
 
     return routes

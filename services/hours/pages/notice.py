@@ -4,7 +4,7 @@ from flask import Response, request
 
 from services.hours.cases.objections import OBJECTIONS
 from services.hours.context import Context
-from services.hours.pages.reading import LINES, cursor, onward
+from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
 from services.hours.views.notice.public_notice import line_in_notice, public_notice
 from shared.cases import file
@@ -26,15 +26,15 @@ def pages(context: Context) -> Pages:
     def board() -> Response:
         """Show the public notice of the caller's organisation, or of ``?organisation_id=``."""
         organisation_id = request.args.get("organisation_id") or None
-        page = public_notice(organisation_id, cursor(), LINES, by=current(), context=context)
+        page = public_notice(organisation_id, cursor(), PAGE_SIZE, by=current(), context=context)
         path = f"{HREF}?organisation_id={organisation_id}" if organisation_id else HREF
         return show(
             "hours/notice.html",
             title=t("公示名单", "Public notice"),
             items=page["items"],
             chosen=organisation_id,
-            units=_units(context.store),
-            next_href=onward(path, page["next_cursor"]),
+            units=_organisation_chain(context.store),
+            next_href=next_page_url(path, page["next_cursor"]),
             first_href=path if cursor() else "",
         )
 
@@ -42,20 +42,20 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def objections() -> Response:
         """List the caller's objections and their outcomes."""
-        page = hers(OBJECTIONS, cursor(), LINES, by=current(), context=context)
+        page = hers(OBJECTIONS, cursor(), PAGE_SIZE, by=current(), context=context)
         return show(
             "hours/objections.html",
             title=t("我提出的异议", "My objections"),
             back=(HREF, t("公示名单", "Public notice")),
             items=page["items"],
-            next_href=onward(f"{HREF}/objections", page["next_cursor"]),
+            next_href=next_page_url(f"{HREF}/objections", page["next_cursor"]),
         )
 
-    _object(routes, context)
+    _add_objection_route(routes, context)
     return routes
 
 
-def _units(store: Store) -> list[Document]:
+def _organisation_chain(store: Store) -> list[Document]:
     """Return the caller's organisation and its ancestors, nearest first."""
     person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
     ids = person["organisation_path"].strip("/").split("/")
@@ -63,7 +63,7 @@ def _units(store: Store) -> list[Document]:
     return [organisations[key] for key in reversed(ids) if key in organisations]
 
 
-def _object(routes: Pages, context: Context) -> None:
+def _add_objection_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:journal_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def object_to(journal_id: str) -> Response:

@@ -7,24 +7,24 @@ from typing import Any
 from flask import Response
 
 from services.hours.context import Context
-from services.hours.pages.keeping import Kept
-from services.hours.pages.reading import on_month, since_begun
+from services.hours.pages.cache import TtlCache
+from services.hours.pages.common import format_month, trim_leading_zeros
 from services.hours.views.public_figures import public_figures
 from shared.english import agree
 from shared.pages import Pages, fragment, show, t
 from shared.pages.words import minutes
 from shared.web import allow
 
-_LASTING = timedelta(minutes=1)
+_CACHE_TTL = timedelta(minutes=1)
 
 
 def pages(context: Context) -> Pages:
     """Build the page and the fragment, which share statistics cached for one minute."""
-    routes, cache = Pages("public", __name__), Kept(context.clock, _LASTING)
+    routes, cache = Pages("public", __name__), TtlCache(context.clock, _CACHE_TTL)
 
     def load_statistics() -> dict[str, Any]:
         now = context.clock().astimezone(context.zone)
-        statistics: dict[str, Any] = cache.of(
+        statistics: dict[str, Any] = cache.get_or_compute(
             (now.year, now.month), lambda: public_figures(now, store=context.store)
         ).found
         return statistics
@@ -37,9 +37,9 @@ def pages(context: Context) -> Pages:
         return show(
             "hours/public.html",
             title=t("数据公开", "Public statistics"),
-            bars=since_begun(
+            bars=trim_leading_zeros(
                 [
-                    (on_month(month["month"]), month["minutes"], _text(month))
+                    (format_month(month["month"]), month["minutes"], _bar_label(month))
                     for month in statistics["months"]
                 ]
             ),
@@ -56,7 +56,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _text(month: Mapping[str, Any]) -> str:
+def _bar_label(month: Mapping[str, Any]) -> str:
     attendances = t(
         f"{month['attendances']:,} 人次",
         agree(f"{month['attendances']:,} attendance[s]", month["attendances"]),

@@ -7,43 +7,43 @@ from flask import Response, request
 from services.hours.context import Context
 from services.hours.domain.rewards.shop import RESERVED
 from services.hours.http.rewards.shop_schemas import ReserveBody
-from services.hours.operations.rewards.give_back import give_back
+from services.hours.operations.rewards.refund_reservation import refund_reservation
 from services.hours.operations.rewards.reserve_offer import reserve_offer
-from services.hours.pages.reading import LINES, cursor, onward
+from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
-from services.hours.views.balance import balance_of
-from services.hours.views.ledger.wallet import wallet_of
-from services.hours.views.rewards.shop import offers_for, reservations_by
+from services.hours.views.balance import get_balance
+from services.hours.views.ledger.wallet import read_wallet
+from services.hours.views.rewards.shop import list_available_offers, list_own_reservations
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
 HREF = "/shop"
-_MINE = f"{HREF}/reservations"
+_RESERVATIONS_URL = f"{HREF}/reservations"
 
 
 def pages(context: Context) -> Pages:
     """Build the reward and reservation lists, and the reserve and cancel actions."""
     routes = Pages("shop", __name__, url_prefix=HREF)
-    _look(routes, context)
-    _take(routes, context)
+    _add_list_routes(routes, context)
+    _add_action_routes(routes, context)
     return routes
 
 
-def _look(routes: Pages, context: Context) -> None:
+def _add_list_routes(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def offers() -> Response:
         """List the available rewards and the reservations awaiting collection."""
-        return _shown(Form(), context)
+        return _render_rewards(Form(), context)
 
     @routes.get("/reservations")
     @allow("volunteer")
     def mine() -> Response:
         """List the caller's reservations, newest first."""
-        return _reserved(Form(), context.store)
+        return _render_reservations(Form(), context.store)
 
 
-def _take(routes: Pages, context: Context) -> None:
+def _add_action_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:offer_id>/reserve")
     @allow("volunteer")
     def reserve(offer_id: str) -> Response:
@@ -56,33 +56,33 @@ def _take(routes: Pages, context: Context) -> None:
 
         if form.attempt(act):
             return done(
-                f"{_MINE}#r-{form.result['_id']}",
+                f"{_RESERVATIONS_URL}#r-{form.result['_id']}",
                 "兑换成功。领取时请出示兑换码。",
                 "Reward reserved. Show the code when you collect it.",
             )
-        return _shown(form, context)
+        return _render_rewards(form, context)
 
     @routes.post("/reservations/<string:reservation_id>/give-back")
     @allow("volunteer")
     def back(reservation_id: str) -> Response:
         """Cancel the caller's uncollected reservation for a full refund."""
         by, form = current(), Form()
-        if form.attempt(lambda: give_back(reservation_id, by=by, context=context)):
+        if form.attempt(lambda: refund_reservation(reservation_id, by=by, context=context)):
             return done(
-                _MINE,
+                _RESERVATIONS_URL,
                 "已退回，时间币已回到您的账户。",
                 "Reservation cancelled. Your time credits have been refunded.",
             )
-        return _reserved(form, context.store)
+        return _render_reservations(form, context.store)
 
 
-def _shown(form: Form, context: Context) -> Response:
+def _render_rewards(form: Form, context: Context) -> Response:
     by, today = current(), context.today
-    page = offers_for(by, cursor(), LINES, context=context)
-    wallet = wallet_of(by.volunteer_id, today, store=context.store)
-    total_minutes = balance_of(by.volunteer_id, today, store=context.store)["minutes"]
+    page = list_available_offers(by, cursor(), PAGE_SIZE, context=context)
+    wallet = read_wallet(by.volunteer_id, today, store=context.store)
+    total_minutes = get_balance(by.volunteer_id, today, store=context.store)["minutes"]
     query = {"volunteer_id": by.volunteer_id, "status": RESERVED}
-    uncollected = context.store.reservations.latest(query, None, LINES)
+    uncollected = context.store.reservations.latest(query, None, PAGE_SIZE)
     return show(
         "hours/shop.html",
         title=t("兑换", "Rewards"),
@@ -90,7 +90,7 @@ def _shown(form: Form, context: Context) -> Response:
         back=("/hours", t("我的时长", "My hours")),
         form=form,
         offers=page["items"],
-        next_href=onward(HREF, page["next_cursor"]),
+        next_href=next_page_url(HREF, page["next_cursor"]),
         first_href=HREF if request.args.get("cursor") else "",
         wallet=wallet,
         missing=max(0, wallet["redeem_from"] - total_minutes),
@@ -98,8 +98,8 @@ def _shown(form: Form, context: Context) -> Response:
     )
 
 
-def _reserved(form: Form, store: Store) -> Response:
-    page = reservations_by(current(), cursor(), LINES, store=store)
+def _render_reservations(form: Form, store: Store) -> Response:
+    page = list_own_reservations(current(), cursor(), PAGE_SIZE, store=store)
     return show(
         "hours/reservations.html",
         title=t("我的兑换", "My reservations"),
@@ -107,5 +107,5 @@ def _reserved(form: Form, store: Store) -> Response:
         back=(HREF, t("兑换", "Rewards")),
         form=form,
         items=page["items"],
-        next_href=onward(_MINE, page["next_cursor"]),
+        next_href=next_page_url(_RESERVATIONS_URL, page["next_cursor"]),
     )

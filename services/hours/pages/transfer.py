@@ -14,7 +14,7 @@ from shared.pages.words import minutes
 from shared.web import allow, current
 
 HREF = "/hours/transfer"
-_MOST_FOUND, _MOST = 20, 200
+_MAX_SEARCH_RESULTS, _MAX_REQUESTS = 20, 200
 
 
 def pages(context: Context) -> Pages:
@@ -36,7 +36,7 @@ def pages(context: Context) -> Pages:
                 "已提交，对方组织答复后会通知您。",
                 "Request sent. We will notify you when the organisation replies.",
             )
-        return _shown(form, context)
+        return _render_page(form, context)
 
     @routes.post("/<string:transfer_id>/withdraw")
     @allow("volunteer")
@@ -47,17 +47,17 @@ def pages(context: Context) -> Pages:
             lambda: take(step, transfer_id, {}, kind=TRANSFERS, by=by, context=context)
         ):
             return done(HREF, "已撤回。", "Request withdrawn.")
-        return _shown(form, context)
+        return _render_page(form, context)
 
     return routes
 
 
-def _shown(form: Form, context: Context) -> Response:
+def _render_page(form: Form, context: Context) -> Response:
     store, by = context.store, current()
     volunteer_id, search_term = by.volunteer_id, request.values.get("q", "").strip()[:100]
-    rows = hers(TRANSFERS, None, _MOST, by=by, context=context)["items"]
+    rows = hers(TRANSFERS, None, _MAX_REQUESTS, by=by, context=context)["items"]
     recorded = {row["_id"]: row["minutes"] for row in store.served_by.organisations(volunteer_id)}
-    custodians = {key: store.cases.keeper(volunteer_id, key) for key in recorded}
+    custodians = {key: store.cases.custodian(volunteer_id, key) for key in recorded}
     # Records of a merged organisation cannot return to it, and a pending request comes first.
     blocked = {
         *store.cases.successors(),
@@ -72,7 +72,9 @@ def _shown(form: Form, context: Context) -> Response:
         organisation["_id"]: organisation["name"]
         for organisation in store.copies.organisations(ids).values()
     }
-    matches = store.copies.organisations_named(search_term, _MOST_FOUND) if search_term else []
+    matches = (
+        store.copies.organisations_named(search_term, _MAX_SEARCH_RESULTS) if search_term else []
+    )
     return show(
         "hours/transfer_record.html",
         title=t("转移我的服务记录", "Transfer my service records"),
@@ -87,11 +89,11 @@ def _shown(form: Form, context: Context) -> Response:
             if custodian != key and key not in blocked
         ],
         receivers=[(organisation["_id"], organisation["name"]) for organisation in matches],
-        items=[_line(row, names) for row in rows],
+        items=[_transfer_row(row, names) for row in rows],
     )
 
 
-def _line(row: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:
+def _transfer_row(row: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:
     decision = row.get("decision") or {}
     return {
         "id": row["_id"],

@@ -10,38 +10,38 @@ from flask import Response, request
 
 from services.hours.context import Context
 from services.hours.domain.ledger.currency import team_wallet, volunteer_wallet
-from services.hours.domain.ledger.limits import RECEIVERS
+from services.hours.domain.ledger.rate_limits import RECIPIENT_LOOKUP_LIMIT
 from services.hours.http.currency_schemas import DonationBody, Gift, TransferBody
 from services.hours.operations.certificates.count_attempt import count_attempt
 from services.hours.operations.ledger.donate_minutes import donate_for_team, donate_minutes
 from services.hours.operations.ledger.transfer_minutes import transfer_minutes
-from services.hours.pages.reading import LINES, cursor, onward
+from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.views.ledger.receivers import (
     Receiver,
     receiver_by_number,
     receiver_of_donation,
 )
-from services.hours.views.ledger.wallet import must_reach_team, team_wallet_of, wallet_of
+from services.hours.views.ledger.wallet import must_reach_team, read_team_wallet, read_wallet
 from services.hours.views.ledger.wallet_statement import wallet_statement
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
 
 HREF = "/hours/currency"
-Act = Callable[[dict[str, Any]], Any]
-Whom = Callable[[dict[str, Any]], Receiver]
+SendGift = Callable[[dict[str, Any]], Any]
+FindRecipient = Callable[[dict[str, Any]], Receiver]
 
 
 def pages(context: Context) -> Pages:
     """Build the wallet, team wallet, donation and transfer pages."""
     routes = Pages("purse", __name__, url_prefix=HREF)
-    _wallet(routes, context)
-    _teams(routes, context)
-    _gifts(routes, context)
+    _add_wallet_route(routes, context)
+    _add_team_route(routes, context)
+    _add_gift_routes(routes, context)
     return routes
 
 
-def _wallet(routes: Pages, context: Context) -> None:
+def _add_wallet_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
@@ -53,14 +53,14 @@ def _wallet(routes: Pages, context: Context) -> None:
             "hours/wallet.html",
             title=t("时间币", "Time credits"),
             back=("/hours", t("我的时长", "My hours")),
-            wallet=wallet_of(volunteer_id, today, store=context.store),
+            wallet=read_wallet(volunteer_id, today, store=context.store),
             items=statement["items"],
-            next_href=onward(HREF, statement["next_cursor"]),
+            next_href=next_page_url(HREF, statement["next_cursor"]),
             first_href=HREF if cursor() else "",
         )
 
 
-def _teams(routes: Pages, context: Context) -> None:
+def _add_team_route(routes: Pages, context: Context) -> None:
     @routes.route("/teams/<string:team_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def team(team_id: str) -> Response:
@@ -77,7 +77,9 @@ def _teams(routes: Pages, context: Context) -> None:
         def find_recipient(_: dict[str, Any]) -> Receiver:
             return Receiver(organisation_name)
 
-        if response := _step(form, Gift(), give, find_recipient, f"{HREF}/teams/{team_id}"):
+        if response := _confirm_or_send(
+            form, Gift(), give, find_recipient, f"{HREF}/teams/{team_id}"
+        ):
             return response
         lines = _statement(team_wallet(team_id), context)
         return show(
@@ -86,14 +88,14 @@ def _teams(routes: Pages, context: Context) -> None:
             status=form.status,
             back=(HREF, t("时间币", "Time credits")),
             form=form,
-            wallet=team_wallet_of(team_id, by, store=context.store),
+            wallet=read_team_wallet(team_id, by, store=context.store),
             into=organisation_name,
             items=lines["items"],
-            next_href=onward(f"{HREF}/teams/{team_id}", lines["next_cursor"]),
+            next_href=next_page_url(f"{HREF}/teams/{team_id}", lines["next_cursor"]),
         )
 
 
-def _gifts(routes: Pages, context: Context) -> None:
+def _add_gift_routes(routes: Pages, context: Context) -> None:
     @routes.route("/donate", methods=["GET", "POST"])
     @allow("volunteer")
     def donate() -> Response:
@@ -106,8 +108,10 @@ def _gifts(routes: Pages, context: Context) -> None:
         def find_recipient(body: dict[str, Any]) -> Receiver:
             return receiver_of_donation(body["team_id"], by, store=context.store)
 
-        response = _step(form, DonationBody(), give, find_recipient, HREF)
-        return response or _form("donate", t("捐赠时间币", "Donate time credits"), form, context)
+        response = _confirm_or_send(form, DonationBody(), give, find_recipient, HREF)
+        return response or _render_form(
+            "donate", t("捐赠时间币", "Donate time credits"), form, context
+        )
 
     @routes.route("/transfer", methods=["GET", "POST"])
     @allow("volunteer")
@@ -119,15 +123,19 @@ def _gifts(routes: Pages, context: Context) -> None:
             transfer_minutes(**body, by=by, context=context)
 
         def find_recipient(body: dict[str, Any]) -> Receiver:
-            count_attempt(RECEIVERS, by.volunteer_id, store=context.store, at=context.clock())
+            count_attempt(
+                RECIPIENT_LOOKUP_LIMIT, by.volunteer_id, store=context.store, at=context.clock()
+            )
             return receiver_by_number(body["number"], by, store=context.store)
 
-        response = _step(form, TransferBody(), give, find_recipient, HREF)
+        response = _confirm_or_send(form, TransferBody(), give, find_recipient, HREF)
         title = t("转给另一位志愿者", "Transfer to another volunteer")
-        return response or _form("transfer", title, form, context)
+        return response or _render_form("transfer", title, form, context)
 
 
-def _step(form: Form, schema: Gift, give: Act, find_recipient: Whom, back: str) -> Response | None:
+def _confirm_or_send(
+    form: Form, schema: Gift, give: SendGift, find_recipient: FindRecipient, back: str
+) -> Response | None:
     """Show the confirmation page for a submitted gift, or send the gift once confirmed.
 
     Returns None if the form should be displayed instead.
@@ -158,9 +166,9 @@ def _step(form: Form, schema: Gift, give: Act, find_recipient: Whom, back: str) 
     )
 
 
-def _form(kind: str, title: str, form: Form, context: Context) -> Response:
+def _render_form(kind: str, title: str, form: Form, context: Context) -> Response:
     volunteer_id = current().volunteer_id
-    wallet = wallet_of(volunteer_id, context.clock().date(), store=context.store)
+    wallet = read_wallet(volunteer_id, context.clock().date(), store=context.store)
     person = context.store.copies.person(volunteer_id) or {}
     organisation = context.store.copies.organisation(person.get("organisation_id", "")) or {}
     return show(
@@ -176,4 +184,4 @@ def _form(kind: str, title: str, form: Form, context: Context) -> Response:
 
 
 def _statement(wallet: str, context: Context) -> dict[str, Any]:
-    return wallet_statement(wallet, cursor(), LINES, context=context, language=language())
+    return wallet_statement(wallet, cursor(), PAGE_SIZE, context=context, language=language())

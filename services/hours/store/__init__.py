@@ -11,37 +11,37 @@ from services.hours.store.accounts import Accounts
 from services.hours.store.cases import Cases
 from services.hours.store.certificates import Certificates, issued
 from services.hours.store.certificates.keys import Keys
-from services.hours.store.copies import Copies
 from services.hours.store.figures import Figures
-from services.hours.store.findings.credits import Presences
+from services.hours.store.findings.credits import DetectorQueries
 from services.hours.store.findings.rows import Findings
 from services.hours.store.findings.traces import Traces
 from services.hours.store.format import FORMAT
 from services.hours.store.journals import Journals
-from services.hours.store.late.filed import BACK_ENTRIES, CORRECTIONS, Filed
 from services.hours.store.late.proofs import Proofs
+from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
 from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
 from services.hours.store.ledger.currency_journals import CurrencyJournals
 from services.hours.store.ledger.seals import Seals
 from services.hours.store.ledger.wallets import Wallets
 from services.hours.store.notice.batches import Notices
 from services.hours.store.notice.calendar import Calendar
-from services.hours.store.notice.waiting import Waiting
-from services.hours.store.rewards.credits import Services
+from services.hours.store.notice.waiting import PendingTasks
+from services.hours.store.replicas import Copies
+from services.hours.store.rewards.credits import ServiceQueries
 from services.hours.store.rewards.people import People
 from services.hours.store.rewards.records import EVALUATIONS, HONOURS, TRAININGS, Records
 from services.hours.store.rewards.shop import Offers, Reservations
 from services.hours.store.rules.approvals import Approvals
+from services.hours.store.rules.recount_queries import RecountQueries
 from services.hours.store.rules.rows import RuleRows
-from services.hours.store.rules.served import Served
 from services.hours.store.rules.trials import Trials
-from services.hours.store.served_by import ServedBy
 from services.hours.store.unidentified import Unidentified
+from services.hours.store.volunteer_totals import VolunteerTotals
 from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
 OUTBOXES = (
     journals.COLLECTION,
@@ -80,8 +80,8 @@ class Store:
         self.copies = Copies(database)
         self.rules = RuleRows(database, rules or Rules())
         self.approvals = Approvals(database)
-        self.served = Served(database)
-        self.served_by = ServedBy(database)
+        self.served = RecountQueries(database)
+        self.served_by = VolunteerTotals(database)
         self.figures = Figures(database)
         self.trials = Trials(database)
         self.keys = Keys(database, master or {})
@@ -90,13 +90,13 @@ class Store:
         self.calendar = Calendar(database)
         self.notices = Notices(database)
         self.findings = Findings(database)
-        self.presences = Presences(database)
+        self.presences = DetectorQueries(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)
         self.reads = reads.Reads(database)
-        self.waiting = Waiting(database)
-        self.back_entries = Filed(database, BACK_ENTRIES)
-        self.corrections = Filed(database, CORRECTIONS)
+        self.waiting = PendingTasks(database)
+        self.back_entries = Submissions(database, BACK_ENTRIES)
+        self.corrections = Submissions(database, CORRECTIONS)
         self.proofs = Proofs(database, master or {})
         self._open_rewards(database)
 
@@ -106,14 +106,14 @@ class Store:
         self.honours = Records(database, HONOURS)
         self.trainings = Records(database, TRAININGS)
         self.evaluations = Records(database, EVALUATIONS)
-        self.services = Services(database)
+        self.services = ServiceQueries(database)
         self.people = People(database)
 
     def prepare(self) -> None:
         """Migrate the database to this release's format. Safe to rerun."""
         migrate(self.database, FORMAT)
 
-    def transaction(self, work: Callable[[ClientSession], Found]) -> Found:
+    def transaction(self, work: Callable[[ClientSession], Result]) -> Result:
         """Run ``work`` atomically; see shared.storage.mongo.transaction.
 
         If two transactions write the same journal or account, the later one gets a write conflict

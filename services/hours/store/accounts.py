@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.accounts import named_by
+from services.hours.domain.accounts import parse_account_id
 from services.hours.domain.journals import volunteer_account
 from services.hours.domain.ledger.blocks import Block
 from services.hours.store.commands import run
@@ -52,7 +52,7 @@ class Accounts:
         self._rows = database[COLLECTION]
         self._chain = chain
 
-    def of(self, keys: Sequence[str], session: ClientSession) -> dict[str, Document]:
+    def get_many(self, keys: Sequence[str], session: ClientSession) -> dict[str, Document]:
         """Return the existing accounts (``minutes`` and ``star``) and the chain head, by id."""
         rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},
@@ -64,15 +64,15 @@ class Accounts:
 
     def add(self, changes: Mapping[str, Change], block: Block, session: ClientSession) -> None:
         """Apply the changes, creating missing accounts, and advance the chain head to ``block``."""
-        updates = [_update(key, change) for key, change in changes.items()]
-        updates.append(self._chain.turn(block))
+        updates = [_build_update(key, change) for key, change in changes.items()]
+        updates.append(self._chain.head_update(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
         run(self._rows.database, command, session)
 
-    def volunteer(self, volunteer_id: str) -> Document | None:
+    def find_for_volunteer(self, volunteer_id: str) -> Document | None:
         return self._rows.find_one({"_id": volunteer_account(volunteer_id)})
 
-    def issued(
+    def issued_totals(
         self, organisation_ids: Iterable[str], first: str, last: str, by: str
     ) -> list[Document]:
         """Sum the organisations' minutes, back_minutes and attendances over a range of months.
@@ -102,7 +102,7 @@ class Accounts:
         )
 
 
-def _update(key: str, change: Change) -> Document:
+def _build_update(key: str, change: Change) -> Document:
     write: Document = {
         "$inc": {
             "minutes": change.minutes,
@@ -114,6 +114,6 @@ def _update(key: str, change: Change) -> Document:
         write["$inc"]["back_minutes"] = change.back_minutes
     if change.star is not None:
         write["$set"] = {"star": change.star}
-    if id_fields := named_by(key):
+    if id_fields := parse_account_id(key):
         write["$setOnInsert"] = id_fields
     return {"q": {"_id": key}, "u": write, "upsert": True}

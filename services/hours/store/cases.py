@@ -17,14 +17,14 @@ from collections.abc import Sequence
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.notice.custody import keeper_of
+from services.hours.domain.notice.custody import find_custodian
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
-from shared.storage.rows import indexes_by, one_standing
+from shared.storage.rows import indexes_by, unique_active_index
 
 STARS, CUSTODY, OBJECTIONS, FREEZES = "star_applications", "custody", "objections", "freezes"
 INDEXES: Indexes = {
-    STARS: [*indexes_by("organisation_id", "volunteer_id", outbox=True), one_standing()],
+    STARS: [*indexes_by("organisation_id", "volunteer_id", outbox=True), unique_active_index()],
     CUSTODY: [
         *indexes_by(to="to_id", volunteer="volunteer_id", outbox=True),
         IndexModel(
@@ -64,7 +64,7 @@ class Cases:
         self._stars, self._custody = database[STARS], database[CUSTODY]
         self._objections = database[OBJECTIONS]
 
-    def star(self, volunteer_id: str, session: ClientSession | None = None) -> int:
+    def granted_star(self, volunteer_id: str, session: ClientSession | None = None) -> int:
         """Return the highest star rating granted on application, or 0."""
         query = {"volunteer_id": volunteer_id, "status": "granted"}
         best = self._stars.find_one(
@@ -77,14 +77,14 @@ class Cases:
         rows = self._custody.find({"kind": "succession", "status": "accepted"}, session=session)
         return {row["from_id"]: row["to_id"] for row in rows}
 
-    def keeper(self, volunteer_id: str, from_id: str) -> str:
+    def custodian(self, volunteer_id: str, from_id: str) -> str:
         """Return the current custodian of the volunteer's ``from_id`` record; two round trips."""
         query = {"volunteer_id": volunteer_id, "status": "accepted"}
         rows = self._custody.find(query).sort(["decision.at", "at", "_id"])
         transfers = [(row["from_id"], row["to_id"]) for row in rows]
-        return keeper_of(from_id, transfers, self.successors())
+        return find_custodian(from_id, transfers, self.successors())
 
-    def against(self, journal_ids: Sequence[str]) -> list[Document]:
+    def objections_to(self, journal_ids: Sequence[str]) -> list[Document]:
         """Return the objections to these credits, oldest first."""
         rows = self._objections.find({"journal_id": {"$in": list(journal_ids)}})
         return list(rows.sort("at", ASCENDING))

@@ -16,11 +16,11 @@ class Figures:
         self._teams = database["teams"]
         self._honours = database[HONOURS]
 
-    def volunteers(self) -> int:
+    def count_volunteers(self) -> int:
         """Count active volunteers."""
         return self._people.count_documents({"status": "active"})
 
-    def teams(self) -> int:
+    def count_teams(self) -> int:
         return self._teams.count_documents({"status": "active"})
 
     def first_teams(self, limit: int) -> list[Document]:

@@ -7,13 +7,13 @@ from services.hours.store import (
     accounts,
     cases,
     certificates,
-    copies,
     findings,
     journals,
     late,
     ledger,
     notice,
     reads,
+    replicas,
     rewards,
     unidentified,
 )
@@ -21,15 +21,15 @@ from services.hours.store.rewards.records import publish_revocations
 from services.hours.store.rules import approvals, rows, trials
 from shared.storage import kernel
 from shared.storage.format import Format, Step
-from shared.storage.indexes import together
-from shared.watch import notes
+from shared.storage.indexes import merge_indexes
+from shared.watch import store
 
 STEPS = (Step(2, "revoked trainings withdraw their qualification", publish_revocations),)
 FORMAT = Format(
-    together(
+    merge_indexes(
         kernel.INDEXES,
-        notes.INDEXES,
-        copies.INDEXES,
+        store.INDEXES,
+        replicas.INDEXES,
         {
             module.COLLECTION: module.INDEXES
             for module in (journals, accounts, rows, approvals, reads, unidentified)

@@ -27,13 +27,13 @@ from services.hours.domain.claims import Claim
 from services.hours.domain.journals import Journal, journal_id
 from services.hours.domain.ledger.blocks import BLOCK, Block
 from services.hours.domain.rules import DAY
-from services.hours.domain.times import instant_of, minute_of, volume_of
+from services.hours.domain.times import from_epoch_minute, to_epoch_minute, volume_of
 from services.hours.store.commands import run
 from services.hours.store.ledger.chains import RECORD, Chain
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
-from shared.storage.repeats import marked
+from shared.storage.repeats import command_id_field
 
 COLLECTION = RECORD.journals
 INDEXES = [
@@ -49,14 +49,14 @@ INDEXES = [
     outbox_index(),
 ]
 NO_BLOCK = {"kind": {"$ne": BLOCK}}
-_GLANCE = dict.fromkeys(
+_SUMMARY_PROJECTION = dict.fromkeys(
     (
         "kind", "attendance_id", "attendance_revision", "volunteer_id", "shift_id", "check_in_at",
         "window",
     ),
     1,
 )  # fmt: skip
-_ALL_AT_ONCE = 100_000
+_BATCH_SIZE = 100_000
 
 
 class Journals:
@@ -69,16 +69,16 @@ class Journals:
         self._rows = database[COLLECTION]
         self._chain = chain
 
-    def glance(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
+    def nearby_summaries(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
         """Return summaries of nearby journals, enough to rule out duplicates and overlaps.
 
         Covers each attendance's first journal and the volunteer's journals within a day.
         """
-        return self._find(_around(claims, DAY), _GLANCE, session)
+        return self._find(_nearby_query(claims, DAY), _SUMMARY_PROJECTION, session)
 
     def near(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
         """Return each attendance's first journal and the volunteer's journals within 2 * REACH."""
-        return self._find(_around(claims, 2 * REACH), None, session)
+        return self._find(_nearby_query(claims, 2 * REACH), None, session)
 
     def chains(
         self, attendance_ids: Iterable[str], session: ClientSession | None = None
@@ -89,11 +89,14 @@ class Journals:
 
     def at_shift(self, record: Mapping[str, Any], session: ClientSession) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""
-        first, last = minute_of(record["shift_start"]) - DAY, minute_of(record["shift_end"]) + DAY
+        first, last = (
+            to_epoch_minute(record["shift_start"]) - DAY,
+            to_epoch_minute(record["shift_end"]) + DAY,
+        )
         query: Document = {
             "volume": {"$gte": volume_of(first), "$lte": volume_of(last)},
             "volunteer_id": record["volunteer_id"],
-            "check_in_at": {"$gt": instant_of(first), "$lt": instant_of(last)},
+            "check_in_at": {"$gt": from_epoch_minute(first), "$lt": from_epoch_minute(last)},
             "shift_id": record["shift_id"],
         }
         return self._find(query, None, session)
@@ -120,10 +123,10 @@ class Journals:
         """
         documents = (
             [{**journal, **command_fields} for journal in journals]
-            if (command_fields := marked())
+            if (command_fields := command_id_field())
             else journals
         )
-        encoded, block = self._chain.block(documents, accounts, events, at)
+        encoded, block = self._chain.build_block(documents, accounts, events, at)
         run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
@@ -134,7 +137,7 @@ class Journals:
         query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
         if after:
             moment, key = after
-            query["volume"] = {"$lte": volume_of(minute_of(moment))}
+            query["volume"] = {"$lte": volume_of(to_epoch_minute(moment))}
             query["check_in_at"] = {"$lte": moment}
             query["$or"] = [{"check_in_at": {"$lt": moment}}, {"_id": {"$lt": key}}]
         order = [("volume", DESCENDING), ("check_in_at", DESCENDING), ("_id", DESCENDING)]
@@ -143,10 +146,10 @@ class Journals:
     def _find(
         self, query: Document, fields: Document | None, session: ClientSession | None
     ) -> list[Journal]:
-        return list(self._rows.find(query, fields, batch_size=_ALL_AT_ONCE, session=session))
+        return list(self._rows.find(query, fields, batch_size=_BATCH_SIZE, session=session))
 
 
-def _around(claims: Iterable[Claim], reach: int) -> Document:
+def _nearby_query(claims: Iterable[Claim], reach: int) -> Document:
     """Build a query for journals within ``reach`` minutes of each claim.
 
     Claims on the same day share a clause: a batch usually covers one day, a replay many.
@@ -167,7 +170,7 @@ def _around(claims: Iterable[Claim], reach: int) -> Document:
             {
                 "volume": {"$in": list({volume_of(first), volume_of(last)})},
                 "volunteer_id": {"$in": list(people[day])},
-                "check_in_at": {"$gt": instant_of(first), "$lt": instant_of(last)},
+                "check_in_at": {"$gt": from_epoch_minute(first), "$lt": from_epoch_minute(last)},
             }
         )
     return {"$or": clauses}

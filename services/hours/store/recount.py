@@ -16,13 +16,13 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.journals import Journal, volunteer_account
 from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.store import accounts, journals
-from services.hours.store.ledger.comparing import Difference, Numbers, compare
+from services.hours.store.ledger.comparison import Difference, Numbers, compare
 from shared.storage.mongo import Db, Document
 
-_MOST_NAMED = 100
-_AT_ONCE = 5_000
-_HERS = {"$gte": "volunteer:", "$lt": "volunteer;"}
-_READ = dict.fromkeys(
+_MAX_REPORTED = 100
+_BATCH_SIZE = 5_000
+_VOLUNTEER_ID_RANGE = {"$gte": "volunteer:", "$lt": "volunteer;"}
+_PROJECTION = dict.fromkeys(
     ("kind", "attendance_id", "volunteer_id", "shift_id", "day", "void", "lines", "checked_in_by"),
     1,
 )
@@ -61,7 +61,7 @@ class Recount:
         return not self.ledger_minutes and not self.unbalanced and not self.wrong
 
 
-class Recounting:
+class Reconciler:
     """One pass over the hours ledger.
 
     Needs a snapshot ``session`` or an idle service. ``on_progress`` receives counts of journals
@@ -83,35 +83,39 @@ class Recounting:
 
     def differences(self) -> Iterator[Difference]:
         """Yield the accounts that differ from their journals."""
-        yield from compare(self._kept({"_id": _HERS}), self._people(), FIELDS)
+        yield from compare(
+            self._stored_accounts({"_id": _VOLUNTEER_ID_RANGE}), self._volunteer_totals(), FIELDS
+        )
         counted = sorted((key, asdict(sums)) for key, sums in self._elsewhere.items())
-        yield from compare(self._kept({"_id": {"$not": _HERS}}), counted, FIELDS)
+        yield from compare(
+            self._stored_accounts({"_id": {"$not": _VOLUNTEER_ID_RANGE}}), counted, FIELDS
+        )
 
-    def _kept(self, query: Document) -> Iterator[tuple[str, Document]]:
+    def _stored_accounts(self, query: Document) -> Iterator[tuple[str, Document]]:
         balance_query = {**query, "minutes": {"$exists": True}}
         rows = self._database[accounts.COLLECTION].find(
-            balance_query, batch_size=_AT_ONCE, session=self._session
+            balance_query, batch_size=_BATCH_SIZE, session=self._session
         )
         for row in rows.sort("_id", ASCENDING):
             self.accounts += 1
             self.minutes += row["minutes"] if isinstance(row["minutes"], int) else 0
             yield row["_id"], row
 
-    def _people(self) -> Iterator[tuple[str, Numbers]]:
+    def _volunteer_totals(self) -> Iterator[tuple[str, Numbers]]:
         """Yield each volunteer's totals in id order, accumulating the other accounts' totals."""
         rows = self._database[journals.COLLECTION].find(
             journals.NO_BLOCK,
-            _READ,
-            batch_size=_AT_ONCE,
+            _PROJECTION,
+            batch_size=_BATCH_SIZE,
             allow_disk_use=True,
             session=self._session,
         )
         ordered = rows.sort([("volunteer_id", ASCENDING), ("_id", ASCENDING)])
         for volunteer_id, group in groupby(ordered, itemgetter("volunteer_id")):
             account_id = volunteer_account(volunteer_id)
-            yield account_id, asdict(self._person(account_id, list(group)))
+            yield account_id, asdict(self._sum_volunteer(account_id, list(group)))
 
-    def _person(self, account_id: str, own_journals: Sequence[Journal]) -> Sums:
+    def _sum_volunteer(self, account_id: str, own_journals: Sequence[Journal]) -> Sums:
         own = Sums()
         for journal in own_journals:
             for line in journal["lines"]:
@@ -121,7 +125,7 @@ class Recounting:
                 sums.journals += 1
             if sum(line["minutes"] for line in journal["lines"]):
                 self.unbalanced.append(journal["_id"])
-        for names, _, _ in _held(own_journals):
+        for names, _, _ in _attended_sessions(own_journals):
             for name in names:
                 (own if name == account_id else self._elsewhere[name]).attendances += 1
         self.journals += len(own_journals)
@@ -131,18 +135,18 @@ class Recounting:
 
 def recount(database: Db) -> Recount:
     """Read every journal and every account; a million journals take about a minute."""
-    reconciler = Recounting(database)
+    reconciler = Reconciler(database)
     wrong = list(reconciler.differences())
     return Recount(
         reconciler.journals,
         reconciler.accounts,
         reconciler.minutes,
-        reconciler.unbalanced[:_MOST_NAMED],
-        wrong[:_MOST_NAMED],
+        reconciler.unbalanced[:_MAX_REPORTED],
+        wrong[:_MAX_REPORTED],
     )
 
 
-def _held(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
+def _attended_sessions(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
     """Return a volunteer's distinct sessions whose journal chain ends in a non-void credit."""
     last = {journal["attendance_id"]: journal for journal in own_journals}
     return {

@@ -38,13 +38,13 @@ class Unidentified:
         if writes:
             self._rows.bulk_write(writes, ordered=False)
 
-    def of(self, volunteer_ids: Iterable[str]) -> list[Document]:
+    def list_for_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return these volunteers' held attendances."""
         return list(self._rows.find({"volunteer_id": {"$in": list(volunteer_ids)}}))
 
     def minutes(self, volunteer_id: str) -> int:
         """Return a volunteer's total held minutes."""
-        return sum(row["minutes"] for row in self.of([volunteer_id]))
+        return sum(row["minutes"] for row in self.list_for_volunteers([volunteer_id]))
 
     def drop(self, rows: Iterable[Document]) -> None:
         """Delete rows that have been credited, unless a newer revision has arrived."""

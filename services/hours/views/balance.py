@@ -4,18 +4,18 @@ from datetime import date
 from typing import Any
 
 from services.hours.store import Store
-from services.hours.views.stars import star_by_rules
+from services.hours.views.stars import get_star_rating
 
 
-def balance_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
+def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
     """Return the volunteer's totals, which are zero if they have no hours yet.
 
     ``back_minutes`` is the back-entered part. ``next_star`` is {star, minutes still needed}, or
     None at the top rating. ``may_apply_for`` is a rating reached but not yet granted, or None.
     Takes one round trip unless star rules are customised.
     """
-    account = store.accounts.volunteer(volunteer_id) or {"minutes": 0, "attendances": 0}
-    star = star_by_rules(volunteer_id, account, today, store=store)
+    account = store.accounts.find_for_volunteer(volunteer_id) or {"minutes": 0, "attendances": 0}
+    star = get_star_rating(volunteer_id, account, today, store=store)
     next_star = None
     if star.reached < len(star.thresholds):
         missing = star.thresholds[star.reached] - account["minutes"]

@@ -16,7 +16,7 @@ class Month(NamedTuple):
     number: int
 
     @classmethod
-    def of(cls, at: datetime) -> "Month":
+    def from_datetime(cls, at: datetime) -> "Month":
         return cls(at.year, at.month)
 
     @classmethod
@@ -42,7 +42,7 @@ class Month(NamedTuple):
         return datetime(self.year, self.number, 1, tzinfo=zone)
 
 
-def months_of(
+def monthly_hours(
     volunteer_id: str, last: Month, count: int, *, context: Context
 ) -> list[dict[str, Any]]:
     """Return [{month, minutes, back_minutes}] for ``count`` months up to ``last``.

@@ -7,10 +7,10 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.domain.explanations import explain
 from services.hours.domain.journals import minutes_of
-from services.hours.views.notice.becoming_final import FINAL, Progress, progress_of
+from services.hours.views.notice.notice_state import FINAL, NoticeState, get_notice_states
 from shared import paging
 
-_PLAIN = (
+_COPIED_FIELDS = (
     "kind", "attendance_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
     "shift_id", "role", "shift_start", "shift_end", "check_in_at", "check_out_at",
     "checked_in_by", "checked_out_by", "reason", "at",
@@ -19,35 +19,37 @@ _PLAIN = (
 _YEARS = range(1990, 2200)
 
 
-def statement_of(
+def read_statement(
     volunteer_id: str, cursor: str | None, limit: int, *, context: Context, language: str
 ) -> dict[str, Any]:
     """Return a page of entries, latest check-in first, each credit right after its reversal.
 
     Raises CursorInvalid.
     """
-    rows = context.store.journals.statement(volunteer_id, _after(cursor), limit + 1)
+    rows = context.store.journals.statement(volunteer_id, _decode_cursor(cursor), limit + 1)
     page = rows[:limit]
     next_cursor = None
     if len(rows) > limit:
         next_cursor = paging.encode([page[-1]["check_in_at"], page[-1]["_id"]])
-    notice_states = progress_of(page, context=context)
-    lines = [line_of(row, context.zone, language, notice_states.get(row["_id"])) for row in page]
+    notice_states = get_notice_states(page, context=context)
+    lines = [
+        serialise_entry(row, context.zone, language, notice_states.get(row["_id"])) for row in page
+    ]
     return {"items": lines, "next_cursor": next_cursor}
 
 
-def line_of(
-    journal: Mapping[str, Any], zone: tzinfo, language: str, progress: Progress | None = None
+def serialise_entry(
+    journal: Mapping[str, Any], zone: tzinfo, language: str, progress: NoticeState | None = None
 ) -> dict[str, Any]:
     """Serialise a journal as a statement entry; ``minutes`` is negative for a reversal.
 
     ``progress`` is its public notice state, if it has one.
     """
-    state, until = progress or Progress(FINAL)
+    state, until = progress or NoticeState(FINAL)
     return {
         "journal_id": journal["_id"],
         "volunteer_id": journal["volunteer_id"],
-        **{name: journal[name] for name in _PLAIN},
+        **{name: journal[name] for name in _COPIED_FIELDS},
         "minutes": minutes_of(journal),
         "back_entry": journal.get("evidence"),
         "reverses": journal.get("reverses"),
@@ -58,7 +60,7 @@ def line_of(
     }
 
 
-def _after(cursor: str | None) -> tuple[datetime, str] | None:
+def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
     if cursor is None:
         return None
     moment, key = paging.decode(cursor, 2)

@@ -20,8 +20,8 @@ def totals_by_month(
     Raises NoSuchOrganisation, OutOfScope.
     """
     organisations = store.copies.within(_roots(organisation_id, by, store))
-    rows = store.accounts.issued(_ids(organisations), period.first, period.last, "month")
-    return _answer({"month": row["_id"], **_sums([row])} for row in rows)
+    rows = store.accounts.issued_totals(_ids(organisations), period.first, period.last, "month")
+    return _with_total({"month": row["_id"], **_sums([row])} for row in rows)
 
 
 def totals_by_organisation(
@@ -34,18 +34,22 @@ def totals_by_organisation(
     """
     roots = _roots(organisation_id, by, store)
     organisations = store.copies.within(roots)
-    rows = store.accounts.issued(_ids(organisations), period.first, period.last, "organisation_id")
+    rows = store.accounts.issued_totals(
+        _ids(organisations), period.first, period.last, "organisation_id"
+    )
     own = {row["_id"]: row for row in rows}
     lines: dict[str, list[Document]] = {}
     for organisation in organisations:
-        lines.setdefault(_line(organisation["path"], roots), []).append(
+        lines.setdefault(_row_path(organisation["path"], roots), []).append(
             own.get(organisation["_id"], {})
         )
     by_path = {organisation["path"]: organisation for organisation in organisations}
-    return _answer({**_head(path, by_path), **_sums(inside)} for path, inside in lines.items())
+    return _with_total(
+        {**_organisation_fields(path, by_path), **_sums(inside)} for path, inside in lines.items()
+    )
 
 
-def _line(path: str, roots: list[str]) -> str:
+def _row_path(path: str, roots: list[str]) -> str:
     """Return the path of the row that an organisation counts towards."""
     root = next(candidate for candidate in roots if path.startswith(candidate))
     if len(roots) > 1 or path == root:
@@ -53,7 +57,7 @@ def _line(path: str, roots: list[str]) -> str:
     return root + path.removeprefix(root).split("/", 1)[0] + "/"
 
 
-def _head(path: str, by_path: dict[str, Document]) -> dict[str, Any]:
+def _organisation_fields(path: str, by_path: dict[str, Document]) -> dict[str, Any]:
     """Return a row's organisation fields; the name is None until it has been replicated."""
     organisation = by_path.get(path, {})
     return {
@@ -68,13 +72,15 @@ def _roots(organisation_id: str | None, by: Identity, store: Store) -> list[str]
     """Return the root paths of the requested subtrees, without nested ones."""
     if organisation_id is None:
         scope = by.paths(READER)
-        return sorted({path for path in scope if not any(_inside(path, other) for other in scope)})
+        return sorted(
+            {path for path in scope if not any(_is_descendant(path, other) for other in scope)}
+        )
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach(READER, organisation["path"])
     return [organisation["path"]]
 
 
-def _inside(path: str, other: str) -> bool:
+def _is_descendant(path: str, other: str) -> bool:
     return path != other and path.startswith(other)
 
 
@@ -87,7 +93,7 @@ def _sums(rows: Iterable[Document]) -> dict[str, int]:
     return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS}
 
 
-def _answer(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
+def _with_total(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
     """Return {items, total}, where the total is always the sum of the items."""
     items = list(lines)
     return {"items": items, "total": _sums(items)}

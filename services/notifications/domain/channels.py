@@ -27,4 +27,4 @@ GROUP_SECONDS = 4
 CHANNELS = (EMAIL, SMS, GROUP)
 
 # SMS costs money and interrupts, so it is used only when a volunteer's schedule changes.
-BY_SMS = frozenset({"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"})
+SMS_KINDS = frozenset({"sign_up_cancelled", "sign_up_rescheduled", "sign_up_moved_up"})

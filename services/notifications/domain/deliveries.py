@@ -14,7 +14,7 @@ FIRST_WAIT = timedelta(minutes=1)
 LONGEST_WAIT = timedelta(hours=1)
 FIRST_PAUSE = timedelta(seconds=5)
 LONGEST_PAUSE = timedelta(minutes=5)
-_MOST_DOUBLINGS = 10
+_MAX_DOUBLINGS = 10
 
 _FOOTERS = {
     "zh": "爱心计时  {url}\n可在“通知设置”中关闭这类邮件：{url}/messages/preferences",
@@ -41,7 +41,7 @@ class Delivery:
 
 
 @dataclass(frozen=True)
-class Letter:
+class OutgoingMessage:
     """A plain-text message to one address. ``id`` is stable across retries, so the receiver can
     detect duplicates.
     """
@@ -55,40 +55,42 @@ class Letter:
 
 
 @dataclass
-class Rest:
+class Backoff:
     """Exponential back-off for an unavailable server; its deliveries wait meanwhile."""
 
     failures: int = 0
     until: datetime | None = None
 
-    def lasts(self, now: datetime) -> bool:
+    def is_active(self, now: datetime) -> bool:
         return self.until is not None and now < self.until
 
-    def begin(self, now: datetime) -> None:
+    def record_failure(self, now: datetime) -> None:
         """Record another consecutive failure and pause for 5, 10, 20 … 300 seconds."""
         self.failures += 1
-        doublings = min(self.failures - 1, _MOST_DOUBLINGS)
+        doublings = min(self.failures - 1, _MAX_DOUBLINGS)
         self.until = now + min(FIRST_PAUSE * 2**doublings, LONGEST_PAUSE)
 
-    def end(self) -> None:
+    def reset(self) -> None:
         """Reset the back-off after a success."""
         self.failures, self.until = 0, None
 
 
-def letter_of(delivery: Delivery, to: str, language: str, url: str | None) -> Letter:
+def render_delivery(delivery: Delivery, to: str, language: str, url: str | None) -> OutgoingMessage:
     """Render a delivery in one language. With ``url`` (email notifications), add the unsubscribe
     footer.
     """
     text = delivery.texts[language]
     if url is None:
-        return Letter(delivery.id, to, text.title, text.body, delivery.at, delivery.code)
+        return OutgoingMessage(delivery.id, to, text.title, text.body, delivery.at, delivery.code)
     footer = _FOOTERS[language].format(url=url)
-    return Letter(delivery.id, to, text.title, f"{text.body}\n\n-- \n{footer}\n", delivery.at)
+    return OutgoingMessage(
+        delivery.id, to, text.title, f"{text.body}\n\n-- \n{footer}\n", delivery.at
+    )
 
 
-def next_try(delivery: Delivery, now: datetime) -> datetime | None:
+def next_retry_at(delivery: Delivery, now: datetime) -> datetime | None:
     """Return the next retry time (in 1, 2, 4 … 60 minutes), or None to give up."""
-    wait = min(FIRST_WAIT * 2 ** min(delivery.tries, _MOST_DOUBLINGS), LONGEST_WAIT)
+    wait = min(FIRST_WAIT * 2 ** min(delivery.tries, _MAX_DOUBLINGS), LONGEST_WAIT)
     return None if is_stale(delivery, now + wait) else now + wait
 
 

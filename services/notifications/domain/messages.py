@@ -9,21 +9,24 @@ from dataclasses import dataclass
 from datetime import datetime, tzinfo
 from typing import Any
 
-from services.notifications.domain.course_words import course_facts
-from services.notifications.domain.phrases import (
-    CHANGED,
+from services.notifications.domain.course_templates import course_placeholders
+from services.notifications.domain.formatting import (
+    CREDENTIAL_LABELS,
     LANGUAGES,
     days,
     field_names,
-    length,
-    overdue,
-    span,
-    verdict,
+    format_duration,
+    format_time_range,
+    overdue_clause,
+    verdict_label,
 )
-from services.notifications.domain.sign_up_facts import sign_up_facts, variant
-from services.notifications.domain.words import WORDS
+from services.notifications.domain.sign_up_placeholders import (
+    sign_up_placeholders,
+    template_variant,
+)
+from services.notifications.domain.words import TEMPLATES
 
-_AS_THEY_ARE = (
+_VERBATIM_FIELDS = (
     "title", "place", "code", "last_day", "unit", "date", "message", "sender", "number", "days",
 )  # fmt: skip
 
@@ -58,9 +61,9 @@ class Code(Message):
     until: datetime
 
 
-def has_words_for(event_type: str) -> bool:
+def has_template(event_type: str) -> bool:
     """Check whether this event type has a notification template."""
-    return event_type.split(".", 1)[-1] in WORDS
+    return event_type.split(".", 1)[-1] in TEMPLATES
 
 
 def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
@@ -70,13 +73,13 @@ def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
     """
     kind, data = event["type"].split(".", 1)[-1], event["data"]
     at, texts = datetime.fromisoformat(event["time"]), {}
-    templates = WORDS.get(f"{kind}.{variant(kind, data)}", WORDS[kind])
+    templates = TEMPLATES.get(f"{kind}.{template_variant(kind, data)}", TEMPLATES[kind])
     for language in LANGUAGES:
-        template, values = templates[language], _facts(data, language, zone)
+        template, values = templates[language], _placeholders(data, language, zone)
         if "sign_up_id" in data:
-            values |= sign_up_facts(data, at, language, zone)
+            values |= sign_up_placeholders(data, at, language, zone)
         if "qualification" in data:
-            values |= course_facts(data, language)
+            values |= course_placeholders(data, language)
         title = " ".join(template.title.format_map(values).split())
         texts[language] = Text(title, template.body.format_map(values).strip())
     about = {name: data[name] for name in ("activity_id", "shift_id", "sign_up_id") if name in data}
@@ -84,7 +87,7 @@ def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
     return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)
 
 
-def _facts(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
+def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, object]:
     """Return the placeholder values that the event data provides."""
     values: dict[str, object] = {
         "activity": data.get("activity_title"),
@@ -93,27 +96,27 @@ def _facts(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, ob
         "position": data.get("position"),
         "star": data.get("star"),
         "organisation": data.get("organisation"),
-        "what": CHANGED[language].get(data.get("what", "")),
+        "what": CREDENTIAL_LABELS[language].get(data.get("what", "")),
         "titles": ("、" if language == "zh" else ", ").join(data.get("titles", ())),
-        "because": _because(data.get("reason"), language),
-        **{name: data[name] for name in _AS_THEY_ARE if name in data},
+        "because": _reason_sentence(data.get("reason"), language),
+        **{name: data[name] for name in _VERBATIM_FIELDS if name in data},
     }
     start = data.get("start", data.get("check_in_at"))
     if start is not None:
         end = data.get("end", data.get("check_out_at"))
         moments = datetime.fromisoformat(start), datetime.fromisoformat(end)
-        values["when"] = span(*moments, language, zone)
+        values["when"] = format_time_range(*moments, language, zone)
     for name, key in (("hours", "minutes"), ("before", "minutes_before")):
         if key in data:
-            values[name] = length(data[key], language)
+            values[name] = format_duration(data[key], language)
     if "changes" in data:
         values["changes"] = field_names(data["changes"], language)
     if "finding" in data:
-        values["finding"] = _ended(data["finding"], language)
+        values["finding"] = _with_full_stop(data["finding"], language)
     if "due" in data:
-        values |= {"due": data["due"], "overdue": overdue(data["late"], language)}
+        values |= {"due": data["due"], "overdue": overdue_clause(data["late"], language)}
     if "verdict" in data:
-        values["verdict"] = verdict(data["verdict"], language)
+        values["verdict"] = verdict_label(data["verdict"], language)
     if "certificate_number" in data:
         values |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
         values |= {"period": days(data["first_day"], data["last_day"], language)}
@@ -123,12 +126,12 @@ def _facts(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, ob
     return values
 
 
-def _ended(text: str, language: str) -> str:
+def _with_full_stop(text: str, language: str) -> str:
     """End user-entered text with exactly one full stop."""
     return text.rstrip("。.！! ") + ("。" if language == "zh" else ".")
 
 
-def _because(reason: str | None, language: str) -> str:
+def _reason_sentence(reason: str | None, language: str) -> str:
     """Format the reason as a sentence, or return "" if there is none."""
     if not reason:
         return ""

@@ -5,69 +5,69 @@ follows a dot, as in ``sign_up_accepted.organiser``. ``domain/messages.py`` fill
 placeholders.
 """
 
-from services.notifications.domain.account_words import ACCOUNT_WORDS
-from services.notifications.domain.course_words import COURSE_WORDS
-from services.notifications.domain.decision_words import DECISION_WORDS
-from services.notifications.domain.office_words import OFFICE_WORDS
-from services.notifications.domain.reward_words import REWARD_WORDS
-from services.notifications.domain.sign_up_words import SIGN_UP_WORDS
-from services.notifications.domain.wording import Words
+from services.notifications.domain.account_templates import ACCOUNT_TEMPLATES
+from services.notifications.domain.course_templates import COURSE_TEMPLATES
+from services.notifications.domain.decision_templates import DECISION_TEMPLATES
+from services.notifications.domain.message_template import MessageTemplate
+from services.notifications.domain.office_templates import OFFICE_TEMPLATES
+from services.notifications.domain.reward_templates import REWARD_TEMPLATES
+from services.notifications.domain.sign_up_templates import SIGN_UP_TEMPLATES
 
-WORDS: dict[str, dict[str, Words]] = {
-    **ACCOUNT_WORDS,
-    **COURSE_WORDS,
-    **DECISION_WORDS,
-    **OFFICE_WORDS,
-    **REWARD_WORDS,
-    **SIGN_UP_WORDS,
+TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    **ACCOUNT_TEMPLATES,
+    **COURSE_TEMPLATES,
+    **DECISION_TEMPLATES,
+    **OFFICE_TEMPLATES,
+    **REWARD_TEMPLATES,
+    **SIGN_UP_TEMPLATES,
     "message_sent": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "负责人留言：{activity}",
             "「{activity}」（{when}）的负责人{sender}：\n{message}",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "From the organiser: {activity}",
             "{sender}, organiser of “{activity}” ({when}):\n{message}",
         ),
     },
     "hours_credited": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "爱心计时 {hours}：{activity}",
             "「{activity}」（{when}）已记入您的爱心计时：{hours}。{explanation}",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "{hours} credited: {activity}",
             "You have been credited with {hours} for “{activity}” ({when}). {explanation}",
         ),
     },
     "hours_corrected": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "爱心计时更正：{activity}",
             "「{activity}」（{when}）的爱心计时由{before}更正为{hours}。{because}{explanation}",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "Hours corrected: {activity}",
             "Your hours for “{activity}” ({when}) were corrected from {before} to {hours}."
             "{because} {explanation}",
         ),
     },
     "star_reached": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "恭喜您成为{star}星级志愿者",
             "您的爱心计时累计{hours}，达到{star}星级志愿者标准。感谢您的付出！",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "You are now a {star}-star volunteer",
             "You have volunteered for {hours} and earned a {star}-star rating. Thank you!",
         ),
     },
     "certificate_superseded": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "证明已失效：{certificate}",
             "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）所依据的时长已更正，"
             "该证明不再有效，您可以随时免费重新开具。{because}",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "Certificate no longer valid: {certificate}",
             "Your certificate {certificate}, issued on {issued} ({period}), is no "
             "longer valid because the hours on it were corrected. You can get a new one "
@@ -75,12 +75,12 @@ WORDS: dict[str, dict[str, Words]] = {
         ),
     },
     "certificate_revoked": {
-        "zh": Words(
+        "zh": MessageTemplate(
             "证明已被撤销：{certificate}",
             "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）"
             "已被{issuer}撤销。{because}",
         ),
-        "en": Words(
+        "en": MessageTemplate(
             "Certificate revoked: {certificate}",
             "{issuer} revoked your certificate {certificate}, issued on {issued} "
             "({period}).{because}",
@@ -88,4 +88,4 @@ WORDS: dict[str, dict[str, Words]] = {
     },
 }
 
-KINDS = tuple(name for name in WORDS if "." not in name)
+KINDS = tuple(name for name in TEMPLATES if "." not in name)

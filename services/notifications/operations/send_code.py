@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 
 from services.notifications.domain.channels import Channel
-from services.notifications.domain.code_words import code_of
+from services.notifications.domain.reset_codes import build_code_message
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
 
@@ -11,5 +11,7 @@ from shared.contracts.envelope import Event
 def send_code(events: Sequence[Event], *, store: Store, by: Collection[Channel]) -> None:
     """Queue one delivery per event, ignoring duplicates. The delivery expires with its code."""
     for channel in by:
-        messages = [code_of(event) for event in events if event["data"]["by"] == channel.name]
+        messages = [
+            build_code_message(event) for event in events if event["data"]["by"] == channel.name
+        ]
         store.waiting[channel.name].add(messages)

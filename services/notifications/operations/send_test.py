@@ -3,22 +3,22 @@
 from dataclasses import replace
 
 from services.notifications.context import Context
+from services.notifications.domain.channel_config import SecretLost
 from services.notifications.domain.channels import GROUP, SMS, Channel
-from services.notifications.domain.deliveries import Letter
+from services.notifications.domain.deliveries import OutgoingMessage
 from services.notifications.domain.refusals import NoAddress, NotSetUp, NotTaken
-from services.notifications.domain.sending import SecretLost
-from services.notifications.domain.troubles import PhoneLimitReached, TemplateTestFailed
+from services.notifications.domain.sending_errors import PhoneLimitReached, TemplateTestFailed
 from services.notifications.senders import NotNow, Refused, ServerDown
-from services.notifications.senders.ways import way_by
-from services.notifications.settings import Means, Sms
-from services.notifications.store.sealing import KeyMissing
+from services.notifications.senders.factory import create_sender
+from services.notifications.settings import ChannelConfig, Sms
+from services.notifications.store.encryption import KeyMissing
 from shared.ids import command_id
 
-_WORDS = {
+_TEST_EMAIL = {
     "zh": ("测试邮件", "收到此邮件，说明网站的邮件设置正确。"),
     "en": ("Test email", "The site's email settings are working."),
 }
-_TO_GROUP = {
+_TEST_GROUP_MESSAGE = {
     "zh": ("测试消息", "今后，新活动、改期和取消会自动发到本群。"),
     "en": (
         "Test message",
@@ -43,8 +43,8 @@ def send_test(
     """
     config = _settings(channel, context)
     to = _own_address(channel, volunteer_id, context)
-    title, body = (_TO_GROUP if channel is GROUP else _WORDS)[language]
-    message = Letter(command_id(), to, title, f"{body}\n\n{context.url}", context.clock())
+    title, body = (_TEST_GROUP_MESSAGE if channel is GROUP else _TEST_EMAIL)[language]
+    message = OutgoingMessage(command_id(), to, title, f"{body}\n\n{context.url}", context.clock())
     if isinstance(config, Sms):
         _test_templates(config, message, language, only)
     else:
@@ -52,7 +52,7 @@ def send_test(
     return to
 
 
-def _test_templates(sms: Sms, notice: Letter, language: str, only: str) -> None:
+def _test_templates(sms: Sms, notice: OutgoingMessage, language: str, only: str) -> None:
     """Try each template even if another fails, and report them separately."""
     messages = {"notice": notice}
     if sms.code_template:
@@ -71,9 +71,9 @@ def _test_templates(sms: Sms, notice: Letter, language: str, only: str) -> None:
         raise TemplateTestFailed(results=" ".join(results))
 
 
-def _send(config: Means, message: Letter) -> None:
+def _send(config: ChannelConfig, message: OutgoingMessage) -> None:
     try:
-        with way_by(config).line() as connection:
+        with create_sender(config).line() as connection:
             connection.send(message)
     except ServerDown as error:
         raise error.why(reason=str(error)[:300]) from error
@@ -84,9 +84,9 @@ def _send(config: Means, message: Letter) -> None:
         raise NotTaken(reason=str(error)[:300]) from error
 
 
-def _settings(channel: Channel, context: Context) -> Means:
+def _settings(channel: Channel, context: Context) -> ChannelConfig:
     try:
-        config = context.store.sending.means(channel)
+        config = context.store.sending.get_config(channel)
     except KeyMissing:
         raise SecretLost from None
     if config is None:

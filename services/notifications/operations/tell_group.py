@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from services.notifications.context import Context
 from services.notifications.domain.channels import GROUP
-from services.notifications.domain.group_words import group_message_of
+from services.notifications.domain.group_messages import build_group_message
 from shared.contracts.envelope import Event
 
 
 def tell_group(events: Sequence[Event], *, context: Context) -> None:
     """Queue one group message per event, ignoring duplicates. The messages name no people."""
-    messages = [group_message_of(event, context.zone, context.url) for event in events]
+    messages = [build_group_message(event, context.zone, context.url) for event in events]
     context.store.waiting[GROUP.name].add([message for message in messages if message])

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from services.notifications.context import Context
-from services.notifications.domain.channels import BY_SMS, EMAIL, SMS, Channel
+from services.notifications.domain.channels import EMAIL, SMS, SMS_KINDS, Channel
 from services.notifications.domain.messages import Message, message_of
 from services.notifications.domain.people import wants_email
 from services.notifications.store import Store
@@ -21,7 +21,7 @@ def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[
     if EMAIL in by:
         context.store.deliveries.add(_to_mail(messages, context.store))
     if SMS in by:
-        urgent = [replace(message, to=None) for message in messages if message.kind in BY_SMS]
+        urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
         context.store.waiting[SMS.name].add(urgent)
     context.store.inbox.put(messages)
 

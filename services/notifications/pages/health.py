@@ -4,7 +4,7 @@ from services.notifications.store import Store
 from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
-_WORK = {
+_HANDLER_LABELS = {
     "notifications.end_access": Both("撤销已失效的登录", "Revoking access"),
     "notifications.keep_phone": Both("更新手机号码", "Updating phone numbers"),
     "notifications.keep_site": Both("更新网站名称和标志", "Updating the site name and logo"),
@@ -17,4 +17,4 @@ _WORK = {
 
 def pages(store: Store) -> Pages:
     """Build the system status routes."""
-    return health_pages("notifications", Both("消息", "Messages"), _WORK, store.database)
+    return health_pages("notifications", Both("消息", "Messages"), _HANDLER_LABELS, store.database)

@@ -9,7 +9,7 @@ from services.notifications.context import Context
 from services.notifications.http import MessagesArgs
 from services.notifications.operations.mark_all_read import mark_all_read
 from services.notifications.operations.mark_read import mark_read
-from services.notifications.pages.kinds import way_from
+from services.notifications.pages.kinds import related_link
 from services.notifications.store import Store
 from shared.english import agree
 from shared.pages import Pages, done, fragment, show, t
@@ -17,40 +17,42 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 HERE = "/messages"
-_A_PAGE = 20
-_MOST_TOLD = 99
+_PAGE_SIZE = 20
+_MAX_BADGE_COUNT = 99
 
 
 def pages(context: Context) -> Pages:
     """Build the inbox routes. Another user's message returns 404."""
     routes = Pages("inbox", __name__)
-    _reading(routes, context)
-    _counting(routes, context.store)
+    _add_inbox_routes(routes, context)
+    _add_unread_badge_route(routes, context.store)
     return routes
 
 
-def _reading(routes: Pages, context: Context) -> None:
+def _add_inbox_routes(routes: Pages, context: Context) -> None:
     @routes.get(HERE)
     @allow("volunteer")
     def inbox() -> Response:
         params = {name: request.args[name] for name in ("cursor", "unread") if name in request.args}
         args, volunteer_id = MessagesArgs().load(params), current().volunteer_id
-        query = views.PageWanted(args["unread"], args["cursor"], _A_PAGE)
-        page = views.messages(volunteer_id, query, store=context.store, language=language())
+        query = views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
+        page = views.list_messages(volunteer_id, query, store=context.store, language=language())
         return show(
             "notifications/inbox.html", title=t("消息", "Messages"), inbox=page,
             unread_only=args["unread"], first=not args["cursor"],
-            unread=views.unread(volunteer_id, store=context.store)["unread"],
+            unread=views.count_unread(volunteer_id, store=context.store)["unread"],
         )  # fmt: skip
 
     @routes.get(f"{HERE}/<string:message_id>")
     @allow("volunteer")
     def one(message_id: str) -> Response:
         row = mark_read(message_id, current().volunteer_id, context=context)
-        message: dict[str, Any] = views.message(row, store=context.store, language=language())
+        message: dict[str, Any] = views.serialise_message(
+            row, store=context.store, language=language()
+        )
         return show(
             "notifications/message.html", title=message["title"], message=message,
-            way=way_from(message["kind"], message["about"]), back=(HERE, t("消息", "Messages")),
+            way=related_link(message["kind"], message["about"]), back=(HERE, t("消息", "Messages")),
         )  # fmt: skip
 
     @routes.post(f"{HERE}/read-all")
@@ -64,9 +66,9 @@ def _reading(routes: Pages, context: Context) -> None:
         )
 
 
-def _counting(routes: Pages, store: Store) -> None:
+def _add_unread_badge_route(routes: Pages, store: Store) -> None:
     @routes.get("/notifications/parts/unread")
     @allow("volunteer")
     def unread() -> Response:
-        count = store.inbox.count_unread(current().volunteer_id, _MOST_TOLD + 1)
-        return fragment("notifications/parts/unread.html", count=count, most=_MOST_TOLD)
+        count = store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
+        return fragment("notifications/parts/unread.html", count=count, most=_MAX_BADGE_COUNT)

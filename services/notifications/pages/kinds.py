@@ -21,14 +21,14 @@ _SHIFT = ("/my/shifts/{sign_up_id}", Both("查看我的报名", "View my shift")
 _HOURS = ("/hours", Both("查看我的时长", "View my hours"))
 _CORRECTIONS = ("/my/corrections", Both("查看我的更正申请", "View my requests"))
 _TO_CHECK = ("/office/corrections", Both("查看更正申请", "View requests"))
-_OWN = ("/organise", Both("查看我组织的活动", "View my activities"))
+_MY_ACTIVITIES = ("/organise", Both("查看我组织的活动", "View my activities"))
 _TRANSFERS = ("/my/transfers", Both("查看我的转移申请", "View my transfers"))
 _SHOP = ("/shop", Both("查看兑换", "View rewards"))
 _STARS = ("/stars", Both("查看我的星级", "View my star rating"))
 _HONOURS = ("/honours", Both("查看荣誉", "View honours"))
 _COURSES = ("/my/courses", Both("查看我的课程", "View my courses"))
 _ME = ("/me", Both("查看我的资料", "View my profile"))
-_PAPERS = ("/my/certificates", Both("查看我的证明", "View my certificates"))
+_CERTIFICATES = ("/my/certificates", Both("查看我的证明", "View my certificates"))
 _PLAN = ("/desk/plan", Both("查看工作计划", "View work plan"))
 _PLACES = ("/desk/places", Both("查看阵地", "View venues"))
 _CALLS = ("/desk/calls", Both("查看项目征集", "View calls for projects"))
@@ -39,7 +39,7 @@ def _kind(zh: str, en: str, link: tuple[str, Both]) -> Kind:
     return Kind(Both(zh, en), *link)
 
 
-SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
+CATEGORIES: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
     "sign_ups": (
         Both("报名和场次", "Sign-ups and shifts"),
         {
@@ -96,8 +96,10 @@ SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
             "star_declined": _kind("星级申请未通过", "Star application rejected", _STARS),
             "honour_awarded": _kind("获得荣誉", "Honour awarded", _HONOURS),
             "honour_revoked": _kind("荣誉撤销", "Honour revoked", _HONOURS),
-            "certificate_superseded": _kind("证明失效", "Certificate no longer valid", _PAPERS),
-            "certificate_revoked": _kind("证明撤销", "Certificate revoked", _PAPERS),
+            "certificate_superseded": _kind(
+                "证明失效", "Certificate no longer valid", _CERTIFICATES
+            ),
+            "certificate_revoked": _kind("证明撤销", "Certificate revoked", _CERTIFICATES),
             "offer_reserved": _kind("兑换成功", "Reward reserved", _SHOP),
             "offer_fetched": _kind("已领取", "Reward collected", _SHOP),
             "offer_returned": _kind("兑换退回", "Reward refunded", _SHOP),
@@ -115,7 +117,7 @@ SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
         Both("我负责的活动", "Activities I organise"),
         {
             "correction_requested": _kind("请核实更正申请", "Correction to check", _TO_CHECK),
-            "record_due": _kind("活动待结项", "Activity to close", _OWN),
+            "record_due": _kind("活动待结项", "Activity to close", _MY_ACTIVITIES),
             "tasks_due": _kind("计划尚未安排", "Plan item not scheduled", _PLAN),
             "projects_due": _kind("项目节点临近", "Project deadline", _PROJECTS),
             "calls_due": _kind("项目征集截止临近", "Call for projects deadline", _CALLS),
@@ -124,11 +126,11 @@ SUBJECTS: Mapping[str, tuple[Both, Mapping[str, Kind]]] = {
     ),
 }
 KINDS: Mapping[str, Kind] = {
-    name: kind for _, kinds in SUBJECTS.values() for name, kind in kinds.items()
+    name: kind for _, kinds in CATEGORIES.values() for name, kind in kinds.items()
 }
 
 
-def way_from(kind: str, about: Mapping[str, Any]) -> tuple[str, Both] | None:
+def related_link(kind: str, about: Mapping[str, Any]) -> tuple[str, Both] | None:
     """Return the URL and label of the page a message refers to, or None if there is none."""
     definition = KINDS.get(kind)
     try:

@@ -5,10 +5,10 @@ from marshmallow import fields, validate
 
 from services.notifications import views
 from services.notifications.domain.channels import SMS
+from services.notifications.domain.formatting import LANGUAGES
 from services.notifications.domain.people import Preferences
-from services.notifications.domain.phrases import LANGUAGES
-from services.notifications.operations.choose_preferences import choose_preferences
-from services.notifications.pages.kinds import KINDS, SUBJECTS
+from services.notifications.operations.save_preferences import save_preferences
+from services.notifications.pages.kinds import CATEGORIES, KINDS
 from services.notifications.store import Store
 from shared.pages import EditForm, Pages, done, show, t
 from shared.web import allow, current
@@ -16,7 +16,7 @@ from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input
 
 HERE = "/messages/preferences"
-IN_ITS_OWN_WORDS = {"zh": "中文", "en": "English"}
+LANGUAGE_NAMES = {"zh": "中文", "en": "English"}
 
 
 class Chosen(Input):
@@ -36,7 +36,7 @@ def pages(store: Store) -> Pages:
     def preferences() -> Response:
         volunteer_id, sms_enabled = current().volunteer_id, SMS in store.sending.channels()
         lock_for_edit(volunteer_id)
-        effective = views.preferences(volunteer_id, store=store)
+        effective = views.get_preferences(volunteer_id, store=store)
         overrides = effective["chosen"]
         form = EditForm(
             {
@@ -55,7 +55,7 @@ def pages(store: Store) -> Pages:
                 if kind in overrides["email"] or (kind in ticked) != default
             }
             sms = data["sms"] if sms_enabled else overrides["sms"]
-            choose_preferences(volunteer_id, Preferences(data["language"], email, sms), store=store)
+            save_preferences(volunteer_id, Preferences(data["language"], email, sms), store=store)
 
         if form.sent and form.attempt(choose):
             return done(HERE, "设置已保存。", "Your settings have been saved.")
@@ -64,9 +64,9 @@ def pages(store: Store) -> Pages:
             title=t("通知设置", "Notification settings"),
             status=form.status,
             form=form,
-            subjects=SUBJECTS,
+            subjects=CATEGORIES,
             kinds=[(kind, definition.name) for kind, definition in KINDS.items()],
-            languages=[(code, IN_ITS_OWN_WORDS[code]) for code in LANGUAGES],
+            languages=[(code, LANGUAGE_NAMES[code]) for code in LANGUAGES],
             address=effective["address"],
             texting=sms_enabled,
             back=("/messages", t("消息", "Messages")),

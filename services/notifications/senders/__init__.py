@@ -6,7 +6,7 @@ The exceptions distinguish a failure of the server from a failure of one message
 from contextlib import AbstractContextManager
 from typing import Protocol
 
-from services.notifications.domain.deliveries import Letter
+from services.notifications.domain.deliveries import OutgoingMessage
 from services.notifications.domain.refusals import NotTaken
 
 
@@ -29,15 +29,15 @@ class Refused(Exception):
     """Raised when the server rejects this message permanently, or it cannot be sent at all."""
 
 
-class Line(Protocol):
+class Connection(Protocol):
     """An open connection to a server."""
 
-    def send(self, letter: Letter) -> None:
+    def send(self, letter: OutgoingMessage) -> None:
         """Send a message. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
 
 
-class Way(Protocol):
+class Sender(Protocol):
     """A channel's transport."""
 
-    def line(self) -> AbstractContextManager[Line]:
+    def line(self) -> AbstractContextManager[Connection]:
         """Open a connection. Raises ServerDown."""

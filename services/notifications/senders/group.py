@@ -8,20 +8,20 @@ from contextlib import contextmanager
 
 import requests
 
-from services.notifications.domain.deliveries import Letter
+from services.notifications.domain.deliveries import OutgoingMessage
 from services.notifications.domain.refusals import NotTaken
-from services.notifications.domain.troubles import GroupAway, RobotUnknown
+from services.notifications.domain.sending_errors import GroupAway, RobotUnknown
 from services.notifications.senders import Refused, ServerDown
 from services.notifications.settings import Group
 
-LONGEST_BYTES = 2048
-_NO_ROBOT = 93000
+MAX_BYTES = 2048
+_UNKNOWN_BOT = 93000
 # Error codes that reject this message's content. All others (busy, rate limit, invalid URL) would
 # affect the next message too.
-_FOR_GOOD = frozenset({40008, 40035, 40058, 44004, 45002})
+_PERMANENT_ERRORS = frozenset({40008, 40035, 40058, 44004, 45002})
 
 
-class Robot:
+class WeComSender:
     """The WeCom sender. It acts as its own connection, since each message is one request."""
 
     def __init__(self, group: Group) -> None:
@@ -32,9 +32,9 @@ class Robot:
         """Yield the sender itself; there is no connection to open."""
         yield self
 
-    def send(self, letter: Letter) -> None:
+    def send(self, letter: OutgoingMessage) -> None:
         """Post a message. Raises Refused or ServerDown, without the URL, which contains the key."""
-        text = _cut(f"{letter.subject}\n{letter.body}")
+        text = _truncate(f"{letter.subject}\n{letter.body}")
         try:
             response = requests.post(
                 self._group.address,
@@ -49,12 +49,12 @@ class Robot:
             raise ServerDown(type(error).__name__, GroupAway) from None
         except (KeyError, TypeError) as error:
             raise ServerDown("unexpected response format") from error
-        if code in _FOR_GOOD:
+        if code in _PERMANENT_ERRORS:
             raise Refused(f"errcode {code}")
         if code != 0:
-            raise ServerDown(f"errcode {code}", RobotUnknown if code == _NO_ROBOT else NotTaken)
+            raise ServerDown(f"errcode {code}", RobotUnknown if code == _UNKNOWN_BOT else NotTaken)
 
 
-def _cut(text: str) -> str:
+def _truncate(text: str) -> str:
     """Truncate text to the bot's byte limit without splitting a character."""
-    return text.encode()[:LONGEST_BYTES].decode("utf-8", "ignore")
+    return text.encode()[:MAX_BYTES].decode("utf-8", "ignore")

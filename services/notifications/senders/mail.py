@@ -8,8 +8,8 @@ from email.headerregistry import Address
 from email.message import EmailMessage
 from email.utils import format_datetime
 
-from services.notifications.domain.deliveries import Letter
-from services.notifications.domain.troubles import (
+from services.notifications.domain.deliveries import OutgoingMessage
+from services.notifications.domain.sending_errors import (
     PasswordWrong,
 )
 from services.notifications.senders import Refused, ServerDown
@@ -17,16 +17,16 @@ from services.notifications.senders.mail_errors import message_error, server_err
 from services.notifications.settings import Mail
 
 
-class MailLine:
+class SmtpConnection:
     """An open connection to the mail server."""
 
     def __init__(self, smtp: smtplib.SMTP, sender: Address) -> None:
         self._smtp = smtp
         self._sender = sender
 
-    def send(self, letter: Letter) -> None:
+    def send(self, letter: OutgoingMessage) -> None:
         """Send an email. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
-        message = _message(letter, self._sender)
+        message = _build_email(letter, self._sender)
         try:
             self._smtp.send_message(message)
         except smtplib.SMTPRecipientsRefused as error:
@@ -41,7 +41,7 @@ class MailLine:
             raise server_error(error) from error
 
 
-class Post:
+class SmtpSender:
     """The SMTP sender."""
 
     def __init__(self, mail: Mail) -> None:
@@ -49,14 +49,14 @@ class Post:
         self._sender = Address("爱心计时 Kindhours", addr_spec=mail.sender)
 
     @contextmanager
-    def line(self) -> Iterator[MailLine]:
+    def line(self) -> Iterator[SmtpConnection]:
         """Connect and sign in. Raises ServerDown."""
         try:
             smtp = self._connect()
         except (smtplib.SMTPException, OSError) as error:
             raise server_error(error) from error
         try:
-            yield MailLine(smtp, self._sender)
+            yield SmtpConnection(smtp, self._sender)
         finally:
             with suppress(smtplib.SMTPException, OSError):
                 smtp.quit()
@@ -95,7 +95,7 @@ def _log_in(smtp: smtplib.SMTP, mail: Mail) -> None:
         raise ServerDown("the server hung up during authentication", PasswordWrong) from error
 
 
-def _message(letter: Letter, sender: Address) -> EmailMessage:
+def _build_email(letter: OutgoingMessage, sender: Address) -> EmailMessage:
     message = EmailMessage()
     try:
         message["To"] = Address(addr_spec=letter.to)

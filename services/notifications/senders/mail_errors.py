@@ -9,7 +9,7 @@ import socket
 import ssl
 
 from services.notifications.domain.refusals import NotTaken
-from services.notifications.domain.troubles import (
+from services.notifications.domain.sending_errors import (
     CertificateUnknown,
     HostUnknown,
     NoAnswer,

@@ -10,9 +10,9 @@ from contextlib import contextmanager
 
 import requests
 
-from services.notifications.domain.deliveries import Letter
+from services.notifications.domain.deliveries import OutgoingMessage
 from services.notifications.domain.refusals import NotTaken
-from services.notifications.domain.troubles import (
+from services.notifications.domain.sending_errors import (
     ApplicationWrong,
     KeysWrong,
     NoAnswer,
@@ -24,10 +24,10 @@ from services.notifications.senders import NotNow, Refused, ServerDown
 from services.notifications.settings import Sms
 
 _REGION = "ap-guangzhou"
-_TAKEN = "Ok"
+_SUCCESS = "Ok"
 # Permanent errors for one phone number. Account, settings and server errors would affect the next
 # message too.
-_FOR_GOOD = frozenset(
+_PERMANENT_ERRORS = frozenset(
     {
         "FailedOperation.PhoneNumberInBlacklist",
         "FailedOperation.PhoneNumberParseFail",
@@ -37,7 +37,7 @@ _FOR_GOOD = frozenset(
         "UnsupportedOperation.UnsupportedRegion",
     }
 )
-_WHY = {
+_EXPLANATIONS = {
     "AuthFailure": KeysWrong,
     "ClientNetworkError": NoAnswer,
     "FailedOperation.InsufficientBalance": NothingLeft,
@@ -49,10 +49,10 @@ _WHY = {
     "UnauthorizedOperation.RequestPermission": KeysWrong,
 }
 """The error to show to the administrator, by error code prefix."""
-_FOR_NOW = ("LimitExceeded.PhoneNumber", "LimitExceeded.DeliveryFrequencyLimit")
+_TEMPORARY_ERRORS = ("LimitExceeded.PhoneNumber", "LimitExceeded.DeliveryFrequencyLimit")
 
 
-class Texting:
+class SmsSender:
     """The SMS sender. It acts as its own connection, since each message is one request."""
 
     def __init__(self, sms: Sms) -> None:
@@ -79,7 +79,7 @@ class Texting:
         """Yield the sender itself; there is no connection to open."""
         yield self
 
-    def send(self, letter: Letter) -> None:
+    def send(self, letter: OutgoingMessage) -> None:
         """Send an SMS.
 
         Raises Refused, NotNow or ServerDown with only the provider's error code, because its error
@@ -107,8 +107,8 @@ class Texting:
             raise ServerDown(type(error).__name__, NoAnswer) from error
         except (ValueError, KeyError, TypeError) as cause:
             raise ServerDown("unexpected response format") from cause
-        if code != _TAKEN:
-            raise _fault(code)
+        if code != _SUCCESS:
+            raise _classify_error(code)
 
 
 def _refuse_redirect(response: requests.Response, **_: object) -> None:
@@ -117,11 +117,13 @@ def _refuse_redirect(response: requests.Response, **_: object) -> None:
         raise ServerDown(f"HTTP {response.status_code}: redirects are not followed")
 
 
-def _fault(code: str) -> Exception:
+def _classify_error(code: str) -> Exception:
     """Map the provider's error code to an exception."""
-    if code in _FOR_GOOD:
+    if code in _PERMANENT_ERRORS:
         return Refused(code)
-    if code.startswith(_FOR_NOW):
+    if code.startswith(_TEMPORARY_ERRORS):
         return NotNow(code)
-    matches = (error_type for prefix, error_type in _WHY.items() if code.startswith(prefix))
+    matches = (
+        error_type for prefix, error_type in _EXPLANATIONS.items() if code.startswith(prefix)
+    )
     return ServerDown(code, next(matches, NotTaken))

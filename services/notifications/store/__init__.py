@@ -2,17 +2,17 @@
 
 from services.notifications.domain.channels import CHANNELS, EMAIL
 from services.notifications.settings import NotificationSettings
-from services.notifications.store import sending
+from services.notifications.store import channel_settings
+from services.notifications.store.channel_settings import ChannelSettings
 from services.notifications.store.deliveries import Deliveries
 from services.notifications.store.format import FORMAT
 from services.notifications.store.inbox import Inbox
 from services.notifications.store.people import People
 from services.notifications.store.phones import Phones
-from services.notifications.store.sending import Sending
 from shared.storage.format import migrate
 from shared.storage.mongo import Db
 
-OUTBOXES = (sending.COLLECTION,)
+OUTBOXES = (channel_settings.COLLECTION,)
 
 
 class Store:
@@ -25,7 +25,7 @@ class Store:
         self.phones = Phones(database)
         self.waiting = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
         self.deliveries = self.waiting[EMAIL.name]
-        self.sending = Sending(database, settings or NotificationSettings())
+        self.sending = ChannelSettings(database, settings or NotificationSettings())
 
     def prepare(self) -> None:
         """Migrate the database to the current format. Idempotent."""

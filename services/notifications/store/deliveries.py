@@ -17,7 +17,7 @@ from pymongo import ASCENDING, IndexModel
 from services.notifications.domain.channels import EMAIL, Channel
 from services.notifications.domain.deliveries import Delivery
 from services.notifications.domain.messages import Code, Message, Text
-from services.notifications.store.writes import delete_slowly, insert_new
+from services.notifications.store.writes import delete_in_batches, insert_new
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db, Document
 
@@ -51,11 +51,11 @@ class Deliveries:
 
     def add(self, messages: Sequence[Message]) -> None:
         """Queue a delivery for each message, due immediately. Existing deliveries are unchanged."""
-        insert_new(self._deliveries, [_document(message, self._channel) for message in messages])
+        insert_new(self._deliveries, [_to_document(message, self._channel) for message in messages])
 
     def any_due(self, now: datetime, *, codes: bool = False) -> bool:
         """Check for due notices or, with ``codes``, for due password codes."""
-        return self._deliveries.find_one(_due(now, codes), {"_id": 1}) is not None
+        return self._deliveries.find_one(_due_query(now, codes), {"_id": 1}) is not None
 
     def claim(
         self, now: datetime, until: datetime, most: int, *, codes: bool = False
@@ -64,19 +64,20 @@ class Deliveries:
         claim = new_id()
         ids = [
             row["_id"]
-            for row in self._deliveries.find(_due(now, codes), {"_id": 1}, limit=most).sort(
+            for row in self._deliveries.find(_due_query(now, codes), {"_id": 1}, limit=most).sort(
                 "due_at"
             )
         ]
         if not ids:
             return []
         self._deliveries.update_many(
-            {"_id": {"$in": ids}, **_due(now, codes)}, {"$set": {"claim": claim, "due_at": until}}
+            {"_id": {"$in": ids}, **_due_query(now, codes)},
+            {"$set": {"claim": claim, "due_at": until}},
         )
         claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
-        return [_delivery(row, claim, self._channel) for row in claimed]
+        return [_from_document(row, claim, self._channel) for row in claimed]
 
-    def settle(
+    def finish(
         self, delivery: Delivery, state: str, now: datetime, error: str | None = None
     ) -> None:
         """Move a claimed delivery to a final state."""
@@ -104,16 +105,16 @@ class Deliveries:
             {"claim": claim, "state": "waiting"}, {"$set": {"due_at": now, "claim": None}}
         )
 
-    def forget(self, before: datetime) -> int:
+    def delete_before(self, before: datetime) -> int:
         """Delete deliveries that finished before the given time, in batches."""
-        return delete_slowly(self._deliveries, {"settled_at": {"$lt": before}})
+        return delete_in_batches(self._deliveries, {"settled_at": {"$lt": before}})
 
 
-def _due(now: datetime, codes: bool) -> Document:
+def _due_query(now: datetime, codes: bool) -> Document:
     return {"state": "waiting", "due_at": {"$lte": now}, "until": {"$exists": codes}}
 
 
-def _document(message: Message, channel: Channel) -> Document:
+def _to_document(message: Message, channel: Channel) -> Document:
     code = isinstance(message, Code) and {"code": message.code, "until": message.until}
     return {
         **(code or {}),
@@ -131,7 +132,7 @@ def _document(message: Message, channel: Channel) -> Document:
     }
 
 
-def _delivery(row: Document, claim: str, channel: Channel) -> Delivery:
+def _from_document(row: Document, claim: str, channel: Channel) -> Delivery:
     texts = {language: Text(**text) for language, text in row["texts"].items()}
     copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
     patience = row["until"] - row["at"] if "until" in row else channel.patience

@@ -4,18 +4,18 @@ See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.notifications.domain.channels import CHANNELS
-from services.notifications.store import deliveries, inbox, sending
+from services.notifications.store import channel_settings, deliveries, inbox
 from shared.storage import kernel
 from shared.storage.format import Format, Step
-from shared.storage.indexes import together
-from shared.watch import notes
+from shared.storage.indexes import merge_indexes
+from shared.watch import store
 
 STEPS: tuple[Step, ...] = ()
 FORMAT = Format(
-    together(
+    merge_indexes(
         kernel.INDEXES,
-        notes.INDEXES,
-        {inbox.COLLECTION: inbox.INDEXES, sending.COLLECTION: sending.INDEXES},
+        store.INDEXES,
+        {inbox.COLLECTION: inbox.INDEXES, channel_settings.COLLECTION: channel_settings.INDEXES},
         {deliveries.collection_of(channel): deliveries.INDEXES for channel in CHANNELS},
     ),
     STEPS,

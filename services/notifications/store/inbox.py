@@ -14,18 +14,18 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 from pymongo.errors import OperationFailure
 
 from services.notifications.domain.messages import Message
-from services.notifications.store.writes import delete_slowly, insert_new
+from services.notifications.store.writes import delete_in_batches, insert_new
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
-from shared.storage.repeats import marked
+from shared.storage.repeats import command_id_field
 
 _NO_SUCH_INDEX = 2  # BadValue: the hinted index does not exist
 NEWEST = [("at", DESCENDING), ("_id", DESCENDING)]
 COLLECTION = "messages"
-_HERS = [("volunteer_id", ASCENDING), *NEWEST]
+_BY_VOLUNTEER = [("volunteer_id", ASCENDING), *NEWEST]
 INDEXES = [
-    IndexModel(_HERS, name="newest"),
-    IndexModel(_HERS, name="unread", partialFilterExpression={"read_at": None}),
+    IndexModel(_BY_VOLUNTEER, name="newest"),
+    IndexModel(_BY_VOLUNTEER, name="unread", partialFilterExpression={"read_at": None}),
     IndexModel([("at", ASCENDING)], name="age"),
 ]
 
@@ -84,13 +84,13 @@ class Inbox:
         A retry with the same idempotency key changes nothing and returns the same count.
         """
         query: Document = {"volunteer_id": volunteer_id}
-        if (command := marked()) and (
+        if (command := command_id_field()) and (
             before := self._messages.count_documents({**query, **command})
         ):
             return before
         change = {"$set": {"read_at": now, **command}}
         return self._messages.update_many({**query, "read_at": None}, change).modified_count
 
-    def forget(self, before: datetime) -> int:
+    def delete_before(self, before: datetime) -> int:
         """Delete messages about events older than ``before``, in batches."""
-        return delete_slowly(self._messages, {"at": {"$lt": before}})
+        return delete_in_batches(self._messages, {"at": {"$lt": before}})

@@ -8,23 +8,23 @@ preferences  _id = volunteer_id, language | None, email{kind: bool}, sms
 from collections.abc import Iterable
 
 from services.notifications.domain.people import Person, Preferences
-from shared.copies import Copy
+from shared.copies import Replica
 from shared.storage.mongo import Db, Document
 
-_PERSON = ("language", "email", "wants_email", "status")
+_PERSON_FIELDS = ("language", "email", "wants_email", "status")
 
 
-class People(Copy):
+class People(Replica):
     """The replica of recipients, with their preferences."""
 
     def __init__(self, database: Db) -> None:
-        super().__init__(database, "people", "volunteer_id", _PERSON)
+        super().__init__(database, "people", "volunteer_id", _PERSON_FIELDS)
         self._preferences = database["preferences"]
 
     def look_up(self, ids: Iterable[str]) -> dict[str, tuple[Person | None, Preferences]]:
         """Return (person, preferences) by id; the person is None if not yet replicated."""
         unique_ids = list(set(ids))
-        people = self.those(unique_ids)
+        people = self.get_many(unique_ids)
         preferences = {
             row["_id"]: row for row in self._preferences.find({"_id": {"$in": unique_ids}})
         }

@@ -4,11 +4,11 @@ _id = volunteer_id, phone (E.164) | None, revision. Replicated from the voluntee
 highest revision wins. It is separate from ``people`` because a different handler fills it.
 """
 
-from shared.copies import Copy
+from shared.copies import Replica
 from shared.storage.mongo import Db
 
 
-class Phones(Copy):
+class Phones(Replica):
     """The replica of volunteers' phone numbers."""
 
     def __init__(self, database: Db) -> None:

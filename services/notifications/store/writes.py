@@ -22,7 +22,9 @@ def insert_new(collection: Collection[Document], documents: Sequence[Document]) 
             raise
 
 
-def delete_slowly(collection: Collection[Document], query: Document, at_once: int = 1000) -> int:
+def delete_in_batches(
+    collection: Collection[Document], query: Document, at_once: int = 1000
+) -> int:
     """Delete matching documents in batches, so as not to block other operations."""
     deleted = 0
     while ids := [row["_id"] for row in collection.find(query, {"_id": 1}, limit=at_once)]:

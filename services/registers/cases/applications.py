@@ -4,18 +4,18 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from services.registers.cases.common import KIND_DEFAULTS, ORGANISER_STEP, reopen_step
 from services.registers.cases.projects import PROJECT_FIELDS, PROJECTS
-from services.registers.cases.telling import ALIKE, OWN, reopening
 from services.registers.context import Context
-from services.registers.domain.budget import NoBudget, whole_of
+from services.registers.domain.budget import NoBudget, budget_total
 from services.registers.domain.calls import (
     Judged,
     NotAsked,
     granted_with,
-    must_take_applications,
+    must_accept_applications,
     own_share,
 )
-from services.registers.domain.projects import must_be_in_order
+from services.registers.domain.projects import validate_project_dates
 from services.registers.store.cases import CALLS
 from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
@@ -34,7 +34,7 @@ def _calls(context: Context) -> Rows:
     return Rows(context.store.database, CALLS, NoSuchCase)
 
 
-def _settle(case: Case) -> None:
+def _validate(case: Case) -> None:
     """Validate a new or edited application and the caller's right to edit it; skip transitions.
 
     Raises DaysTurned, budget errors, NoBudget, NoSuchCase, CallOver, OutsideCall, NotAsked, Judged.
@@ -42,28 +42,28 @@ def _settle(case: Case) -> None:
     record = case.record
     if "title" not in case.typed:
         return
-    must_be_in_order(record)
-    record["yuan"] = whole_of(record)
+    validate_project_dates(record)
+    record["yuan"] = budget_total(record)
     if not record["yuan"]:
         raise NoBudget(field="yuan")
     call = _calls(case.context).get(record["call_id"], case.session)
     copies = case.context.store.copies
     path = copies.path_of(call)
     if record["status"] == APPLICATIONS.first:
-        must_take_applications(call, case.today.isoformat())
+        must_accept_applications(call, case.today.isoformat())
         if not copies.path_of(record).startswith(path):
             raise NotAsked(field="organisation_id")
     elif not case.by.reaches("coordinator", path):
         raise Judged
 
 
-def _must_call(record: Record, by: Identity, context: Context) -> None:
+def _require_call_coordinator(record: Record, by: Identity, context: Context) -> None:
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
     call = _calls(context).get(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
 
 
-def _begin_project(case: Case) -> None:
+def _start_project(case: Case) -> None:
     """Create the project from the signed application, owned by the applicant.
 
     Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
@@ -97,33 +97,33 @@ def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     ]
 
 
-def share_said(record: Record, call: Mapping[str, Any]) -> str:
+def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
     """Describe the applicant's own funding share and whether it earns priority."""
     share = own_share(record)
     preferred = t("，符合优先条件", ", qualifies for priority") if share >= call["share"] else ""
     return t(f"自筹{share}%{preferred}", f"{share}% own funds{preferred}")
 
 
-def _more(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the call, the own funding share and the resulting project."""
     call, by = _calls(context).get(record["call_id"]), current()
     can_view = by.reaches("organiser", context.store.copies.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""
     details = [
         Fact(t("项目征集", "Call"), call["title"], href),
-        Fact(t("自筹比例", "Own funding share"), share_said(record, call)),
+        Fact(t("自筹比例", "Own funding share"), describe_own_share(record, call)),
     ]
     if key := record.get("project_id"):
         details.append(Fact(t("项目", "Project"), record["title"], f"/desk/projects/{key}"))
     return details
 
 
-_SAID = (
+_PROJECT_FIELD_NAMES = (
     "title", "organisation_id", "partner", "yuan", "own_yuan", "budget", "starts", "check_on",
     "ends", "purpose",
 )  # fmt: skip
-_PANEL: dict[str, Any] = {"may": _must_call, "at": "judge"}
-_WHY_NOT = Field(
+_PANEL: dict[str, Any] = {"may": _require_call_coordinator, "at": "judge"}
+_REJECTION_REASON = Field(
     name="reason", zh="未入选原因", en="reason for rejection", most=500,
     hint=("未入选时必填。", "Required if you reject the application."),
 )  # fmt: skip
@@ -135,7 +135,7 @@ APPLICATIONS = Kind(
         Field(
             name="call_id", zh="项目征集", en="call", kind="id", choose=_open_calls
         ),
-        *(replace(PROJECT_FIELDS[name], filled=name == "yuan") for name in _SAID),
+        *(replace(PROJECT_FIELDS[name], filled=name == "yuan") for name in _PROJECT_FIELD_NAMES),
         Field(name="project_id", zh="项目", en="project", kind="id", asked=False, blank=None),
     ),
     states={
@@ -149,19 +149,19 @@ APPLICATIONS = Kind(
         Step("choose", "评审通过", "Approve", to="judged", **_PANEL),
         Step(
             "refuse", "未入选", "Reject", to="refused", **_PANEL,
-            asks=(_WHY_NOT,),
+            asks=(_REJECTION_REASON,),
         ),
         Step(
             "sign", "签约立项", "Sign and start project", to="signed", since=("judged",),
-            never={}, may=_must_call, then=_begin_project,
+            never={}, may=_require_call_coordinator, then=_start_project,
             asks=(
                 Field(name="number", zh="协议编号", en="agreement number", needed=False, most=50),
             ),
         ),
-        Step("withdraw", "撤回", "Withdraw", to="void", since=("applied", "judged"), **OWN),
-        reopening(since=("void",), to="applied"),
+        Step("withdraw", "撤回", "Withdraw", to="void", since=("applied", "judged"), **ORGANISER_STEP),
+        reopen_step(since=("void",), to="applied"),
     ),
-    then=_settle,
-    more=_more,
-    **ALIKE,
+    then=_validate,
+    more=_detail_rows,
+    **KIND_DEFAULTS,
 )  # fmt: skip

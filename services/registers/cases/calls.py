@@ -2,16 +2,16 @@
 
 from typing import Any
 
-from services.registers.cases.applications import APPLICATIONS, share_said
+from services.registers.cases.applications import APPLICATIONS, describe_own_share
+from services.registers.cases.common import KIND_DEFAULTS, ORGANISATION_FIELD, reopen_step
 from services.registers.cases.projects import PROJECT_FIELDS
-from services.registers.cases.telling import ALIKE, HOME, reopening
 from services.registers.context import Context
 from services.registers.domain.calls import (
-    LAST_DAYS,
+    DEFAULT_DEADLINE_DAYS,
     OWN_SHARE,
+    accepts_applications,
     grant_of,
-    last_days,
-    takes_applications,
+    resolve_deadlines,
 )
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
@@ -19,36 +19,36 @@ from shared.cases.shown import Fact, state_of
 from shared.cases.standing import rows_of
 from shared.pages import t
 
-_MOST = 200
-_LAST_DAYS = {
+_MAX_APPLICATIONS = 200
+_DEADLINE_LABELS = {
     "apply_by": ("申报截止日期", "application deadline"),
     "judge_by": ("评审截止日期", "review deadline"),
     "sign_by": ("签约截止日期", "signing deadline"),
 }
-_HERS: dict[str, Any] = {"role": "coordinator", "never": {}}
+_COORDINATOR_STEP: dict[str, Any] = {"role": "coordinator", "never": {}}
 
 
-def _settle(case: Case) -> None:
+def _fill_deadlines(case: Case) -> None:
     """Fill in the default deadlines. Raises CallTurned."""
-    case.record |= last_days(case.record)
+    case.record |= resolve_deadlines(case.record)
 
 
-def _more(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the granted total, each application and the link to add one."""
     key = record["_id"]
-    rows = rows_of(APPLICATIONS, context).latest({"call_id": key}, None, _MOST)
+    rows = rows_of(APPLICATIONS, context).latest({"call_id": key}, None, _MAX_APPLICATIONS)
     granted = f"{record.get('granted', 0)} / {record['yuan']}"
     details = [Fact(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
     for application in rows:
         parts = (
             application["partner"],
             t(f"申请{grant_of(application)}元", f"{grant_of(application)} yuan requested"),
-            share_said(application, record),
+            describe_own_share(application, record),
             state_of(APPLICATIONS, application),
         )
         text = " · ".join(filter(None, parts))
         details.append(Fact(application["title"], text, f"/desk/applications/{application['_id']}"))
-    if takes_applications(record, context.today.isoformat()):
+    if accepts_applications(record, context.today.isoformat()):
         new_url = (
             f"/desk/applications/new?call_id={key}&organisation_id={record['organisation_id']}"
         )
@@ -64,7 +64,7 @@ CALLS = Kind(
     "calls",
     fields=(
         Field(name="title", zh="征集名称", en="name", least=1, most=100),
-        HOME,
+        ORGANISATION_FIELD,
         Field(
             name="yuan",
             zh="资助总额（元）",
@@ -84,11 +84,11 @@ CALLS = Kind(
                 blank=None,
                 filled=True,
                 hint=(
-                    f"默认为前一日期后{LAST_DAYS[name]}天。",
-                    f"Defaults to {LAST_DAYS[name]} days after the previous date.",
+                    f"默认为前一日期后{DEFAULT_DEADLINE_DAYS[name]}天。",
+                    f"Defaults to {DEFAULT_DEADLINE_DAYS[name]} days after the previous date.",
                 ),
             )
-            for name, (zh, en) in _LAST_DAYS.items()
+            for name, (zh, en) in _DEADLINE_LABELS.items()
         ),
         Field(
             name="share",
@@ -109,11 +109,11 @@ CALLS = Kind(
         "void": ("已取消", "Cancelled"),
     },
     steps=(
-        Step("finish", "结束征集", "End call", to="done", **_HERS),
-        Step("drop", "取消", "Cancel call", to="void", **_HERS),
-        reopening(**_HERS),
+        Step("finish", "结束征集", "End call", to="done", **_COORDINATOR_STEP),
+        Step("drop", "取消", "Cancel call", to="void", **_COORDINATOR_STEP),
+        reopen_step(**_COORDINATOR_STEP),
     ),
-    then=_settle,
-    more=_more,
-    **ALIKE | {"files": "coordinator"},
+    then=_fill_deadlines,
+    more=_detail_rows,
+    **KIND_DEFAULTS | {"files": "coordinator"},
 )

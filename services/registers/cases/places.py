@@ -1,12 +1,18 @@
 """Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
 
-from services.registers.cases.counting import count
-from services.registers.cases.telling import ALIKE, HOME, OWN, reopening, tell
+from services.registers.cases.common import (
+    KIND_DEFAULTS,
+    ORGANISATION_FIELD,
+    ORGANISER_STEP,
+    publish_change,
+    reopen_step,
+)
+from services.registers.cases.counting import replace_fact_rows
 from services.registers.context import Context
 from services.registers.domain.figures import period_of
-from services.registers.domain.lines.cases import of_place
-from services.registers.domain.places import point_of
-from services.registers.views.places import USE, use_of
+from services.registers.domain.lines.cases import place_rows
+from services.registers.domain.places import parse_coordinates
+from services.registers.views.places import USAGE_FIGURES, venue_usage
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact
@@ -29,10 +35,10 @@ STANDARD = {
 
 def position_of(place: Record) -> tuple[float, float]:
     """Return a place's latitude and longitude in WGS 84. Raises OutsideCountry."""
-    return to_wgs84(*point_of(place["point"]), place.get("map"))
+    return to_wgs84(*parse_coordinates(place["point"]), place.get("map"))
 
 
-def _settle(case: Case) -> None:
+def _on_save(case: Case) -> None:
     """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
     record, place = case.record, None
     if record["point"]:
@@ -41,12 +47,12 @@ def _settle(case: Case) -> None:
             record["map"] = before.get("map")  # clients that omit the field must not move the place
         latitude, longitude = position_of(record)
         place = {"latitude": latitude, "longitude": longitude, "radius": record["radius"]}
-    tell(case, PLACES, address=record["address"], place=place)
-    _date(case)
-    count(case, of_place(record))
+    publish_change(case, PLACES, address=record["address"], place=place)
+    _update_dates(case)
+    replace_fact_rows(case, place_rows(record))
 
 
-def _date(case: Case) -> None:
+def _update_dates(case: Case) -> None:
     """Record when the venue opened, closed and became a model venue, for the statistics."""
     record, today = case.record, case.today.isoformat()
     record.setdefault("since", today)
@@ -58,15 +64,15 @@ def _date(case: Case) -> None:
         record |= {"model_of": record["level"], "model_since": today}
 
 
-def _more(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for this year's usage, the last activity, the public page and QR sign."""
     key, year = record["_id"], context.today.year
     last = context.store.lines.last_days([key]).get(key)
-    usage = use_of([key], period_of(year), context=context)[key]
+    usage = venue_usage([key], period_of(year), context=context)[key]
     return [
         *(
             Fact(t(f"{year}年{target.zh}", f"{target.en} in {year}".capitalize()), str(usage[name]))
-            for name, target in USE.items()
+            for name, target in USAGE_FIGURES.items()
         ),
         Fact(
             t("已安排到", "Scheduled until")
@@ -94,7 +100,7 @@ PLACES = Kind(
                 "school": ("家长学校", "School for parents"),
             },
         ),
-        HOME,
+        ORGANISATION_FIELD,
         Field(name="address", zh="地址", en="address", least=1, most=200),
         Field(
             name="rooms", zh="场地", en="rooms", needed=False, most=200,
@@ -137,10 +143,10 @@ PLACES = Kind(
     ),
     states={"open": ("使用中", "In use"), "done": ("已停用", "No longer used")},
     steps=(
-        Step("leave", "停用", "Mark as out of use", to="done", **OWN),
-        reopening(since=("done",)),
+        Step("leave", "停用", "Mark as out of use", to="done", **ORGANISER_STEP),
+        reopen_step(since=("done",)),
     ),
-    then=_settle,
-    more=_more,
-    **ALIKE,
+    then=_on_save,
+    more=_detail_rows,
+    **KIND_DEFAULTS,
 )  # fmt: skip

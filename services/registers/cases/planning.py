@@ -11,7 +11,7 @@ from services.registers.domain.plan import (
     NobodyChosen,
     NotBelow,
     NothingToCopy,
-    share_of,
+    split_targets,
 )
 from shared.auth import Identity
 from shared.cases.kind import Record
@@ -35,7 +35,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     def write(session: ClientSession) -> list[Document]:
         items = context.store.cases.plan(organisation_id, year - 1, session)
         keys = {id_from("copied", item["_id"]): item for item in items}
-        existing = {row["_id"]: row for row in rows.some([*keys], session)}
+        existing = {row["_id"]: row for row in rows.find_many([*keys], session)}
         if replayed := [row for row in existing.values() if is_repeat(row)]:
             return replayed
         new = {key: item for key, item in keys.items() if key not in existing}
@@ -43,7 +43,12 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
             raise NothingToCopy(year=year - 1)
         return [
             file_in(
-                session, key, TASKS, {**_said(item, context), "year": year}, by=by, context=context
+                session,
+                key,
+                TASKS,
+                {**_field_values(item, context), "year": year},
+                by=by,
+                context=context,
             )
             for key, item in new.items()
         ]
@@ -52,7 +57,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
     return created
 
 
-def hand_down(
+def assign_item(
     key: str, organisation_ids: Sequence[str], *, by: Identity, context: Context
 ) -> list[Document]:
     """Create a copy of the item, with a share of its targets, in each given lower organisation.
@@ -68,14 +73,14 @@ def hand_down(
         item = found(TASKS, key, context, session)
         path = place_of(TASKS, item, context)
         by.must_reach("coordinator", path)
-        cancellations = context.store.cases.dropped_from(key, session)
+        cancellations = context.store.cases.count_cancelled_assignments(key, session)
         keys = {
             id_from(
                 "handed", key, organisation_id, *["again"] * cancellations[organisation_id]
             ): organisation_id
             for organisation_id in organisation_ids
         }
-        if existing := rows.some([*keys], session):
+        if existing := rows.find_many([*keys], session):
             if all(is_repeat(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
@@ -87,7 +92,12 @@ def hand_down(
             child_path = copies.known_organisation(organisation_id, "organisation_ids")["path"]
             if child_path == path or not child_path.startswith(path):
                 raise NotBelow(field="organisation_ids")
-        values = {**_said(item, context), **share_of(item, len(keys)), "unit": "", "owner_id": None}
+        values = {
+            **_field_values(item, context),
+            **split_targets(item, len(keys)),
+            "unit": "",
+            "owner_id": None,
+        }
         values["above"] = [key, *item.get("above", ())]
         return [
             file_in(
@@ -105,10 +115,12 @@ def hand_down(
     return created
 
 
-def below(item: Record, context: Context) -> list[tuple[str, str]]:
+def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]:
     """Return (id, name) of the active child organisations not yet assigned this item."""
     path = place_of(TASKS, item, context)
-    assigned = {copy["organisation_id"] for copy in context.store.cases.handed_from(item["_id"])}
+    assigned = {
+        copy["organisation_id"] for copy in context.store.cases.direct_assignments(item["_id"])
+    }
     organisations = context.store.copies.within([path])
     return [
         (organisation["_id"], organisation["name"])
@@ -119,7 +131,7 @@ def below(item: Record, context: Context) -> list[tuple[str, str]]:
     ]
 
 
-def _said(item: Record, context: Context) -> Document:
+def _field_values(item: Record, context: Context) -> Document:
     """Return the item's field values, keeping only custom values that are still valid."""
     own = valid(TASKS, item.get("own", {}), place_of(TASKS, item, context), context)
     return {**{field.kept: item.get(field.kept, field.blank) for field in TASKS.asked}, "own": own}

@@ -1,11 +1,18 @@
 """Projects and campaigns 项目: activities for one purpose, with a budget and milestones."""
 
-from services.registers.cases.telling import ALIKE, HOME, OWN, dropping, reopening, tell
+from services.registers.cases.common import (
+    KIND_DEFAULTS,
+    ORGANISATION_FIELD,
+    ORGANISER_STEP,
+    cancel_step,
+    publish_change,
+    reopen_step,
+)
 from services.registers.context import Context
-from services.registers.domain.budget import budget_error, whole_of
-from services.registers.domain.projects import must_be_in_order
-from services.registers.domain.report.numbers import exactly
-from services.registers.views.projects import numbers_of, shares_of
+from services.registers.domain.budget import budget_error, budget_total
+from services.registers.domain.projects import validate_project_dates
+from services.registers.domain.report.numbers import format_exact
+from services.registers.views.projects import budget_usage, project_results
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact
@@ -14,35 +21,35 @@ from shared.web import current
 from shared.web.problems import language
 
 
-def _settle(case: Case) -> None:
+def _on_save(case: Case) -> None:
     """Validate dates and budget, then publish the change. Raises DaysTurned and budget errors."""
-    must_be_in_order(case.record)
+    validate_project_dates(case.record)
     if "budget" in case.typed:  # a transition must not fail on a budget stored earlier
-        case.record["yuan"] = whole_of(case.record)
-    tell(case, PROJECTS)
+        case.record["yuan"] = budget_total(case.record)
+    publish_change(case, PROJECTS)
 
 
-def _more(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the project's results, budget usage and related links."""
     by = current()
     can_view = by.reaches("coordinator", record["organisation_path"])
-    numbers = numbers_of(record, by=by, context=context)
+    numbers = project_results(record, by=by, context=context)
     details = [
         Fact(
             t(result.target.zh, result.target.en.capitalize()),
-            exactly(result.value, "", language()),
+            format_exact(result.value, "", language()),
             result.lines if can_view else "",
         )
         for result in numbers
     ]
     *_, given, spent = numbers
     if budget := record["yuan"]:
-        remaining = exactly(budget - given.value - spent.value, "", language())
+        remaining = format_exact(budget - given.value - spent.value, "", language())
         details.append(Fact(t("预算余额（元）", "Remaining budget (yuan)"), remaining))
     if error := budget_error(record):
         details.append(Fact(t("请核对预算", "Check the budget"), error.text(language())))
-    for share in shares_of(record, numbers, context):
-        used = exactly(share.used, "", language())
+    for share in budget_usage(record, numbers, context):
+        used = format_exact(share.used, "", language())
         text = t(
             f"预算{share.planned}元，已用{used}元", f"{share.planned} yuan planned, {used} used"
         )
@@ -64,7 +71,7 @@ PROJECTS = Kind(
     "projects",
     fields=(
         Field(name="title", zh="项目名称", en="name", least=1, most=100),
-        HOME,
+        ORGANISATION_FIELD,
         Field(name="starts", zh="开始日期", en="first day", kind="date"),
         Field(
             name="check_on",
@@ -116,14 +123,16 @@ PROJECTS = Kind(
         "void": ("已取消", "Dropped"),
     },
     steps=(
-        Step("check", "通过中期检查", "Pass mid-term review", to="midway", **OWN),
-        Step("close", "结项", "Close project", to="done", since=("open", "midway"), **OWN),
-        dropping(),
-        reopening(),
+        Step("check", "通过中期检查", "Pass mid-term review", to="midway", **ORGANISER_STEP),
+        Step(
+            "close", "结项", "Close project", to="done", since=("open", "midway"), **ORGANISER_STEP
+        ),
+        cancel_step(),
+        reopen_step(),
     ),
-    then=_settle,
-    more=_more,
-    **ALIKE,
+    then=_on_save,
+    more=_detail_rows,
+    **KIND_DEFAULTS,
 )
 PROJECT_FIELDS = {field.name: field for field in PROJECTS.fields}
 """The project fields by name, reused by calls and applications."""

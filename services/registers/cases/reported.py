@@ -2,16 +2,16 @@
 
 from typing import Any
 
-from services.registers.cases.asked import asked_at
-from services.registers.cases.counting import count
-from services.registers.cases.telling import reopening
-from services.registers.domain.lines.cases import of_reported
-from services.registers.domain.reported import CLOSED, FACTS
+from services.registers.cases.common import reopen_step
+from services.registers.cases.counting import replace_fact_rows
+from services.registers.cases.form_fields import load_form
+from services.registers.domain.lines.cases import reported_rows
+from services.registers.domain.reported import CLOSED, INDICATORS
 from shared.auth import Identity
 from shared.cases import Field, Kind, Step
 
 
-def _readable(by: Identity) -> dict[str, Any]:
+def _read_filter(by: Identity) -> dict[str, Any]:
     """Limit help-seeker figures to their author and that organisation's own coordinators.
 
     A village's count could identify the people concerned.
@@ -25,7 +25,7 @@ def _readable(by: Identity) -> dict[str, Any]:
     }
 
 
-_WRONG = Step("take_back", "作废", "Void figure", to="void", role="coordinator", never={})
+_VOID = Step("take_back", "作废", "Void figure", to="void", role="coordinator", never={})
 
 
 REPORTED = Kind(
@@ -41,7 +41,7 @@ REPORTED = Kind(
             kind="choice",
             choices={
                 name: (f"{indicator.zh}（{indicator.unit}）", indicator.en)
-                for name, indicator in FACTS.items()
+                for name, indicator in INDICATORS.items()
             },
         ),
         Field(
@@ -76,11 +76,11 @@ REPORTED = Kind(
         ),
     ),
     states={"open": ("有效", "Valid"), "void": ("已作废", "Voided")},
-    steps=(_WRONG, reopening(since=("void",), role="coordinator")),
-    then=lambda case: count(case, of_reported(case.record)),
+    steps=(_VOID, reopen_step(since=("void",), role="coordinator")),
+    then=lambda case: replace_fact_rows(case, reported_rows(case.record)),
     waits=False,
-    form=asked_at,
-    readable=_readable,
+    form=load_form,
+    readable=_read_filter,
     about=(
         "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。",
         "Only enter figures from other bodies, or from before you used this system.",

@@ -1,9 +1,16 @@
 """Work plan items (工作事项): an organisation's tasks for a year, with months and targets."""
 
-from services.registers.cases.telling import ALIKE, HOME, OWN, dropping, reopening, tell
+from services.registers.cases.common import (
+    KIND_DEFAULTS,
+    ORGANISATION_FIELD,
+    ORGANISER_STEP,
+    cancel_step,
+    publish_change,
+    reopen_step,
+)
 from services.registers.context import Context
-from services.registers.domain.plan import TARGETS, must_follow
-from services.registers.views.figures import page_of
+from services.registers.domain.plan import TARGETS, validate_months
+from services.registers.views.figures import figure_page_url
 from services.registers.views.plan import progress_below, progress_of
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
@@ -12,22 +19,22 @@ from shared.pages import t
 from shared.web import current
 
 
-def _settle(case: Case) -> None:
+def _on_save(case: Case) -> None:
     """Validate the months, default the owner and publish the change. Raises MonthsTurned."""
     record = case.record
-    must_follow(record["first_month"], record["last_month"])
+    validate_months(record["first_month"], record["last_month"])
     record["owner_id"] = record["owner_id"] or record["by"]
-    tell(case, TASKS, year=record["year"])
+    publish_change(case, TASKS, year=record["year"])
 
 
-def _more(record: Record, context: Context) -> list[Fact]:
+def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the item's progress and related links."""
     by, key = current(), record["_id"]
     details = [
         Fact(
             t(target.zh, target.en[:1].upper() + target.en[1:]),
             f"{progress.reached} / {progress.wanted}",
-            page_of(progress.lines)
+            figure_page_url(progress.lines)
             if by.reaches("coordinator", record["organisation_path"])
             else "",
         )
@@ -36,7 +43,7 @@ def _more(record: Record, context: Context) -> list[Fact]:
     ]
     plan = f"/desk/plan/{record['year']}?organisation_id={record['organisation_id']}"
     details.append(Fact(t("计划", "Plan"), str(record["year"]), plan))
-    details += _below(record, context)
+    details += _assignee_rows(record, context)
     if by.reaches("coordinator", record["organisation_path"]) and record["status"] == "open":
         assign_url = f"/desk/plan/items/{key}/hand-down"
         details.append(
@@ -45,7 +52,7 @@ def _more(record: Record, context: Context) -> list[Fact]:
     return details
 
 
-def _below(record: Record, context: Context) -> list[Fact]:
+def _assignee_rows(record: Record, context: Context) -> list[Fact]:
     """Return a progress row for each organisation the item was assigned to."""
     assigned = progress_below(dict(record), by=current(), context=context)
     organisations = context.store.copies.organisations(
@@ -74,7 +81,7 @@ TASKS = Kind(
     fields=(
         Field(name="title", zh="工作任务", en="task", least=1, most=100),
         Field(name="chapter", zh="板块", en="section", needed=False, most=50),
-        HOME,
+        ORGANISATION_FIELD,
         Field(name="year", zh="年度", en="year", unit="年", kind="number", least=2000, most=2100),
         Field(
             name="first_month",
@@ -142,8 +149,12 @@ TASKS = Kind(
         "done": ("已完成", "Completed"),
         "void": ("已取消", "Cancelled"),
     },
-    steps=(Step("finish", "完成", "Mark as completed", to="done", **OWN), dropping(), reopening()),
-    then=_settle,
-    more=_more,
-    **ALIKE,
+    steps=(
+        Step("finish", "完成", "Mark as completed", to="done", **ORGANISER_STEP),
+        cancel_step(),
+        reopen_step(),
+    ),
+    then=_on_save,
+    more=_detail_rows,
+    **KIND_DEFAULTS,
 )

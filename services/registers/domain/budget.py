@@ -51,7 +51,7 @@ _LEGACY_ITEM = re.compile(
 )
 
 
-def fen_of(yuan: float) -> int:
+def yuan_to_fen(yuan: float) -> int:
     """Convert yuan to fen (0.01 yuan). Raises NoMoney."""
     fen = round(yuan * 100)
     if fen < 1 or round(yuan, 6) != fen / 100:
@@ -59,7 +59,7 @@ def fen_of(yuan: float) -> int:
     return fen
 
 
-def lines_of(project: Mapping[str, Any]) -> dict[str, int]:
+def budget_lines(project: Mapping[str, Any]) -> dict[str, int]:
     """Return the stored budget's yuan by item name.
 
     Earlier releases took the last number of each line. A budget that would now be refused keeps
@@ -79,13 +79,13 @@ def lines_of(project: Mapping[str, Any]) -> dict[str, int]:
 def budget_error(project: Mapping[str, Any]) -> Invalid | None:
     """Return the reason why a stored budget would be refused today, if there is one."""
     try:
-        whole_of(project)
+        budget_total(project)
     except Invalid as error:
         return error
     return None
 
 
-def whole_of(project: Mapping[str, Any]) -> int | None:
+def budget_total(project: Mapping[str, Any]) -> int | None:
     """Return the total budget, defaulting to the sum of its lines.
 
     Raises NoAmount, LinesAboveBudget, TotalDiffers, OwnAboveBudget.
@@ -102,5 +102,5 @@ def whole_of(project: Mapping[str, Any]) -> int | None:
 
 def must_have_line(project: Mapping[str, Any], line: str) -> None:
     """Require the named budget line, if any, to exist. Raises NoSuchLine."""
-    if line and line not in lines_of(project):
+    if line and line not in budget_lines(project):
         raise NoSuchLine(field="budget_line", line=line)

@@ -55,38 +55,38 @@ class MoreThanGiven(Conflict):
     )
 
 
-LAST_DAYS = {"apply_by": 4, "judge_by": 2, "sign_by": 3}
+DEFAULT_DEADLINE_DAYS = {"apply_by": 4, "judge_by": 2, "sign_by": 3}
 """Each deadline's default number of days after the previous date."""
 OWN_SHARE = 20
 """The default own funding share, in per cent, that gives an applicant priority."""
 
 
-def last_days(call: Mapping[str, Any]) -> dict[str, str]:
+def resolve_deadlines(call: Mapping[str, Any]) -> dict[str, str]:
     """Return all deadlines, deriving a missing one from the previous date. Raises CallTurned."""
     deadlines, previous = {}, call["starts"]
-    for name, days in LAST_DAYS.items():
-        deadlines[name] = call[name] or _later(previous, days)
+    for name, days in DEFAULT_DEADLINE_DAYS.items():
+        deadlines[name] = call[name] or _add_days(previous, days)
         if deadlines[name] < previous:
             raise CallTurned(field=name)
         previous = deadlines[name]
     return deadlines
 
 
-def next_last_day(call: Mapping[str, Any], today: str) -> str:
+def next_deadline(call: Mapping[str, Any], today: str) -> str:
     """Return the first deadline on or after today. There must be one."""
-    return min(str(call[name]) for name in LAST_DAYS if call[name] >= today)
+    return min(str(call[name]) for name in DEFAULT_DEADLINE_DAYS if call[name] >= today)
 
 
-def takes_applications(call: Mapping[str, Any], today: str) -> bool:
+def accepts_applications(call: Mapping[str, Any], today: str) -> bool:
     """Check whether the call accepts applications today."""
     return bool(call["status"] == "open" and call["starts"] <= today <= call["apply_by"])
 
 
-def must_take_applications(call: Mapping[str, Any], today: str) -> None:
+def must_accept_applications(call: Mapping[str, Any], today: str) -> None:
     """Require the call to be open for applications. Raises CallOver, OutsideCall."""
     if call["status"] != "open":
         raise CallOver(field="call_id")
-    if not takes_applications(call, today):
+    if not accepts_applications(call, today):
         raise OutsideCall(field="call_id", first=call["starts"], last=call["apply_by"])
 
 
@@ -108,7 +108,7 @@ def own_share(project: Mapping[str, Any]) -> int:
     return int((project["own_yuan"] or 0) * 100 // (project["yuan"] or 1))
 
 
-def _later(day: str, days: int) -> str:
+def _add_days(day: str, days: int) -> str:
     try:
         return (date.fromisoformat(day) + timedelta(days=days)).isoformat()
     except OverflowError:

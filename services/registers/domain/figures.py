@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-SUMS = ("people", "minutes", "fen")
-AHEAD = ("session", "course")
+SUM_FIELDS = ("people", "minutes", "fen")
+SCHEDULED_TYPES = ("session", "course")
 """Row types that exist before they take place, so their figures must stop at today."""
 _IN_SUMS, _LAST_OF_HALVES = {"what", "kind"}, ("06-30", "12-31")
 
@@ -45,7 +45,7 @@ class Figure:
     when: str = "in"
     share: str = ""
 
-    def natural(self, value: float) -> float:
+    def to_display_units(self, value: float) -> float:
         """Convert a raw value to display units: minutes to hours, fen to yuan."""
         if self.share:
             return round(value, 2)
@@ -58,7 +58,7 @@ def _reported(*kinds: str) -> Figure:
     return Figure("sum:people", {"what": "reported", "kind": kinds})
 
 
-WHOLES = {"help": _reported("visits", "calls"), "units": _reported("units")}
+DENOMINATORS = {"help": _reported("visits", "calls"), "units": _reported("units")}
 """The denominators of percentage figures."""
 
 
@@ -68,7 +68,7 @@ def period_of(year: int, half: int | None = None) -> Period:
     return Period(f"{year}-{first:02}-01", f"{year}-{last:02}-{30 if last == 6 else 31}")
 
 
-def filter_of(
+def build_filter(
     figure: Figure, period: Period, path: str, belongings: Mapping[str, list[str]]
 ) -> dict[str, Any]:
     """Build the MongoDB filter for a figure's fact rows.
@@ -78,7 +78,7 @@ def filter_of(
     conditions = {name: _one_of(value) for name, value in figure.of.items()}
     if "ids" in conditions:
         conditions["ids"] = {"$in": sorted({key for keys in belongings.values() for key in keys})}
-    if (field := figure.take.removeprefix("sum:")) in SUMS:
+    if (field := figure.take.removeprefix("sum:")) in SUM_FIELDS:
         conditions[field] = {"$gt": 0}  # do not list rows that add nothing
     when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
     if figure.when == "standing":
@@ -91,16 +91,20 @@ def _one_of(value: Any) -> Any:
     return {"$in": [*value]} if isinstance(value, tuple) else value
 
 
-def summed(figure: Figure, period: Period) -> str | None:
+def rollup_for(figure: Figure, period: Period) -> str | None:
     """Return the rollup that can answer a figure: "months", "halves" or None.
 
     Rollups use the fact rows' field names; ``day`` is the first day of the month or half-year.
     """
-    if figure.when != "in" or not figure.of.keys() <= _IN_SUMS or figure.of["what"] in AHEAD:
+    if (
+        figure.when != "in"
+        or not figure.of.keys() <= _IN_SUMS
+        or figure.of["what"] in SCHEDULED_TYPES
+    ):
         return None
     if figure.take == "different:who":
         return "halves" if period.is_whole_half_years and "kind" not in figure.of else None
-    if figure.take == "rows" or figure.take.removeprefix("sum:") in SUMS:
+    if figure.take == "rows" or figure.take.removeprefix("sum:") in SUM_FIELDS:
         after = (date.fromisoformat(period.last) + timedelta(days=1)).isoformat()
         return "months" if period.first.endswith("-01") and after.endswith("-01") else None
     return None

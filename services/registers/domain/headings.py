@@ -25,7 +25,7 @@ class Column(NamedTuple):
     source: str = ""
 
 
-def matched(
+def match_headings(
     titles: Iterable[str], columns: Sequence[Column], fold: Callable[[str], str]
 ) -> list[dict[str, str]]:
     """Pair each title with its column, or "" if it has none. Each column is used once.

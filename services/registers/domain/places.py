@@ -16,7 +16,7 @@ _LATITUDES, _LONGITUDES = (3.0, 54.0), (73.0, 136.0)
 _DEGREES = re.compile(r"\s*(\d{1,3}(?:\.\d{1,9})?)\s*[,，;\s]\s*(\d{1,3}(?:\.\d{1,9})?)\s*")
 
 
-def point_of(text: str) -> tuple[float, float]:
+def parse_coordinates(text: str) -> tuple[float, float]:
     """Parse latitude and longitude in either order; their ranges do not overlap in China.
 
     Raises OutsideCountry.

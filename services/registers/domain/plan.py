@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from services.registers.domain.figures import Figure
 from shared.refusal import Conflict, Invalid
 
-_COUNTING = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
+_NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
 
 
 class MonthsTurned(Invalid):
@@ -84,12 +84,12 @@ class Progress(NamedTuple):
     lines: str = ""
 
 
-def in_order(chapter: str) -> str:
+def chapter_sort_key(chapter: str) -> str:
     """Return a sort key that orders Chinese numerals by value (二 before 三)."""
-    return chapter.translate(_COUNTING)
+    return chapter.translate(_NUMERAL_ORDER)
 
 
-def must_follow(first_month: int, last_month: int) -> None:
+def validate_months(first_month: int, last_month: int) -> None:
     """Require the end month not to precede the start month. Raises MonthsTurned."""
     if last_month < first_month:
         raise MonthsTurned(field="last_month")
@@ -101,19 +101,19 @@ def last_day(item: Mapping[str, Any]) -> date:
     return date(year + month // 12, month % 12 + 1, 1) - timedelta(days=1)
 
 
-def due_by(item: Mapping[str, Any], goal: int, today: date) -> int:
+def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
     """Return the pro-rata part of a goal that is due by today."""
     first = date(item["year"], item["first_month"], 1)
     total_days = (last_day(item) - first).days + 1
     return goal * min(max((today - first).days, 0), total_days) // total_days
 
 
-def share_of(item: Mapping[str, Any], among: int) -> dict[str, int | None]:
+def split_targets(item: Mapping[str, Any], among: int) -> dict[str, int | None]:
     """Divide the item's targets between ``among`` organisations, rounding up."""
     return {name: item[name] and -(-item[name] // among) for name in TARGETS}
 
 
-def points(weight: int, progress: Iterable[Progress]) -> float:
+def suggested_points(weight: int, progress: Iterable[Progress]) -> float:
     """Suggest assessment points: weight × mean completion, with each target capped at 100%."""
     shares = [min(1.0, target.reached / target.wanted) for target in progress]
     return round(weight * sum(shares) / len(shares), 1) if shares else 0.0

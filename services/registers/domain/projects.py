@@ -39,14 +39,14 @@ FIGURES = (
 """A project's result figures. The last two are money."""
 
 
-def must_be_in_order(project: Mapping[str, Any]) -> None:
+def validate_project_dates(project: Mapping[str, Any]) -> None:
     """Require the project's dates to be in order. Raises DaysTurned."""
     days = [project[name] for name in ("starts", "check_on", "ends") if project[name]]
     if days != sorted(days):
         raise DaysTurned(field="ends")
 
 
-def must_be_spent(project: Mapping[str, Any], day: str, today: str) -> None:
+def validate_expense_date(project: Mapping[str, Any], day: str, today: str) -> None:
     """Require a project date that is not in the future. Raises OutsideProject, NotSpentYet."""
     if not project["starts"] <= day <= project["ends"]:
         raise OutsideProject(field="day", starts=project["starts"], ends=project["ends"])

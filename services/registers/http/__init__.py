@@ -4,20 +4,20 @@ from flask_smorest import Blueprint
 
 from services.registers.cases import KINDS
 from services.registers.context import Context
-from services.registers.http import asked, figures, plan, registers, reports
-from services.registers.http.report_changes import add_changes
+from services.registers.http import figures, form_fields, plan, registers, reports
+from services.registers.http.report_changes import add_edit_routes
 from shared.cases.routes import routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
     report_routes = reports.blueprint(context)
-    add_changes(report_routes, context)
+    add_edit_routes(report_routes, context)
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
-    modules = (asked, figures, plan, registers)
+    modules = (form_fields, figures, plan, registers)
     return [
         *(module.blueprint(context) for module in modules),
-        plan.years(context),
+        plan.annual_plan_blueprint(context),
         report_routes,
         *case_routes,
     ]

@@ -8,24 +8,30 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate
 
 from services.registers.context import Context
-from services.registers.domain.figures import AHEAD, SUMS, WHOLES, Figure, Period
-from services.registers.domain.lines import WHATS
+from services.registers.domain.figures import (
+    DENOMINATORS,
+    SCHEDULED_TYPES,
+    SUM_FIELDS,
+    Figure,
+    Period,
+)
+from services.registers.domain.lines import ROW_TYPES
 from services.registers.domain.refusals import PeriodTurned
-from services.registers.views.figures import Asked
-from services.registers.views.organisations import organisation_of
+from services.registers.views.figures import FigureScope
+from services.registers.views.organisations import resolve_organisation
 from shared.auth import Identity
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Text
 
 Plain = dict[str, Any]
-_SOMETIME = validate.Range(date(1950, 1, 1), date(2199, 12, 31))
-TAKES = ("rows", *(f"sum:{name}" for name in SUMS), "different:who")
+_DATE_RANGE = validate.Range(date(1950, 1, 1), date(2199, 12, 31))
+AGGREGATES = ("rows", *(f"sum:{name}" for name in SUM_FIELDS), "different:who")
 
 
-def _must_be_a_take(take: str) -> None:
+def _validate_aggregate(take: str) -> None:
     """Accept a standard aggregate, or the sum of one type of goods."""
-    if take not in TAKES and not re.fullmatch(r"sum:goods[.].{1,50}", take):
-        raise ValidationError(f"Must be one of: {', '.join(TAKES)}, sum:goods.<word>.")
+    if take not in AGGREGATES and not re.fullmatch(r"sum:goods[.].{1,50}", take):
+        raise ValidationError(f"Must be one of: {', '.join(AGGREGATES)}, sum:goods.<word>.")
 
 
 class FigureArgs(CursorArgs):
@@ -34,20 +40,20 @@ class FigureArgs(CursorArgs):
     organisation_id = Id(
         load_default=None, metadata={"description": ("Defaults to your organisation.")}
     )
-    first = fields.Date(required=True, validate=_SOMETIME)
-    last = fields.Date(required=True, validate=_SOMETIME)
-    take = fields.String(load_default="rows", validate=_must_be_a_take)
+    first = fields.Date(required=True, validate=_DATE_RANGE)
+    last = fields.Date(required=True, validate=_DATE_RANGE)
+    take = fields.String(load_default="rows", validate=_validate_aggregate)
     when = fields.String(
         load_default="in",
         validate=validate.OneOf(("in", "standing")),
         metadata={"description": "standing: count what exists on the last day."},
     )
-    what = fields.String(required=True, validate=validate.OneOf(WHATS))
+    what = fields.String(required=True, validate=validate.OneOf(ROW_TYPES))
     kind = Text(max=50)
     level = Text(max=20)
     share = fields.String(
         load_default="",
-        validate=validate.OneOf(("", *WHOLES)),
+        validate=validate.OneOf(("", *DENOMINATORS)),
         metadata={"description": "Return a percentage of this total."},
     )
     ids = Id(metadata={"description": "An activity, team, plan item, project or venue."})
@@ -99,20 +105,20 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, FigureAnswer())
     def figure(args: Plain) -> Plain:
         """Get a figure and its underlying rows, newest first."""
-        definition, scope = figure_of(args, current(), context)
+        definition, scope = parse_figure_query(args, current(), context)
         return scope.page(definition, args["cursor"], args["limit"])
 
     return routes
 
 
-def figure_of(args: Plain, by: Identity, context: Context) -> tuple[Figure, Asked]:
+def parse_figure_query(args: Plain, by: Identity, context: Context) -> tuple[Figure, FigureScope]:
     """Return the figure and its scope. Raises PeriodTurned, NoOrganisation, OutOfScope."""
     if args["last"] < args["first"]:
         raise PeriodTurned(field="last")
-    organisation = organisation_of(args["organisation_id"], by, context=context)
+    organisation = resolve_organisation(args["organisation_id"], by, context=context)
     filters: Plain = {name: args[name] for name in ("what", "kind", "level", "ids") if name in args}
     period = Period(args["first"].isoformat(), args["last"].isoformat())
-    if args["what"] in AHEAD:
+    if args["what"] in SCHEDULED_TYPES:
         period = period.until(context.today.isoformat())
     definition = Figure(args["take"], filters, args["when"], args["share"])
-    return definition, Asked(organisation, period, by, context)
+    return definition, FigureScope(organisation, period, by, context)

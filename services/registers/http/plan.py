@@ -5,10 +5,10 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.registers.cases.planning import copy_plan, hand_down
+from services.registers.cases.planning import assign_item, copy_plan
 from services.registers.context import Context
-from services.registers.domain.plan import TARGETS, points
-from services.registers.views.organisations import organisation_of
+from services.registers.domain.plan import TARGETS, suggested_points
+from services.registers.views.organisations import resolve_organisation
 from services.registers.views.plan import plan_of
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, WholeNumber
@@ -75,7 +75,7 @@ class PlanAnswer(Schema):
     items = fields.List(fields.Nested(PlannedItem()), required=True)
 
 
-def years(context: Context) -> Blueprint:
+def annual_plan_blueprint(context: Context) -> Blueprint:
     """Build the route that reads a year's plan."""
     routes = Blueprint("years", __name__, url_prefix="/api/v1/plans")
 
@@ -86,13 +86,13 @@ def years(context: Context) -> Blueprint:
     def get_plan(args: dict[str, Any], year: int) -> dict[str, Any]:
         """Get a year's work plan with progress towards each target."""
         by = current()
-        home = organisation_of(args["organisation_id"], by, context=context, role="organiser")
+        home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
         items = plan_of(home, year, by=by, context=context)
         return {
             "items": [
                 {
                     **item, "unit": item["unit"] or home["name"], "targets": progress,
-                    "points": points(item["weight"] or 0, progress),
+                    "points": suggested_points(item["weight"] or 0, progress),
                 }
                 for item, progress in items
             ]
@@ -119,7 +119,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, MadeItems())
     def post_hand_down(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Assign a plan item to lower organisations, splitting its targets."""
-        created = hand_down(key, body["organisation_ids"], by=current(), context=context)
+        created = assign_item(key, body["organisation_ids"], by=current(), context=context)
         return {"items": created}
 
     return routes

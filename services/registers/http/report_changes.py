@@ -8,19 +8,19 @@ from flask_smorest import Blueprint
 from marshmallow import fields, validate
 
 from services.registers.context import Context
-from services.registers.http.reports import ReportAnswer, WhichArgs, report_of, told
-from services.registers.operations.reports.reword_sentence import Reword, reword_sentence
-from services.registers.operations.reports.send_report import send_report, take_back_report
-from services.registers.operations.reports.write_report import Which
+from services.registers.http.reports import ReportAnswer, WhichArgs, load_report, serialise_report
+from services.registers.operations.reports.reword_sentence import SentenceEdit, reword_sentence
+from services.registers.operations.reports.submit_report import submit_report, withdraw_report
+from services.registers.operations.reports.write_report import ReportRef
+from services.registers.views.breakdowns import build_breakdowns
 from services.registers.views.report import Report
-from services.registers.views.spread import spread_of
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import Input, Prose, YesNo
 
 Plain = dict[str, Any]
-LONGEST = 1_000
+MAX_SENTENCE_LENGTH = 1_000
 _LANGUAGES = ("zh", "en")
 
 
@@ -35,7 +35,7 @@ class SentenceInput(Input):
         validate=validate.Length(max=60),
         metadata={"description": "The sentence's name. Omit it to add a sentence."},
     )
-    text = Prose(load_default="", min=0, max=LONGEST)
+    text = Prose(load_default="", min=0, max=MAX_SENTENCE_LENGTH)
     rounded = YesNo(
         load_default=False, metadata={"description": ("Round large numbers, as in 1300多.")}
     )
@@ -46,40 +46,44 @@ def reword(report: Report, data: Plain, context: Context) -> None:
     """Apply an edit to one sentence. Raises NoSuchSentence, ReportSent."""
     name = data["name"] or None
     pieces = report.pieces(name, data["text"], rounded=data["rounded"])
-    message = Reword(name, language(), pieces, left=data["left"])
-    reword_sentence(_which(report), message, context=context)
+    message = SentenceEdit(name, language(), pieces, left=data["left"])
+    reword_sentence(_report_ref(report), message, context=context)
 
 
-def send(report: Report, context: Context) -> None:
+def submit(report: Report, context: Context) -> None:
     """Submit a snapshot of the tables and text in both languages. Raises ReportSent."""
-    sentences = {code: [row for row in report.told(code) if not row["left"]] for code in _LANGUAGES}
-    send_report(_which(report), {"sentences": sentences, **spread_of(report)}, context=context)
+    sentences = {
+        code: [row for row in report.live_sentences(code) if not row["left"]] for code in _LANGUAGES
+    }
+    submit_report(
+        _report_ref(report), {"sentences": sentences, **build_breakdowns(report)}, context=context
+    )
 
 
-def take_back(report: Report, context: Context) -> None:
+def withdraw(report: Report, context: Context) -> None:
     """Withdraw the submitted report. Raises ReportSent."""
-    take_back_report(_which(report), context=context)
+    withdraw_report(_report_ref(report), context=context)
 
 
-def add_changes(routes: Blueprint, context: Context) -> None:
+def add_edit_routes(routes: Blueprint, context: Context) -> None:
     """Add the edit, submit and withdraw routes. Each returns the updated report."""
 
     def requested() -> Report:
         args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
-        return report_of(year, args["half"], args["organisation_id"], context)
+        return load_report(year, args["half"], args["organisation_id"], context)
 
     def after(year: str, args: Plain, change: Callable[[Report], None]) -> Tagged:
         report_args = (year, args["half"], args["organisation_id"], context)
-        change(report_of(*report_args))
-        report = report_of(*report_args)
-        return told(report), etag(report.made)
+        change(load_report(*report_args))
+        report = load_report(*report_args)
+        return serialise_report(report), etag(report.record)
 
     @routes.post("/<string:year>/sentences")
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.arguments(SentenceInput())
     @routes.response(200, ReportAnswer())
-    @if_match(lambda _: requested().made, key=lambda: requested().key)
+    @if_match(lambda _: requested().record, key=lambda: requested().key)
     def post_sentence(args: Plain, body: Plain, year: str) -> Tagged:
         """Edit, exclude or add a sentence."""
         return after(year, args, lambda report: reword(report, body, context))
@@ -90,7 +94,7 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @routes.response(200, ReportAnswer())
     def post_send(args: Plain, year: str) -> Tagged:
         """Submit the report to parent organisations and freeze its content."""
-        return after(year, args, lambda report: send(report, context))
+        return after(year, args, lambda report: submit(report, context))
 
     @routes.post("/<string:year>/take-back")
     @allow("coordinator")
@@ -98,8 +102,8 @@ def add_changes(routes: Blueprint, context: Context) -> None:
     @routes.response(200, ReportAnswer())
     def post_take_back(args: Plain, year: str) -> Tagged:
         """Withdraw a submitted report so that it can be edited."""
-        return after(year, args, lambda report: take_back(report, context))
+        return after(year, args, lambda report: withdraw(report, context))
 
 
-def _which(report: Report) -> Which:
-    return Which(report.organisation, report.year, report.half, current())
+def _report_ref(report: Report) -> ReportRef:
+    return ReportRef(report.organisation, report.year, report.half, current())

@@ -8,8 +8,8 @@ from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
 from services.registers.domain.refusals import NoSuchYear
-from services.registers.views.organisations import organisation_of
-from services.registers.views.papers import FILES
+from services.registers.views.organisations import resolve_organisation
+from services.registers.views.papers import FILE_FORMATS
 from services.registers.views.report import Report
 from shared.web import allow, current, sends
 from shared.web.problems import language
@@ -30,7 +30,7 @@ class WhichArgs(Input):
 
 
 class ReportArgs(WhichArgs):
-    format = fields.String(load_default="json", validate=validate.OneOf(("json", *FILES)))
+    format = fields.String(load_default="json", validate=validate.OneOf(("json", *FILE_FORMATS)))
 
 
 class FigureOfSentence(Schema):
@@ -73,29 +73,33 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:year>")
     @allow("coordinator")
     @routes.arguments(ReportArgs(), location="query")
-    @sends(routes, *(kind.mime for kind in FILES.values()))
+    @sends(routes, *(kind.mime for kind in FILE_FORMATS.values()))
     @routes.response(200, ReportAnswer())
     def get_report(args: Plain, year: str) -> Tagged | Response:
         """Get the annual or half-year work report as JSON, Word or Excel."""
-        report = report_of(year, args["half"], args["organisation_id"], context)
+        report = load_report(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
             return as_file(report, args["format"])
-        return told(report), etag(report.made)
+        return serialise_report(report), etag(report.record)
 
     return routes
 
 
-def report_of(year: str, half: int | None, organisation_id: str | None, context: Context) -> Report:
+def load_report(
+    year: str, half: int | None, organisation_id: str | None, context: Context
+) -> Report:
     """Load a report for the caller. Raises NoSuchYear, NoOrganisation, OutOfScope."""
     if not (year.isascii() and year.isdigit() and int(year) in _YEARS):
         raise NoSuchYear
-    organisation = organisation_of(organisation_id, current(), context=context)
+    organisation = resolve_organisation(organisation_id, current(), context=context)
     return Report(organisation, int(year), half, current(), context)
 
 
 def as_file(report: Report, kind: str) -> Response:
     """Return the report as an uncacheable download in the caller's language."""
-    response = Response(FILES[kind].write(report, language()), mimetype=FILES[kind].mime)
+    response = Response(
+        FILE_FORMATS[kind].write(report, language()), mimetype=FILE_FORMATS[kind].mime
+    )
     half = f"-{report.half}" if report.half else ""
     name = f"report-{report.year}{half}.{kind}"
     response.headers["Content-Disposition"] = f'attachment; filename="{name}"'
@@ -103,10 +107,10 @@ def as_file(report: Report, kind: str) -> Response:
     return response
 
 
-def told(report: Report) -> Plain:
+def serialise_report(report: Report) -> Plain:
     """Serialise the report for the API."""
     names = [*FigureOfSentence().fields]
-    sent = report.made["sent"]
+    sent = report.record["sent"]
     return {
         "organisation_id": report.organisation["_id"],
         "organisation": report.organisation["name"],

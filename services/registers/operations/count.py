@@ -14,20 +14,22 @@ from services.registers.domain.lines import Line
 from shared.contracts.envelope import Event
 
 Rewrite = Callable[[Line | None, Event], Line]
-_TURN = Lock()
+_LOCK = Lock()
 
 
-def count(events: Iterable[tuple[str, Event]], rewrite: Rewrite, *, context: Context) -> None:
+def apply_events(
+    events: Iterable[tuple[str, Event]], rewrite: Rewrite, *, context: Context
+) -> None:
     """Apply ``rewrite`` to each (row id, event) pair and save the rows."""
     keyed_events = list(events)
 
     def work(session: ClientSession) -> None:
-        before = context.store.lines.those({key for key, _ in keyed_events}, session)
+        before = context.store.lines.get_many({key for key, _ in keyed_events}, session)
         after: dict[str, Line | None] = {}
         for key, event in keyed_events:
             after[key] = {**rewrite(after.get(key, before.get(key)), event), "_id": key}
         context.store.lines.put(before, after, session)
 
     if keyed_events:
-        with _TURN:
+        with _LOCK:
             context.store.transaction(work)

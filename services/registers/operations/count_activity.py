@@ -6,7 +6,7 @@ from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.domain.lines import Line
-from services.registers.domain.lines.activities import belongings, lines_of
+from services.registers.domain.lines.activities import activity_rows, linked_ids
 from shared.contracts.envelope import Event
 
 
@@ -18,7 +18,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
     }
 
     def work(session: ClientSession) -> None:
-        stored = context.store.activities.those(newest, session)
+        stored = context.store.activities.get_many(newest, session)
         fresh = {
             key: event
             for key, event in newest.items()
@@ -29,10 +29,11 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
             shifts = stored[key]["shifts"] if key in stored else []
             after |= dict.fromkeys([key, *(shift["shift_id"] for shift in shifts)])
             after |= {
-                line["_id"]: line for line in lines_of(event["data"], event["time"], context.zone)
+                line["_id"]: line
+                for line in activity_rows(event["data"], event["time"], context.zone)
             }
         states = [event["data"] for event in fresh.values()]
-        context.store.activities.put([(state, belongings(state)) for state in states], session)
-        context.store.lines.put(context.store.lines.those(after, session), after, session)
+        context.store.activities.put([(state, linked_ids(state)) for state in states], session)
+        context.store.lines.put(context.store.lines.get_many(after, session), after, session)
 
     context.store.transaction(work)

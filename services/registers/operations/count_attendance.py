@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from services.registers.context import Context
-from services.registers.domain.lines.presences import LEAVES, attended
-from services.registers.operations.count import count
+from services.registers.domain.lines.presences import ROW_TYPE_BY_CREDIT, apply_attendance
+from services.registers.operations.count import apply_events
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 
@@ -14,15 +14,21 @@ def count_attendance(events: Sequence[Event], *, context: Context) -> None:
 
     Roles that earn neither service nor training hours are skipped.
     """
-    keyed_events = [(_line_of(event), event) for event in events if _gives(event) in LEAVES]
-    count(keyed_events, lambda line, event: attended(line, event, context.zone), context=context)
+    keyed_events = [
+        (_row_id(event), event) for event in events if _credit_type(event) in ROW_TYPE_BY_CREDIT
+    ]
+    apply_events(
+        keyed_events,
+        lambda line, event: apply_attendance(line, event, context.zone),
+        context=context,
+    )
 
 
-def _gives(event: Event) -> str:
+def _credit_type(event: Event) -> str:
     return str(event["data"].get("gives", "service"))
 
 
-def _line_of(event: Event) -> str:
+def _row_id(event: Event) -> str:
     data = event["data"]
-    parent_id = data["activity_id"] if _gives(event) == "training" else data["shift_id"]
+    parent_id = data["activity_id"] if _credit_type(event) == "training" else data["shift_id"]
     return id_from(parent_id, data["volunteer_id"])

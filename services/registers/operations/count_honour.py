@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from services.registers.context import Context
 from services.registers.domain.lines import Line
-from services.registers.domain.lines.honours import honoured
-from services.registers.operations.count import count
+from services.registers.domain.lines.honours import apply_honour
+from services.registers.operations.count import apply_events
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Hold
 
@@ -23,6 +23,8 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
         path = data.get("organisation_path")
         if path is None and data["volunteer_id"] not in people:
             raise Hold(f"volunteer {data['volunteer_id']} is not known yet")
-        return honoured(line, event, path or people[data["volunteer_id"]]["organisation_path"])
+        return apply_honour(line, event, path or people[data["volunteer_id"]]["organisation_path"])
 
-    count([(event["data"]["honour_id"], event) for event in events], rewrite, context=context)
+    apply_events(
+        [(event["data"]["honour_id"], event) for event in events], rewrite, context=context
+    )

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from services.registers.context import Context
-from services.registers.domain.lines.presences import credited
-from services.registers.operations.count import count
+from services.registers.domain.lines.presences import apply_credit
+from services.registers.operations.count import apply_events
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 
@@ -15,4 +15,6 @@ def count_hours(events: Sequence[Event], *, context: Context) -> None:
         (id_from(event["data"]["shift_id"], event["data"]["volunteer_id"]), event)
         for event in events
     ]
-    count(keyed_events, lambda line, event: credited(line, event, context.zone), context=context)
+    apply_events(
+        keyed_events, lambda line, event: apply_credit(line, event, context.zone), context=context
+    )

@@ -11,20 +11,20 @@ _BATCH = 500
 def follow_moves(*, context: Context) -> int:
     """Update outdated paths and return the number of changed records. Safe to interrupt."""
     store, changed = context.store, 0
-    for path in store.moves.strayed(lines.COLLECTION):
-        while moved := _bring_some(path, context):
+    for path in store.moves.outdated_paths(lines.COLLECTION):
+        while moved := _move_batch(path, context):
             changed += moved
     for name in (*cases.OUTBOXES, reports.COLLECTION):
-        for path, new_path in store.moves.strayed(name).items():
-            changed += store.moves.bring(name, path, new_path)
+        for path, new_path in store.moves.outdated_paths(name).items():
+            changed += store.moves.update_path(name, path, new_path)
     return changed
 
 
-def _bring_some(path: str, context: Context) -> int:
+def _move_batch(path: str, context: Context) -> int:
     lines = context.store.lines
 
     def work(session: ClientSession) -> int:
-        rows = lines.at(path, _BATCH, session)
+        rows = lines.batch_at_path(path, _BATCH, session)
         return lines.put(rows, rows, session)
 
     return context.store.transaction(work)

@@ -3,9 +3,9 @@
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.pages import (
-    asked,
     closing,
     figures,
+    form_fields,
     health,
     office_part,
     places,
@@ -26,7 +26,7 @@ def blueprints(context: Context) -> list[Pages]:
             context,
             path,
             under="desk",
-            beside={f"{path}/asked": (asked.TITLE.zh, asked.TITLE.en)},
+            beside={f"{path}/asked": (form_fields.TITLE.zh, form_fields.TITLE.en)},
         )
         for path, kind in KINDS.items()
     ]
@@ -37,10 +37,10 @@ def blueprints(context: Context) -> list[Pages]:
         plan.pages(context),
         closing.pages(context),
         registers.pages(context),
-        places.public(context),
-        places.door(context),
+        places.public_pages(context),
+        places.sign_pages(context),
         team_part.pages(context),
         office_part.pages(context),
         *kinds,
-        *(asked.pages(path, kind, context) for path, kind in KINDS.items()),
+        *(form_fields.pages(path, kind, context) for path, kind in KINDS.items()),
     ]

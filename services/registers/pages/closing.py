@@ -6,12 +6,18 @@ from flask import Response
 
 from services.registers.cases.projects import PROJECTS
 from services.registers.context import Context
-from services.registers.domain.report.numbers import exactly
-from services.registers.http.registers.lasting import cell_of
+from services.registers.domain.report.numbers import format_exact
+from services.registers.http.registers.cases import cell_of
 from services.registers.pages.sheets import download
 from services.registers.views.papers.tables import Cell, Table
 from services.registers.views.papers.word import written
-from services.registers.views.projects import Number, Share, numbers_of, sessions_of, shares_of
+from services.registers.views.projects import (
+    BudgetUsage,
+    ProjectResult,
+    budget_usage,
+    project_results,
+    sessions_of,
+)
 from shared.cases import reading
 from shared.cases.kind import Record
 from shared.cases.shown import Names
@@ -20,7 +26,7 @@ from shared.pages import Pages, t
 from shared.web import allow, current
 from shared.web.problems import language
 
-_CAME = (
+_RESULT_CLAUSES = (
     ("开展活动{}场", "{} session[s]"),
     ("受益{}人次", "{} [person|people] reached"),
     ("参与志愿者{}人", "{} volunteer[s]"),
@@ -38,7 +44,7 @@ def pages(context: Context) -> Pages:
     def closing(key: str) -> Response:
         by = current()
         project = reading.one(PROJECTS, key, by=by, context=context)
-        numbers = numbers_of(project, by=by, context=context)
+        numbers = project_results(project, by=by, context=context)
         sessions = sessions_of(project, by=by, context=context)
         names = Names(PROJECTS, [project], context)
         details = [
@@ -51,7 +57,7 @@ def pages(context: Context) -> Pages:
                 [t("事项", "Item"), t("内容", "Details")],
                 [[label, cell] for label, cell in details if cell not in (None, "")],
             ),
-            *_budget(shares_of(project, numbers, context)),
+            *_budget_tables(budget_usage(project, numbers, context)),
             Table(
                 t("活动一览", "Activities"),
                 [t("日期", "Date"), t("活动", "Activity"), t("受益人次", "People reached")],
@@ -67,35 +73,35 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _budget(shares: list[Share]) -> list[Table]:
+def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
     """Return the table of planned and used amounts, if the budget has lines."""
     planned, used = sum(share.planned for share in shares), sum(share.used for share in shares)
     heads = [t("科目", "Budget line"), t("预算（元）", "Planned (yuan)")]
     heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Remaining (yuan)")]
     rows: list[list[Cell]] = [
         [share.name or t("其他", "Other"), share.planned, share.used, share.planned - share.used]
-        for share in [*shares, Share(t("合计", "Total"), planned, used)]
+        for share in [*shares, BudgetUsage(t("合计", "Total"), planned, used)]
     ]
     return [Table(t("预算执行情况", "Budget usage"), heads, rows)] if shares else []
 
 
 def _number(value: float) -> str:
-    return exactly(value, "", language())
+    return format_exact(value, "", language())
 
 
-def _whole_day(day: str) -> str:
+def _format_full_date(day: str) -> str:
     """Format a date in full, including the year."""
     parsed = date.fromisoformat(day)
     return t(f"{parsed.year}年{parsed.month}月{parsed.day}日", f"{parsed.day} {parsed:%B %Y}")
 
 
-def _sentences(project: Record, numbers: list[Number]) -> list[str]:
+def _sentences(project: Record, numbers: list[ProjectResult]) -> list[str]:
     """Write the paragraphs on the project's dates, purpose, results and spending."""
-    first, last = (_whole_day(project[name]) for name in ("starts", "ends"))
+    first, last = (_format_full_date(project[name]) for name in ("starts", "ends"))
     *results, given, spent = numbers
     clauses = [
         t(zh, agree(en, result.value)).format(_number(result.value))
-        for result, (zh, en) in zip(results, _CAME, strict=True)
+        for result, (zh, en) in zip(results, _RESULT_CLAUSES, strict=True)
         if result.value
     ]
     runs = "ran" if project["status"] == "done" else "runs"
@@ -103,12 +109,12 @@ def _sentences(project: Record, numbers: list[Number]) -> list[str]:
         t(f"项目自{first}至{last}。", f"The project {runs} from {first} to {last}."),
         project["purpose"],
         t("，", ", ").join(clauses) + t("。", ".") if clauses else "",
-        *_money(given.value, spent.value, project["yuan"]),
+        *_spending_sentences(given.value, spent.value, project["yuan"]),
     ]
     return [sentence for sentence in sentences if sentence]
 
 
-def _money(given: float, spent: float, budget: int | None) -> list[str]:
+def _spending_sentences(given: float, spent: float, budget: int | None) -> list[str]:
     """Write the sentences on aid, expenses and the remaining budget."""
     money, sentences = given + spent, []
     gifts, costs, total = map(_number, (given, spent, money))

@@ -7,13 +7,13 @@ from marshmallow import ValidationError
 
 from services.registers.context import Context
 from services.registers.domain.refusals import NoSuchFigure
-from services.registers.http.figures import FigureArgs, figure_of
-from services.registers.views.papers.words import plain
+from services.registers.http.figures import FigureArgs, parse_figure_query
+from services.registers.views.papers.labels import format_number
 from shared.pages import Both, Pages, show, t
-from shared.pages.filling import filled
+from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 
-WHATS = {
+ROW_TYPE_LABELS = {
     "session": Both("场次", "Sessions"),
     "course": Both("培训", "Courses"),
     "presence": Both("志愿服务", "Attendances"),
@@ -25,7 +25,7 @@ WHATS = {
     "place": Both("阵地", "Venues"),
     "spent": Both("项目支出", "Project expenses"),
 }
-_PLACES = {
+_RECORD_URLS = {
     "honour": "/office/records/honours/{id}",
     "reported": "/desk/reported/{id}",
     "place": "/desk/places/{id}",
@@ -44,13 +44,13 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def figure() -> Response:
         try:
-            args: dict[str, Any] = FigureArgs().load(filled(FigureArgs(), request.args))
+            args: dict[str, Any] = FigureArgs().load(form_to_json(FigureArgs(), request.args))
         except ValidationError:
             raise NoSuchFigure from None
-        definition, scope = figure_of(args, current(), context)
+        definition, scope = parse_figure_query(args, current(), context)
         page = scope.page(definition, args["cursor"], args["limit"])
         return show(
-            "registers/figure.html", title=str(WHATS[args["what"]]), value=plain(page["value"]),
+            "registers/figure.html", title=str(ROW_TYPE_LABELS[args["what"]]), value=format_number(page["value"]),
             first=args["first"], last=args["last"], organisation=scope.organisation["name"],
             items=[{**row, "href": _href(row)} for row in page["items"]],
             withheld=page["withheld"],
@@ -63,4 +63,4 @@ def pages(context: Context) -> Pages:
 def _href(line: dict[str, Any]) -> str:
     if "activity_id" in line:
         return f"/organise/{line['activity_id']}"
-    return _PLACES.get(line["what"], "").format(id=line["id"].removesuffix("-model"))
+    return _RECORD_URLS.get(line["what"], "").format(id=line["id"].removesuffix("-model"))

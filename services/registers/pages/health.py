@@ -4,7 +4,7 @@ from services.registers.store import Store
 from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
-_WORK = {
+_HANDLER_LABELS = {
     "registers.count_activity": Both("统计活动场次", "Counting activities"),
     "registers.count_attendance": Both("统计到场人次", "Counting attendances"),
     "registers.count_honour": Both("统计荣誉", "Counting honours"),
@@ -20,4 +20,4 @@ _WORK = {
 def pages(store: Store) -> Pages:
     """Build the system status routes."""
     title = Both("台账和总结", "Registers and reports")
-    return health_pages("registers", title, _WORK, store.database)
+    return health_pages("registers", title, _HANDLER_LABELS, store.database)

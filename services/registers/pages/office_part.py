@@ -4,10 +4,10 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.domain.report.due import due_on
-from services.registers.pages.report_shown import address_of
-from services.registers.views.organisations import organisation_of
+from services.registers.pages.report_page import report_url
+from services.registers.views.organisations import resolve_organisation
 from shared.pages import Pages, fragment
-from shared.pages.showing import nothing
+from shared.pages.rendering import empty_fragment
 from shared.web import allow, current
 
 
@@ -20,17 +20,17 @@ def pages(context: Context) -> Pages:
     def office() -> Response:
         by = current()
         due = due_on(context.today, context.settings.report_days)
-        home = organisation_of(None, by, context=context)
+        home = resolve_organisation(None, by, context=context)
         if due and context.store.reports.get(home, due.year, due.half)["sent"]:
             due = None
         organisation_ids = [
             organisation["_id"]
             for organisation in context.store.copies.within(by.paths("coordinator"))
         ]
-        to_judge = context.store.cases.to_judge(organisation_ids, by.volunteer_id)
+        to_judge = context.store.cases.count_awaiting_review(organisation_ids, by.volunteer_id)
         if not (due or to_judge):
-            return nothing()
-        href = due and address_of(home["_id"], due.year, due.half)
+            return empty_fragment()
+        href = due and report_url(home["_id"], due.year, due.half)
         return fragment("registers/parts/office.html", due=due, href=href, to_judge=to_judge)
 
     return routes

@@ -12,25 +12,25 @@ from services.registers.store.activities import next_shift
 from shared.cases import reading
 from shared.cases.kind import Record
 from shared.cases.standing import found, rows_of
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
-_MOST = 500
+_MAX_PLACES = 500
 
 
-def public(context: Context) -> Pages:
+def public_pages(context: Context) -> Pages:
     """Build the public venue list and detail routes."""
     routes = Pages("public_places", __name__, url_prefix="/places")
 
     @routes.get("")
     @allow("public")
     def places() -> Response:
-        venues = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MOST)
+        venues = rows_of(PLACES, context).latest({"status": PLACES.first}, None, _MAX_PLACES)
         return show(
             "registers/places.html",
             title=t("阵地", "Venues"),
-            types=_types(),
+            types=_type_labels(),
             places=sorted(venues, key=lambda venue: (venue["organisation_path"], venue["title"])),
         )
 
@@ -42,16 +42,16 @@ def public(context: Context) -> Pages:
             "registers/place.html",
             title=venue["title"],
             place=venue,
-            types=_types(),
+            types=_type_labels(),
             point=position_of(venue) if venue["point"] else None,
-            on=_on(venue, context),
+            on=_upcoming_activities(venue, context),
             back=("/places", t("阵地", "Venues")),
         )
 
     return routes
 
 
-def door(context: Context) -> Pages:
+def sign_pages(context: Context) -> Pages:
     """Build the entrance sign route. Its QR code opens the public page; it is not for check-in."""
     routes = Pages("door", __name__, url_prefix="/desk/places")
 
@@ -71,17 +71,17 @@ def door(context: Context) -> Pages:
     return routes
 
 
-def _types() -> dict[str, str]:
+def _type_labels() -> dict[str, str]:
     [field] = [candidate for candidate in PLACES.fields if candidate.name == "type"]
     return {key: t(*labels) for key, labels in field.choices.items()}
 
 
-def _on(place: Record, context: Context) -> list[dict[str, Any]]:
+def _upcoming_activities(place: Record, context: Context) -> list[dict[str, Any]]:
     """List the venue's current and upcoming activities."""
     now = context.clock()
     activities = []
-    for activity in context.store.activities.on_at(place["_id"], now):
-        shift = next_shift(activity, instant(now))
+    for activity in context.store.activities.upcoming_at(place["_id"], now):
+        shift = next_shift(activity, format_instant(now))
         start, end = (datetime.fromisoformat(shift[name]) for name in ("start", "end"))
         activities.append(
             {"id": activity["_id"], "title": activity["title"], "start": start, "end": end}

@@ -6,13 +6,13 @@ from typing import Any, NamedTuple
 
 from flask import Response, request
 
-from services.registers.cases.planning import below, copy_plan, hand_down
+from services.registers.cases.planning import assign_item, assignable_children, copy_plan
 from services.registers.cases.tasks import TASKS
 from services.registers.context import Context
-from services.registers.domain.plan import TARGETS, Progress, in_order, points
-from services.registers.http.registers.lasting import cell_of
-from services.registers.pages.sheets import Back, sheet
-from services.registers.pages.where import home_of
+from services.registers.domain.plan import TARGETS, Progress, chapter_sort_key, suggested_points
+from services.registers.http.registers.cases import cell_of
+from services.registers.pages.selection import selected_organisation
+from services.registers.pages.sheets import Back, table_response
 from services.registers.views.papers.tables import Table
 from services.registers.views.plan import plan_of
 from shared.cases import reading
@@ -24,10 +24,10 @@ from shared.storage.mongo import Document
 from shared.web import allow, current
 
 HREF = "/desk/plan"
-_ENDS = ("first_month", "last_month")
+_MONTH_FIELDS = ("first_month", "last_month")
 
 
-class Line(NamedTuple):
+class PlanRow(NamedTuple):
     """A plan item's view model for the page and the tables."""
 
     item: Document
@@ -43,43 +43,45 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("organiser")
     def this_year() -> Response:
-        return _plan(context, context.today.year)
+        return _plan_page(context, context.today.year)
 
     @routes.route("/<int(min=2000, max=2100):year>", methods=["GET", "POST"])
     @allow("organiser")
     def plan(year: int) -> Response:
-        return _plan(context, year)
+        return _plan_page(context, year)
 
     @routes.get("/<int(min=2000, max=2100):year>/table")
     @allow("organiser")
     def table(year: int) -> Response:
-        home, lines = home_of(context), _lines(context, year)
-        plan_table = _with_own(_table(lines, year, home["name"]), lines, home, context)
-        return sheet(plan_table, f"plan-{year}", _back(year))
+        home, lines = selected_organisation(context), _plan_rows(context, year)
+        plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
+        return table_response(plan_table, f"plan-{year}", _back(year))
 
     @routes.get("/<int(min=2000, max=2100):year>/assessment")
     @allow("organiser")
     def assessment(year: int) -> Response:
-        scores = _assessment(_lines(context, year), year, home_of(context)["name"])
+        scores = _assessment(
+            _plan_rows(context, year), year, selected_organisation(context)["name"]
+        )
         about = t(
             "“建议得分”按完成比例计算，仅供评定参考。",
             "Proposed points are based on completion rates and are for guidance only.",
         )
-        return sheet(scores, f"assessment-{year}", _back(year), about=about)
+        return table_response(scores, f"assessment-{year}", _back(year), about=about)
 
     @routes.route("/items/<string:key>/hand-down", methods=["GET", "POST"])
     @allow("coordinator")
     def handing_down(key: str) -> Response:
-        return _hand_down(context, key)
+        return _assign_page(context, key)
 
     return routes
 
 
-def _hand_down(context: Context, key: str) -> Response:
+def _assign_page(context: Context, key: str) -> Response:
     by, form = current(), Form()
     item = reading.one(TASKS, key, by=by, context=context)
     selected = form.list("organisation_ids")
-    if form.sent and form.attempt(lambda: hand_down(key, selected, by=by, context=context)):
+    if form.sent and form.attempt(lambda: assign_item(key, selected, by=by, context=context)):
         count = len(form.result)
         return done(
             f"/desk/tasks/{key}",
@@ -88,19 +90,19 @@ def _hand_down(context: Context, key: str) -> Response:
         )
     return show(
         "registers/hand_down.html", title=t("下达工作", "Assign plan item"), form=form,
-        status=form.status, item=item, below=below(item, context),
+        status=form.status, item=item, below=assignable_children(item, context),
         back=(f"/desk/tasks/{key}", item["title"]),
     )  # fmt: skip
 
 
-def _plan(context: Context, year: int) -> Response:
-    by, home = current(), home_of(context)
+def _plan_page(context: Context, year: int) -> Response:
+    by, home = current(), selected_organisation(context)
     organisation_id = home["_id"]
     form = Form({"organisation_id": organisation_id})
     if form.sent and form.attempt(lambda: copy_plan(organisation_id, year, by=by, context=context)):
         count = len(form.result)
         return done(
-            _address(year, organisation_id),
+            _plan_url(year, organisation_id),
             f"已复制{count}项工作。",
             agree(f"{count} item[s] copied.", count),
         )
@@ -108,60 +110,62 @@ def _plan(context: Context, year: int) -> Response:
         "registers/plan.html", title=t(f"{year}年工作计划", f"Work plan {year}"), year=year,
         form=form, status=form.status, where=organisation_id, targets=TARGETS,
         units=context.store.copies.choices(by.paths("organiser")),
-        chapters=_chapters(_lines(context, year)), may_copy=by.reaches("coordinator", home["path"]),
+        chapters=_chapters(_plan_rows(context, year)), may_copy=by.reaches("coordinator", home["path"]),
     )  # fmt: skip
 
 
-def _address(year: int, organisation_id: str) -> str:
+def _plan_url(year: int, organisation_id: str) -> str:
     return f"{HREF}/{year}?organisation_id={organisation_id}"
 
 
 def _back(year: int) -> Back:
     organisation_id = request.args.get("organisation_id", "")
-    return Back(_address(year, organisation_id), t(f"{year}年工作计划", f"Work plan {year}"))
+    return Back(_plan_url(year, organisation_id), t(f"{year}年工作计划", f"Work plan {year}"))
 
 
-def _lines(context: Context, year: int) -> list[Line]:
+def _plan_rows(context: Context, year: int) -> list[PlanRow]:
     """Return the plan's rows, sorted by section and month."""
-    home, by = home_of(context), current()
+    home, by = selected_organisation(context), current()
     rows = [
-        Line(
+        PlanRow(
             item, progress, item["unit"] or home["name"],
             t(f"{item['first_month']}月至{item['last_month']}月", _months(item)),
         )
         for item, progress in plan_of(home, year, by=by, context=context)
     ]  # fmt: skip
-    return sorted(rows, key=lambda row: in_order(row.item["chapter"]))
+    return sorted(rows, key=lambda row: chapter_sort_key(row.item["chapter"]))
 
 
-def _chapters(lines: list[Line]) -> list[tuple[str, list[Line]]]:
+def _chapters(lines: list[PlanRow]) -> list[tuple[str, list[PlanRow]]]:
     """Group the rows by section."""
     return [(name, [*rows]) for name, rows in groupby(lines, lambda row: row.item["chapter"])]
 
 
 def _months(item: Document) -> str:
     """Format the item's months in English, like "March to November"."""
-    first, last = (f"{date(item['year'], item[name], 1):%B}" for name in _ENDS)
+    first, last = (f"{date(item['year'], item[name], 1):%B}" for name in _MONTH_FIELDS)
     return first if first == last else f"{first} to {last}"
 
 
-def _table(lines: list[Line], year: int, name: str) -> Table:
+def _table(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
         t("序号", "No."), t("工作任务", "What is to be done"), t("目标", "Target"),
         t("责任单位", "Who does it"), t("完成时限", "Until"), t("进展", "Progress"),
     ]  # fmt: skip
     rows: list[list[Any]] = [
         [
-            number, line.item["title"], _said(line, "wanted"), line.unit,
+            number, line.item["title"], _format_targets(line, "wanted"), line.unit,
             t(f"{line.item['last_month']}月底", f"{date(year, line.item['last_month'], 1):%B}"),
-            _said(line, "reached"),
+            _format_targets(line, "reached"),
         ]
         for number, line in enumerate(lines, 1)
     ]  # fmt: skip
     return Table(t(f"{name}{year}年工作计划表", f"{name}: plan of {year}"), heads, rows)
 
 
-def _with_own(table: Table, lines: list[Line], home: Document, context: Context) -> Table:
+def _with_custom_columns(
+    table: Table, lines: list[PlanRow], home: Document, context: Context
+) -> Table:
     """Append the organisation's custom fields as columns."""
     custom, names = form_at(TASKS, home["path"], context).own, Names(TASKS, (), context)
     cells = (
@@ -172,7 +176,7 @@ def _with_own(table: Table, lines: list[Line], home: Document, context: Context)
     return table._replace(heads=[*table.heads, *(field.name for field in custom)], rows=rows)
 
 
-def _assessment(lines: list[Line], year: int, name: str) -> Table:
+def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
         t("序号", "No."), t("工作任务", "What is to be done"), t("分值", "Weight"),
         t("目标", "Target"), t("完成", "Reached"), t("建议得分", "Proposed points"),
@@ -180,8 +184,8 @@ def _assessment(lines: list[Line], year: int, name: str) -> Table:
     ]  # fmt: skip
     rows: list[list[Any]] = [
         [
-            number, line.item["title"], line.item["weight"], _said(line, "wanted"),
-            _said(line, "reached"), points(line.item["weight"] or 0, line.progress), "",
+            number, line.item["title"], line.item["weight"], _format_targets(line, "wanted"),
+            _format_targets(line, "reached"), suggested_points(line.item["weight"] or 0, line.progress), "",
         ]
         for number, line in enumerate(lines, 1)
     ]  # fmt: skip
@@ -191,7 +195,7 @@ def _assessment(lines: list[Line], year: int, name: str) -> Table:
     return Table(t(f"{name}{year}年目标管理考核表", f"{name}: assessment of {year}"), heads, rows)
 
 
-def _said(line: Line, attribute: str) -> str:
+def _format_targets(line: PlanRow, attribute: str) -> str:
     """Format an item's goals or reached values, like 40场，10000人次."""
     parts = []
     for progress in line.progress:

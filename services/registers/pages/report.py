@@ -5,13 +5,13 @@ from datetime import date
 from flask import Response, redirect, request
 
 from services.registers.context import Context
-from services.registers.http.report_changes import SentenceInput, reword, send, take_back
-from services.registers.http.reports import ReportArgs, WhichArgs, as_file, report_of
-from services.registers.pages.report_shown import address_of, sentence_form, shown
-from services.registers.views.organisations import organisation_of
+from services.registers.http.report_changes import SentenceInput, reword, submit, withdraw
+from services.registers.http.reports import ReportArgs, WhichArgs, as_file, load_report
+from services.registers.pages.report_page import render_report_page, report_url, sentence_form
+from services.registers.views.organisations import resolve_organisation
 from services.registers.views.report import Report
 from shared.pages import Form, Pages, done
-from shared.pages.filling import asked
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -29,38 +29,38 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def due() -> Response:
-        args = asked(DueArgs())
-        year, half = due_of(context.today)
+        args = load_query(DueArgs())
+        year, half = default_period(context.today)
         if args["year"]:
             year, half = args["year"], args["half"]
-        organisation = organisation_of(args["organisation_id"], current(), context=context)
-        return redirect(address_of(organisation["_id"], year, half), 303)  # type: ignore[return-value]
+        organisation = resolve_organisation(args["organisation_id"], current(), context=context)
+        return redirect(report_url(organisation["_id"], year, half), 303)  # type: ignore[return-value]
 
     @routes.get("/<string:year>")
     @allow("coordinator")
     def report(year: str) -> Response:
-        args = asked(ReportArgs())
-        work_report = report_of(year, args["half"], args["organisation_id"], context)
+        args = load_query(ReportArgs())
+        work_report = load_report(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
             return as_file(work_report, args["format"])
-        return shown(work_report, Form(), context)
+        return render_report_page(work_report, Form(), context)
 
     @routes.post("/<string:year>")
     @allow("coordinator")
     def write(year: str) -> Response:
-        args = asked(ReportArgs())
-        work_report = report_of(year, args["half"], args["organisation_id"], context)
+        args = load_query(ReportArgs())
+        work_report = load_report(year, args["half"], args["organisation_id"], context)
         lock_for_edit(work_report.key)
         form = _submitted_form(work_report)
-        if form.attempt(lambda: _write(form, work_report, context)):
-            url = address_of(work_report.organisation["_id"], work_report.year, work_report.half)
+        if form.attempt(lambda: _apply_form(form, work_report, context)):
+            url = report_url(work_report.organisation["_id"], work_report.year, work_report.half)
             return done(url, "已保存。", "Changes saved.")
-        return shown(work_report, form, context)
+        return render_report_page(work_report, form, context)
 
     return routes
 
 
-def due_of(today: date) -> tuple[int, int | None]:
+def default_period(today: date) -> tuple[int, int | None]:
     """Return the default (year, half): last year until February, the first half until August, then
     this year.
     """
@@ -71,17 +71,17 @@ def due_of(today: date) -> tuple[int, int | None]:
 
 def _submitted_form(report: Report) -> Form:
     name = request.form.get("name")
-    for sentence in report.told(language()) if name and not report.made["sent"] else ():
+    for sentence in report.live_sentences(language()) if name and not report.record["sent"] else ():
         if sentence["name"] == name:
             return sentence_form(sentence, sent=True)
     return Form(name=request.form.get("form", ""))
 
 
-def _write(form: Form, report: Report, context: Context) -> None:
+def _apply_form(form: Form, report: Report, context: Context) -> None:
     """Submit, withdraw or edit the report, according to the posted form."""
     if form.name == "send":
-        send(report, context)
+        submit(report, context)
     elif form.name == "take_back":
-        take_back(report, context)
+        withdraw(report, context)
     else:
         reword(report, form.load(SentenceInput()), context)

@@ -5,12 +5,12 @@ from typing import Any, NamedTuple
 
 from flask import Response, request
 
-from services.registers.views.papers import FILES
+from services.registers.views.papers import FILE_FORMATS
 from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from services.registers.views.papers.tables import Table
 from shared.pages import show
 
-_WRITE: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
+_WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
 
 
 class Back(NamedTuple):
@@ -20,19 +20,19 @@ class Back(NamedTuple):
     label: str
 
 
-def sheet(
+def table_response(
     table: Table, name: str, back: Back, template: str = "registers/sheet.html", **extra: Any
 ) -> Response:
     """Render the table, or download it as ``name`` if the ``format`` parameter is set."""
     kind = request.args.get("format", "")
-    if kind not in _WRITE:
+    if kind not in _WRITERS:
         return show(template, title=table.title, table=table, back=back, **extra)
-    return download(_WRITE[kind](table), name, kind)
+    return download(_WRITERS[kind](table), name, kind)
 
 
 def download(content: bytes, name: str, kind: str) -> Response:
     """Return an uncacheable file download."""
-    response = Response(content, mimetype=FILES[kind].mime)
+    response = Response(content, mimetype=FILE_FORMATS[kind].mime)
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
     response.headers["Cache-Control"] = "no-store"
     return response

@@ -5,14 +5,14 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.domain.figures import period_of
 from services.registers.domain.projects import FIGURES
-from services.registers.domain.report.numbers import exactly
-from services.registers.views.figures import Asked
+from services.registers.domain.report.numbers import format_exact
+from services.registers.views.figures import FigureScope
 from shared.auth import OutOfScope
 from shared.pages import Pages, fragment, t
 from shared.web import allow, current
 from shared.web.problems import language
 
-_SHOWN = FIGURES[:4]
+_TEAM_FIGURES = FIGURES[:4]
 """Sessions, people reached, volunteers, hours."""
 
 
@@ -28,10 +28,10 @@ def pages(context: Context) -> Pages:
             raise OutOfScope  # the fragment then renders empty
         everywhere = {"path": "/", "level": ""}  # include other organisations' activities
         period = period_of(context.today.year).until(context.today.isoformat())
-        scope = Asked(everywhere, period, by, context)
-        numbers = scope.naturals({target: target.figure(team_id) for target in _SHOWN})
+        scope = FigureScope(everywhere, period, by, context)
+        numbers = scope.compute_many({target: target.figure(team_id) for target in _TEAM_FIGURES})
         rows = [
-            (t(target.zh, target.en.capitalize()), exactly(number or 0, "", language()))
+            (t(target.zh, target.en.capitalize()), format_exact(number or 0, "", language()))
             for target, number in numbers.items()
         ]
         return fragment("registers/parts/team.html", numbers=rows, year=context.today.year)

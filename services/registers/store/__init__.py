@@ -8,7 +8,6 @@ from pymongo.client_session import ClientSession
 from services.registers.store import cases
 from services.registers.store.activities import Activities
 from services.registers.store.cases import Cases
-from services.registers.store.copies import Copies
 from services.registers.store.format import FORMAT
 from services.registers.store.forms import Forms
 from services.registers.store.honours import Honours
@@ -16,6 +15,7 @@ from services.registers.store.items import Items
 from services.registers.store.layouts import Layouts
 from services.registers.store.lines import Lines
 from services.registers.store.moves import Moves
+from services.registers.store.replicas import Copies
 from services.registers.store.reports import Reports
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction

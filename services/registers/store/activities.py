@@ -11,12 +11,12 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, ReplaceOne
 from pymongo.client_session import ClientSession
 
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
-_KEPT = ("title", "status", "shifts", "revision")
+_REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
 
 
 def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:
@@ -34,7 +34,7 @@ class Activities:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def those(
+    def get_many(
         self, keys: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
         rows = self._rows.find({"_id": {"$in": [*keys]}}, session=session)
@@ -46,14 +46,17 @@ class Activities:
         """Store activities with their linked ids, overwriting any existing revision."""
         writes = []
         for state, belongings in states:
-            row = {"_id": state["activity_id"], **{name: state[name] for name in _KEPT}}
+            row = {
+                "_id": state["activity_id"],
+                **{name: state[name] for name in _REPLICATED_FIELDS},
+            }
             writes.append(ReplaceOne({"_id": row["_id"]}, {**row, "belongings": belongings}, True))
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
-    def on_at(self, place_id: str, now: datetime) -> list[Document]:
+    def upcoming_at(self, place_id: str, now: datetime) -> list[Document]:
         """List a venue's current and upcoming published activities, soonest first."""
-        moment = instant(now)
+        moment = format_instant(now)
         query = {
             "belongings": place_id,
             "status": "published",
@@ -62,7 +65,7 @@ class Activities:
         rows = self._rows.find(query, limit=50)
         return sorted(rows, key=lambda activity: next_shift(activity, moment)["start"])
 
-    def belonging(self, keys: Sequence[str]) -> dict[str, list[str]]:
+    def ids_linked_to(self, keys: Sequence[str]) -> dict[str, list[str]]:
         """Map each plan item, project, venue or team id to its activities' ids."""
         activity_ids: dict[str, list[str]] = {}
         for row in self._rows.find({"belongings": {"$in": keys}}, {"belongings": 1}):

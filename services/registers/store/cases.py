@@ -21,7 +21,7 @@ from pymongo.client_session import ClientSession
 
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, Fact
+from shared.storage.outbox import FIELD, OutboxEntry
 from shared.storage.rows import indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
@@ -34,7 +34,7 @@ INDEXES = {
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
 }
-_IN_ORDER = [(name, ASCENDING) for name in ("first_month", "last_month", "_id")]
+_MONTH_ORDER = [(name, ASCENDING) for name in ("first_month", "last_month", "_id")]
 
 
 class Cases:
@@ -43,7 +43,9 @@ class Cases:
     def __init__(self, database: Db) -> None:
         self._database, self._tasks = database, database[TASKS]
 
-    def some(self, name: str, after: str, limit: int, session: ClientSession) -> list[Document]:
+    def batch_after(
+        self, name: str, after: str, limit: int, session: ClientSession
+    ) -> list[Document]:
         """Return the next batch of a collection after an id, in id order."""
         rows = self._database[name].find({"_id": {"$gt": after}}, limit=limit, session=session)
         return list(rows.sort("_id", ASCENDING))
@@ -53,9 +55,9 @@ class Cases:
     ) -> list[Document]:
         """List an organisation's own plan items for a year, in month order."""
         query = {"organisation_id": organisation_id, "year": year, "status": {"$ne": "void"}}
-        return list(self._tasks.find(query, {"outbox": 0}, session=session).sort(_IN_ORDER))
+        return list(self._tasks.find(query, {"outbox": 0}, session=session).sort(_MONTH_ORDER))
 
-    def ending(self, year: int, month: int) -> list[Document]:
+    def tasks_ending_in(self, year: int, month: int) -> list[Document]:
         """List open plan items that end in this month and have had no reminder."""
         query = {"status": "open", "year": year, "last_month": month, "reminded": None}
         return list(self._tasks.find(query, {"outbox": 0}))
@@ -74,7 +76,7 @@ class Cases:
         query = {"status": "open", "sign_by": {"$gte": today}}
         return list(self._database[CALLS].find(query, {"outbox": 0}))
 
-    def to_judge(self, organisation_ids: Iterable[str], by: str) -> int:
+    def count_awaiting_review(self, organisation_ids: Iterable[str], by: str) -> int:
         """Count applications awaiting review by these organisations.
 
         Excludes those filed by ``by`` and those to cancelled calls.
@@ -84,20 +86,20 @@ class Cases:
         waiting = {"call_id": {"$in": calls}, "status": "applied", "by": {"$ne": by}}
         return self._database[APPLICATIONS].count_documents(waiting)
 
-    def spent(self, project_id: str, first: str, last: str) -> dict[str, float]:
+    def spending_by_line(self, project_id: str, first: str, last: str) -> dict[str, float]:
         """Total a project's expenses in a date range, in yuan by budget line."""
         query = {"project_id": project_id, "status": "open", "day": {"$gte": first, "$lte": last}}
         group = {"_id": "$budget_line", "yuan": {"$sum": "$yuan"}}
         rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
         return {row["_id"]: round(row["yuan"], 2) for row in rows if row["_id"]}
 
-    def kept_places(self) -> list[Document]:
+    def managed_places(self) -> list[Document]:
         """List the venues in use that have a manager."""
         query = {"status": "open", "keeper_id": {"$ne": None}}
         return list(self._database[PLACES].find(query, {"outbox": 0}))
 
     def remind(
-        self, collection: str, dates: Mapping[str, str], event: Fact, session: ClientSession
+        self, collection: str, dates: Mapping[str, str], event: OutboxEntry, session: ClientSession
     ) -> None:
         """Set ``reminded`` on each record and add the event to the first one's outbox."""
         for index, (key, day) in enumerate(dates.items()):
@@ -105,17 +107,17 @@ class Cases:
             change = {"$set": {"reminded": day}, **push}
             self._database[collection].update_one({"_id": key}, change, session=session)
 
-    def handed_from(self, key: str) -> list[Document]:
+    def direct_assignments(self, key: str) -> list[Document]:
         """List the items assigned directly from this one."""
         rows = self._tasks.find({"above": key, "status": {"$ne": "void"}}, {"outbox": 0})
         return [row for row in rows if row["above"][0] == key]
 
-    def dropped_from(self, key: str, session: ClientSession) -> Counter[str]:
+    def count_cancelled_assignments(self, key: str, session: ClientSession) -> Counter[str]:
         """Count each organisation's cancelled assignments of this item."""
         rows = self._tasks.find({"above": key, "status": "void"}, session=session)
         return Counter(row["organisation_id"] for row in rows if row["above"][0] == key)
 
-    def handed_down(self, keys: Sequence[str]) -> dict[str, list[str]]:
+    def assigned_ids(self, keys: Sequence[str]) -> dict[str, list[str]]:
         """Map each item id to the ids assigned from it, directly or indirectly."""
         assigned: dict[str, list[str]] = {}
         for row in self._tasks.find({"above": {"$in": keys}}, {"above": 1}):

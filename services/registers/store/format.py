@@ -3,18 +3,18 @@
 See CONTRIBUTING.md for how to add a migration.
 """
 
-from services.registers.store import activities, cases, copies, forms, layouts, lines, reports
+from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
 from shared.storage import kernel
 from shared.storage.format import Format, Step
-from shared.storage.indexes import together
-from shared.watch import notes
+from shared.storage.indexes import merge_indexes
+from shared.watch import store
 
 STEPS: tuple[Step, ...] = ()
 FORMAT = Format(
-    together(
+    merge_indexes(
         kernel.INDEXES,
-        notes.INDEXES,
-        copies.INDEXES,
+        store.INDEXES,
+        replicas.INDEXES,
         activities.INDEXES,
         lines.INDEXES,
         reports.INDEXES,

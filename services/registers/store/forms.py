@@ -24,11 +24,11 @@ class Forms:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def of(self, kind: str) -> dict[str, Document]:
+    def by_organisation(self, kind: str) -> dict[str, Document]:
         """Return a kind's form settings by organisation id."""
         return {row["organisation_id"]: row for row in self._rows.find({"kind": kind})}
 
-    def leave_out(self, organisation_id: str, kind: str, names: Iterable[str]) -> None:
+    def set_hidden(self, organisation_id: str, kind: str, names: Iterable[str]) -> None:
         """Set the hidden fields for the organisation and descendants that do not override them."""
         self._change(organisation_id, kind, {"$set": {"without": [*names]}})
 

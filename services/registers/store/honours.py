@@ -29,5 +29,5 @@ class Honours:
         if writes:
             self._rows.bulk_write(writes, ordered=False)
 
-    def those(self, keys: Iterable[str]) -> dict[str, Document]:
+    def get_many(self, keys: Iterable[str]) -> dict[str, Document]:
         return {row["_id"]: row for row in self._rows.find({"_id": {"$in": [*keys]}})}

@@ -21,7 +21,7 @@ class Layouts:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def of(self, organisation_ids: Iterable[str]) -> list[Document]:
+    def list_for_organisations(self, organisation_ids: Iterable[str]) -> list[Document]:
         """List these organisations' layouts, sorted by name."""
         query = {"organisation_id": {"$in": [*organisation_ids]}}
         return list(self._rows.find(query).sort("name", ASCENDING))

@@ -16,18 +16,18 @@ from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, ReplaceOne, Up
 from pymongo.client_session import ClientSession
 from pymongo.errors import OperationFailure
 
-from services.registers.domain.figures import AHEAD, SUMS, Figure
+from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Figure
 from services.registers.domain.lines import Line
 from services.registers.domain.reported import CLOSED
 from services.registers.store.moves import Moves
-from services.registers.store.sums import HALVES, MONTHS, sums_of, value_of
+from services.registers.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "lines"
-_NO_ROOM = 292
+_MEMORY_LIMIT_EXCEEDED = 292
 """MongoDB's error code for a query that exceeds the memory limit."""
 _NEWEST = [("day", DESCENDING), ("_id", DESCENDING)]
-_ASKED = [(name, ASCENDING) for name in ("what", "day", "path")]
+_QUERY_PREFIX = [(name, ASCENDING) for name in ("what", "day", "path")]
 INDEXES = {
     COLLECTION: [
         IndexModel([("ids", ASCENDING), *_NEWEST], name="ids"),
@@ -35,20 +35,23 @@ INDEXES = {
         IndexModel([("path", ASCENDING)], name="path"),
         # Covering indexes for session and course sums, distinct people by kind, and the sessions of
         # a plan item or project.
-        IndexModel([*_ASKED, ("people", ASCENDING), ("fen", ASCENDING)], name="day"),
+        IndexModel([*_QUERY_PREFIX, ("people", ASCENDING), ("fen", ASCENDING)], name="day"),
         IndexModel(
             [(name, ASCENDING) for name in ("what", "kind", "day", "path", "who")], name="kind"
         ),
         IndexModel(
-            [(name, ASCENDING) for name in ("ids", "what", "day", "path", *SUMS)],
+            [(name, ASCENDING) for name in ("ids", "what", "day", "path", *SUM_FIELDS)],
             name="held",
-            partialFilterExpression={"what": {"$in": [*AHEAD]}},
+            partialFilterExpression={"what": {"$in": [*SCHEDULED_TYPES]}},
         ),
     ],
     MONTHS: [
-        IndexModel([*_ASKED, *((name, ASCENDING) for name in ("kind", "rows", *SUMS))], name="sums")
+        IndexModel(
+            [*_QUERY_PREFIX, *((name, ASCENDING) for name in ("kind", "rows", *SUM_FIELDS))],
+            name="sums",
+        )
     ],
-    HALVES: [IndexModel([*_ASKED, ("who", ASCENDING)], name="people")],
+    HALVES: [IndexModel([*_QUERY_PREFIX, ("who", ASCENDING)], name="people")],
 }
 
 
@@ -65,12 +68,12 @@ class Lines:
         self._collections = {name: database[name] for name in (COLLECTION, MONTHS, HALVES)}
         self._moves = Moves(database)
 
-    def those(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
+    def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return the stored rows by id."""
         rows = self._collections[COLLECTION].find({"_id": {"$in": [*keys]}}, session=session)
         return {line["_id"]: line for line in rows}
 
-    def at(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:
+    def batch_at_path(self, path: str, limit: int, session: ClientSession) -> dict[str, Line]:
         """Return a batch of the rows at exactly this path, by id."""
         rows = self._collections[COLLECTION].find({"path": path}, limit=limit, session=session)
         return {line["_id"]: line for line in rows}
@@ -82,7 +85,7 @@ class Lines:
 
         Returns the number changed, including rows whose organisation has moved.
         """
-        relocated = self._moves.placed(after, session)
+        relocated = self._moves.with_current_paths(after, session)
         changed = {key: new for key, new in relocated.items() if new != before.get(key)}
         if not changed:
             return 0
@@ -94,11 +97,15 @@ class Lines:
             ordered=False,
             session=session,
         )
-        for name, deltas in sums_of((before.get(key) for key in changed), changed.values()).items():
-            self._bring(name, deltas, session)
+        for name, deltas in rollup_deltas(
+            (before.get(key) for key in changed), changed.values()
+        ).items():
+            self._update_rollup(name, deltas, session)
         return len(changed)
 
-    def _bring(self, name: str, sums: Mapping[str, Document], session: ClientSession) -> None:
+    def _update_rollup(
+        self, name: str, sums: Mapping[str, Document], session: ClientSession
+    ) -> None:
         writes = [
             UpdateOne(
                 {"_id": key}, {"$inc": delta["sums"], "$setOnInsert": delta["of"]}, upsert=True
@@ -114,16 +121,16 @@ class Lines:
     def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
         """Compute a figure, from the rollup collection ``sums`` if one is given."""
         aggregate, _, field = figure.take.partition(":")
-        rows: Any = value_of(field) if aggregate == "sum" else "$rows" if sums else 1
+        rows: Any = field_expression(field) if aggregate == "sum" else "$rows" if sums else 1
         pipeline: list[Document] = [{"$match": match}]
         if aggregate == "different":
             pipeline += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]
         else:
             pipeline += [{"$group": {"_id": None, "n": {"$sum": rows}}}]
-        result = next(iter(self._grouped(sums or COLLECTION, pipeline)), {"n": 0})
+        result = next(iter(self._aggregate(sums or COLLECTION, pipeline)), {"n": 0})
         return int(result["n"])
 
-    def belonging(
+    def sums_by_key(
         self, filters: Mapping[str, Document], today: str, *, also: Iterable[str] = ()
     ) -> dict[str, list[Document]]:
         """Sum the rows matching each key's filter, in one round trip.
@@ -132,7 +139,7 @@ class Lines:
         """
         kinds = {"what": "$what", "ahead": {"$gt": ["$day", today]}}
         optional = {"goods": {"$push": "$goods"}, "who": {"$addToSet": "$who"}}
-        sums: Document = {name: {"$sum": f"${name}"} for name in SUMS}
+        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
         sums |= {name: optional[name] for name in also} | {"rows": {"$sum": 1}}
         results: dict[str, list[Document]] = {key: [] for key in filters}
         first, *rest = [
@@ -144,11 +151,11 @@ class Lines:
             for key, match in filters.items()
         ]
         pipeline = [{"$unionWith": {"coll": COLLECTION, "pipeline": branch}} for branch in rest]
-        for row in self._grouped(COLLECTION, [*first, *pipeline]):
+        for row in self._aggregate(COLLECTION, [*first, *pipeline]):
             results[row["key"]].append(row)
         return results
 
-    def _grouped(self, name: str, pipeline: list[Document]) -> list[Document]:
+    def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
         """Aggregate in memory where possible.
 
         Otherwise MongoDB 8 spills groups of a few thousand rows to disk, which is eight times
@@ -157,7 +164,7 @@ class Lines:
         try:
             return list(self._collections[name].aggregate(pipeline, allowDiskUse=False))
         except OperationFailure as error:
-            if error.code != _NO_ROOM:
+            if error.code != _MEMORY_LIMIT_EXCEEDED:
                 raise
             return list(self._collections[name].aggregate(pipeline, allowDiskUse=True))
 
@@ -170,9 +177,11 @@ class Lines:
             {"$match": id_filter},
             {"$group": {"_id": "$ids", "day": {"$max": "$day"}}},
         ]
-        return {row["_id"]: row["day"] for row in self._grouped(COLLECTION, pipeline)}
+        return {row["_id"]: row["day"] for row in self._aggregate(COLLECTION, pipeline)}
 
-    def held(self, keys: Iterable[str], first: str, last: str) -> dict[str, dict[str, int]]:
+    def session_totals(
+        self, keys: Iterable[str], first: str, last: str
+    ) -> dict[str, dict[str, int]]:
         """Return the sessions and people reached in a date range for each linked id."""
         id_filter = {"ids": {"$in": [*keys]}}
         sums = {"sessions": {"$sum": 1}, "people": {"$sum": "$people"}}
@@ -182,9 +191,11 @@ class Lines:
             {"$match": id_filter},
             {"$group": {"_id": "$ids", **sums}},
         ]
-        return {row.pop("_id"): row for row in self._grouped(COLLECTION, pipeline)}
+        return {row.pop("_id"): row for row in self._aggregate(COLLECTION, pipeline)}
 
-    def came(self, what: str, activity_ids: Iterable[str]) -> dict[tuple[str, str], int]:
+    def attendance_by_day(
+        self, what: str, activity_ids: Iterable[str]
+    ) -> dict[tuple[str, str], int]:
         """Count attendances by (activity, day); ``what`` is "presence" or "learner"."""
         pipeline: list[Document] = [
             {"$match": {"ids": {"$in": [*activity_ids]}, "what": what}},
@@ -195,16 +206,16 @@ class Lines:
                 }
             },
         ]
-        rows = self._grouped(COLLECTION, pipeline)
+        rows = self._aggregate(COLLECTION, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
 
-    def spread(self, match: Document, over: str, *, summed: bool) -> list[Document]:
+    def breakdown(self, match: Document, over: str, *, summed: bool) -> list[Document]:
         """Sum rows by month or path (``over``); ``summed`` reads the monthly rollup."""
         by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
-        sums: Document = {name: {"$sum": f"${name}"} for name in SUMS}
+        sums: Document = {name: {"$sum": f"${name}"} for name in SUM_FIELDS}
         group = {"_id": by, "rows": {"$sum": "$rows" if summed else 1}, **sums}
         pipeline: list[Document] = [{"$match": match}, {"$group": group}]
-        rows = self._grouped(MONTHS if summed else COLLECTION, pipeline)
+        rows = self._aggregate(MONTHS if summed else COLLECTION, pipeline)
         return [{over: row.pop("_id"), **row} for row in rows]
 
     def page(self, match: Document, after: tuple[str, str] | None, limit: int) -> list[Line]:

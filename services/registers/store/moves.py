@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from pymongo.client_session import ClientSession
 
-from services.registers.domain.lines import Line, home_of
+from services.registers.domain.lines import Line, organisation_id_of
 from shared.storage.mongo import Db
 
 FIELDS = {"lines": "path"}
@@ -19,13 +19,13 @@ class Moves:
 
     def now(self, paths: Iterable[str], session: ClientSession | None = None) -> dict[str, str]:
         """Map each path to its organisation's current path, or to itself if that is unknown."""
-        ids = {path: home_of(path) for path in paths}
+        ids = {path: organisation_id_of(path) for path in paths}
         query = {"_id": {"$in": [*set(ids.values())]}}
         rows = self._database["organisations"].find(query, {"path": 1}, session=session)
         current = {row["_id"]: str(row["path"]) for row in rows if "path" in row}
         return {path: current.get(key, path) for path, key in ids.items()}
 
-    def placed(
+    def with_current_paths(
         self, lines: Mapping[str, Line | None], session: ClientSession
     ) -> dict[str, Line | None]:
         """Return the fact rows with current paths. An uncounted row may have no path."""
@@ -37,13 +37,13 @@ class Moves:
             for key, row in lines.items()
         }
 
-    def strayed(self, collection: str) -> dict[str, str]:
+    def outdated_paths(self, collection: str) -> dict[str, str]:
         """Map each outdated path in a collection to the current one."""
         field = FIELDS.get(collection, "organisation_path")
         paths = [path for path in self._database[collection].distinct(field) if path]
         return {path: new_path for path, new_path in self.now(paths).items() if new_path != path}
 
-    def bring(self, collection: str, path: str, new_path: str) -> int:
+    def update_path(self, collection: str, path: str, new_path: str) -> int:
         """Update the records at a path and return their count."""
         change = {"$set": {"organisation_path": new_path}}
         result = self._database[collection].update_many({"organisation_path": path}, change)

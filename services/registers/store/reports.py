@@ -16,7 +16,7 @@ from collections.abc import Iterable
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from shared.copies import within
+from shared.copies import subtree_conditions
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 
@@ -61,7 +61,10 @@ class Reports:
 
     def sent_below(self, path: str, year: int, half: int | None) -> Iterable[Document]:
         """List organisation_id and ``sent.at`` of the reports submitted by descendants."""
-        below = {"organisation_path": {"$ne": path}, "$or": within("organisation_path", [path])}
+        below = {
+            "organisation_path": {"$ne": path},
+            "$or": subtree_conditions("organisation_path", [path]),
+        }
         query = {"year": year, "half": half, "sent": {"$ne": None}, **below}
         fields = {"organisation_id": 1, "sent.at": 1}
         return self._rows.find(query, fields).sort("organisation_path", ASCENDING)

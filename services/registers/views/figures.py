@@ -8,11 +8,18 @@ from typing import Any, TypeVar
 from urllib.parse import urlencode
 
 from services.registers.context import Context
-from services.registers.domain.belonging import Sums, goods_of, is_of_belongings, number
-from services.registers.domain.figures import AHEAD, WHOLES, Figure, Period, filter_of, summed
-from services.registers.domain.lines import home_of
+from services.registers.domain.figures import (
+    DENOMINATORS,
+    SCHEDULED_TYPES,
+    Figure,
+    Period,
+    build_filter,
+    rollup_for,
+)
+from services.registers.domain.lines import organisation_id_of
+from services.registers.domain.linked_figures import Sums, is_linked_figure, number, total_goods
+from services.registers.domain.privacy import could_identify_people, is_confidential
 from services.registers.domain.refusals import OnlyTheDesk
-from services.registers.domain.seeing import is_closed, points_at_somebody
 from services.registers.store.lines import only_readable
 from shared import paging
 from shared.auth import Identity
@@ -20,15 +27,15 @@ from shared.storage.mongo import Document
 
 Plain = dict[str, Any]
 Name = TypeVar("Name")
-Belongings = Mapping[str, list[str]]
+LinkedIds = Mapping[str, list[str]]
 """For each id, all ids whose rows count towards it."""
 _SETS = re.compile("sum:goods[.]|different:")
 """Aggregates that need more than numeric sums."""
-_SHOWN = ("what", "kind", "day", "until", "people", "minutes", "fen", "goods", "level")
+_ROW_FIELDS = ("what", "kind", "day", "until", "people", "minutes", "fen", "goods", "level")
 
 
 @dataclass(frozen=True)
-class Asked:
+class FigureScope:
     """The organisation, period and caller for which figures are computed."""
 
     organisation: Document
@@ -36,16 +43,16 @@ class Asked:
     by: Identity
     context: Context
 
-    def natural(self, figure: Figure) -> float | None:
+    def compute(self, figure: Figure) -> float | None:
         """Compute a figure in display units, or None if it is suppressed for this caller."""
-        return self._natural(figure, self._count(figure))
+        return self._display_value(figure, self._count(figure))
 
-    def naturals(self, figures: Mapping[Name, Figure]) -> dict[Name, float | None]:
+    def compute_many(self, figures: Mapping[Name, Figure]) -> dict[Name, float | None]:
         """Compute several figures by name. Figures of linked ids are batched into a few queries."""
-        batched = {name: figure for name, figure in figures.items() if is_of_belongings(figure)}
-        sums = self.gathered([*batched.values()])
+        batched = {name: figure for name, figure in figures.items() if is_linked_figure(figure)}
+        sums = self.linked_sums([*batched.values()])
         return {
-            name: self._natural(
+            name: self._display_value(
                 figure,
                 number(figure, sums[figure.of["ids"]]) if name in batched else self._count(figure),
             )
@@ -54,35 +61,39 @@ class Asked:
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
         """Return the names of the goods distributed for each id, largest quantity first."""
-        sums_by_id = self._sums(AHEAD, keys, ["goods"]) if keys else {}
+        sums_by_id = self._sums(SCHEDULED_TYPES, keys, ["goods"]) if keys else {}
         return {
             key: tuple(sorted(totals, key=lambda name: (-totals[name], name)))
-            for key, totals in ((key, goods_of(sums)) for key, sums in sums_by_id.items())
+            for key, totals in ((key, total_goods(sums)) for key, sums in sums_by_id.items())
         }
 
-    def _natural(self, figure: Figure, value: float) -> float | None:
-        if self.hides(figure, value):
+    def _display_value(self, figure: Figure, value: float) -> float | None:
+        if self.is_suppressed(figure, value):
             return None
         if figure.share:
-            denominator = self._count(WHOLES[figure.share])
-            if value and self.hides(WHOLES[figure.share], denominator):
+            denominator = self._count(DENOMINATORS[figure.share])
+            if value and self.is_suppressed(DENOMINATORS[figure.share], denominator):
                 return None
             value = 100 * value / denominator if denominator else 0
-        return figure.natural(value)
+        return figure.to_display_units(value)
 
-    def hides(self, figure: Figure, value: float) -> bool:
+    def is_suppressed(self, figure: Figure, value: float) -> bool:
         """Check whether the value must be suppressed because it could identify people."""
         level, threshold = self.organisation["level"], self.context.settings.fewest
-        identifying = is_closed(figure) and points_at_somebody(value, level, threshold)
-        return identifying and not self._at_home()
+        identifying = is_confidential(figure) and could_identify_people(value, level, threshold)
+        return identifying and not self._is_own_organisation()
 
-    def gathered(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
+    def linked_sums(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
         """Fetch the grouped sums that these figures need, by linked id."""
         sums_by_id: dict[str, list[Sums]] = defaultdict(list)
         for scheduled in (True, False):
-            batch = [figure for figure in figures if (figure.of["what"] in AHEAD) is scheduled]
+            batch = [
+                figure for figure in figures if (figure.of["what"] in SCHEDULED_TYPES) is scheduled
+            ]
             if batch:
-                row_types = AHEAD if scheduled else tuple({figure.of["what"] for figure in batch})
+                row_types = (
+                    SCHEDULED_TYPES if scheduled else tuple({figure.of["what"] for figure in batch})
+                )
                 also = {
                     "goods" if scheduled else "who" for figure in batch if _SETS.match(figure.take)
                 }
@@ -95,9 +106,11 @@ class Asked:
     def _sums(
         self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
     ) -> Mapping[str, Sequence[Sums]]:
-        belongings = belongings_of(Figure(of={"what": row_types, "ids": tuple(keys)}), self.context)
+        belongings = expand_linked_ids(
+            Figure(of={"what": row_types, "ids": tuple(keys)}), self.context
+        )
         filters = {
-            key: filter_of(
+            key: build_filter(
                 Figure(of={"what": row_types, "ids": key}),
                 self.period,
                 self.organisation["path"],
@@ -106,60 +119,66 @@ class Asked:
             for key, ids in belongings.items()
         }
         today = self.context.today.isoformat()
-        return self.context.store.lines.belonging(filters, today, also=also)
+        return self.context.store.lines.sums_by_key(filters, today, also=also)
 
     def page(self, figure: Figure, cursor: str | None, limit: int) -> Plain:
         """Return the value and a page of the rows that the caller may read, newest first.
 
         Raises OnlyTheDesk, CursorInvalid.
         """
-        if is_closed(figure) and not self._at_home():
+        if is_confidential(figure) and not self._is_own_organisation():
             raise OnlyTheDesk
-        after = _last_of(cursor) if cursor else None
+        after = _decode_cursor(cursor) if cursor else None
         rows = self.context.store.lines.page(self._readable(figure), after, limit + 1)
         items, has_more = rows[:limit], len(rows) > limit
         next_cursor = paging.encode([items[-1]["day"], items[-1]["_id"]]) if has_more else None
         return {
-            "value": self.natural(figure),
-            "items": self._said(items),
+            "value": self.compute(figure),
+            "items": self._serialise_rows(items),
             "next_cursor": next_cursor,
             "withheld": self._withheld(figure),
         }
 
     def _withheld(self, figure: Figure) -> str:
         """Name the restriction that applies. It never depends on whether hidden rows exist."""
-        if not is_closed(figure):
+        if not is_confidential(figure):
             return "nothing"
         return "rows" if self.period.is_whole_half_years else "rows_and_value"
 
-    def _at_home(self) -> bool:
+    def _is_own_organisation(self) -> bool:
         return self.organisation["path"] in self.by.paths("coordinator")
 
     def _count(self, figure: Figure) -> int:
         # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
         match = self._match(figure) if self.period.is_whole_half_years else self._readable(figure)
-        return self.context.store.lines.figure(figure, match, summed(figure, self.period))
+        return self.context.store.lines.figure(figure, match, rollup_for(figure, self.period))
 
     def _readable(self, figure: Figure) -> Document:
         match = self._match(figure)
-        return only_readable(match, self.by.paths("coordinator")) if is_closed(figure) else match
+        return (
+            only_readable(match, self.by.paths("coordinator")) if is_confidential(figure) else match
+        )
 
     def _match(self, figure: Figure) -> Document:
-        belongings = belongings_of(figure, self.context)
-        return filter_of(figure, self.period, self.organisation["path"], belongings)
+        belongings = expand_linked_ids(figure, self.context)
+        return build_filter(figure, self.period, self.organisation["path"], belongings)
 
-    def _said(self, lines: list[Document]) -> list[Plain]:
+    def _serialise_rows(self, lines: list[Document]) -> list[Plain]:
         """Serialise fact rows, adding the organisation's name and any activity title."""
-        units = self.context.store.copies.organisations({home_of(line["path"]) for line in lines})
-        activities = self.context.store.activities.those(
+        units = self.context.store.copies.organisations(
+            {organisation_id_of(line["path"]) for line in lines}
+        )
+        activities = self.context.store.activities.get_many(
             {line["ids"][0] for line in lines if line["ids"]}
         )
         return [
             {
                 "id": line["_id"],
-                **{name: line[name] for name in _SHOWN if line.get(name) not in (None, "", {})},
-                "organisation": units.get(home_of(line["path"]), {}).get("name", ""),
-                "organisation_id": home_of(line["path"]),
+                **{
+                    name: line[name] for name in _ROW_FIELDS if line.get(name) not in (None, "", {})
+                },
+                "organisation": units.get(organisation_id_of(line["path"]), {}).get("name", ""),
+                "organisation_id": organisation_id_of(line["path"]),
                 "volunteer_id": line.get("who"),
                 **_activity(line, activities),
             }
@@ -167,19 +186,19 @@ class Asked:
         ]
 
 
-def belongings_of(figure: Figure, context: Context) -> Belongings:
+def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
     """Expand each of the figure's ids to its assigned plan items and their activities.
 
     Session and course rows carry their links themselves, so they need no activity ids.
     """
-    keys, row_types = (_all(figure.of.get(name, ())) for name in ("ids", "what"))
+    keys, row_types = (_as_tuple(figure.of.get(name, ())) for name in ("ids", "what"))
     if not keys:
         return {}
-    assigned = context.store.cases.handed_down(keys)
+    assigned = context.store.cases.assigned_ids(keys)
     expanded = {key: [key, *assigned.get(key, ())] for key in keys}
-    if {*row_types} <= {*AHEAD}:
+    if {*row_types} <= {*SCHEDULED_TYPES}:
         return expanded
-    activities = context.store.activities.belonging(
+    activities = context.store.activities.ids_linked_to(
         [key for ids in expanded.values() for key in ids]
     )
     return {
@@ -191,11 +210,11 @@ def belongings_of(figure: Figure, context: Context) -> Belongings:
     }
 
 
-def _all(value: Any) -> tuple[str, ...]:
+def _as_tuple(value: Any) -> tuple[str, ...]:
     return value if isinstance(value, tuple) else (value,)
 
 
-def address_of(figure: Figure, scope: Asked) -> str:
+def figure_api_url(figure: Figure, scope: FigureScope) -> str:
     """Return the API URL that lists a figure's rows."""
     params = {"take": figure.take, **figure.of, "when": figure.when}
     params |= {"share": figure.share} if figure.share else {}
@@ -205,7 +224,7 @@ def address_of(figure: Figure, scope: Asked) -> str:
     )
 
 
-def page_of(url: str) -> str:
+def figure_page_url(url: str) -> str:
     """Convert a figure's API URL to its page URL."""
     return url.replace("/api/v1/", "/desk/", 1)
 
@@ -215,7 +234,7 @@ def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> Pl
     return {"activity_id": activity["_id"], "title": activity["title"]} if activity else {}
 
 
-def _last_of(cursor: str) -> tuple[str, str]:
+def _decode_cursor(cursor: str) -> tuple[str, str]:
     day, key = paging.decode(cursor, 2)
     if not isinstance(day, str) or not isinstance(key, str):
         raise paging.CursorInvalid(field="cursor")

@@ -6,7 +6,7 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def organisation_of(
+def resolve_organisation(
     organisation_id: str | None, by: Identity, *, context: Context, role: str = "coordinator"
 ) -> Document:
     """Return the organisation if the caller has ``role`` there; None selects their highest one.

@@ -6,10 +6,12 @@ from services.registers.context import Context
 from services.registers.domain.figures import Period
 from services.registers.domain.plan import TARGETS
 
-USE = {name: TARGETS[name] for name in ("sessions", "people")}
+USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
 
 
-def use_of(keys: Sequence[str], period: Period, *, context: Context) -> dict[str, dict[str, int]]:
+def venue_usage(
+    keys: Sequence[str], period: Period, *, context: Context
+) -> dict[str, dict[str, int]]:
     """Return each venue's sessions and people reached in the period, up to today."""
-    totals = context.store.lines.held(keys, *period.until(context.today.isoformat()))
-    return {key: totals.get(key, dict.fromkeys(USE, 0)) for key in keys}
+    totals = context.store.lines.session_totals(keys, *period.until(context.today.isoformat()))
+    return {key: totals.get(key, dict.fromkeys(USAGE_FIGURES, 0)) for key in keys}

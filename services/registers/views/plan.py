@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from services.registers.context import Context
-from services.registers.domain.belonging import number
-from services.registers.domain.figures import AHEAD, period_of
-from services.registers.domain.plan import TARGETS, Progress, due_by
-from services.registers.views.figures import Asked, address_of
+from services.registers.domain.figures import SCHEDULED_TYPES, period_of
+from services.registers.domain.linked_figures import number
+from services.registers.domain.plan import TARGETS, Progress, pro_rata_goal
+from services.registers.views.figures import FigureScope, figure_api_url
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
@@ -31,7 +31,7 @@ def progress_below(
     item: Document, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List the items assigned directly from this one with their progress, in tree order."""
-    items = context.store.cases.handed_from(item["_id"])
+    items = context.store.cases.direct_assignments(item["_id"])
     if not items:
         return []
     organisation = context.store.copies.known_organisation(item["organisation_id"])
@@ -44,7 +44,7 @@ def _progress(
     items: Sequence[Document], organisation: Document, year: int, by: Identity, context: Context
 ) -> dict[str, list[Progress]]:
     period, items_by_id = period_of(year), {item["_id"]: item for item in items}
-    scope = Asked(organisation, period, by, context)
+    scope = FigureScope(organisation, period, by, context)
     until_today = replace(scope, period=period.until(context.today.isoformat()))
     figures = {
         (key, name): target.figure(key)
@@ -52,16 +52,16 @@ def _progress(
         for name, target in TARGETS.items()
         if item.get(name)
     }
-    sums = scope.gathered([*figures.values()])
+    sums = scope.linked_sums([*figures.values()])
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
     for (key, name), figure in figures.items():
         past = [group for group in sums[key] if not group["_id"]["ahead"]]
         done = arranged = number(figure, past)
-        if figure.take == "rows" and figure.of["what"] in AHEAD:
+        if figure.take == "rows" and figure.of["what"] in SCHEDULED_TYPES:
             arranged = number(figure, sums[key])
-        url = address_of(figure, until_today)
+        url = figure_api_url(figure, until_today)
         item = items_by_id[key]
-        due = due_by(item, item[name], context.today) if item["status"] == "open" else 0
+        due = pro_rata_goal(item, item[name], context.today) if item["status"] == "open" else 0
         behind = max(due - done, 0)
         progress[key].append(Progress(name, item[name], done, arranged, behind, url))
     return progress

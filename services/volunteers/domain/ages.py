@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from services.volunteers.domain.days import DayInFuture, age_on
+from services.volunteers.domain.dates import DayInFuture, age_on
 from shared.refusal import Invalid
 
 
 @dataclass(frozen=True, slots=True)
-class Ages:
+class AgeLimits:
     """Age limits in full years. Children under ``minimum`` cannot register, those under
     ``guardian`` need a guardian's consent, and those under ``accompanied`` need an adult with them.
     """
@@ -45,7 +45,7 @@ class CompanionNeeded(Invalid):
 
 
 def check_age(
-    birth_date: date, today: date, guardian: Mapping[str, Any] | None, ages: Ages
+    birth_date: date, today: date, guardian: Mapping[str, Any] | None, ages: AgeLimits
 ) -> None:
     """Validate a birth date and guardian against the age limits.
 
@@ -62,6 +62,6 @@ def check_age(
         raise CompanionNeeded(field="guardian.accompanies", below=ages.accompanied)
 
 
-def must_be_accompanied(birth_date: date, today: date, ages: Ages) -> bool:
+def must_be_accompanied(birth_date: date, today: date, ages: AgeLimits) -> bool:
     """Return whether the volunteer is young enough to need an accompanying adult."""
     return age_on(birth_date, today) < ages.accompanied

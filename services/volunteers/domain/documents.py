@@ -10,7 +10,7 @@ import unicodedata
 from dataclasses import dataclass, field
 from datetime import date
 
-from services.volunteers.domain.days import NoSuchDay, read_day
+from services.volunteers.domain.dates import NoSuchDay, parse_date
 from shared.identity_numbers import check_character as check_character
 from shared.refusal import Invalid
 
@@ -22,8 +22,8 @@ RESIDENCE_PERMIT = "residence_permit"
 FOREIGNER_CARD = "foreigner_card"
 
 _CHINA = "CHN"
-_EIGHTEEN = re.compile(r"\d{17}[\dX]")
-_FORMS = {
+_NATIONAL_ID_PATTERN = re.compile(r"\d{17}[\dX]")
+_NUMBER_PATTERNS = {
     PASSPORT: re.compile(r"[A-Z0-9]{5,9}"),
     HK_MACAU_PERMIT: re.compile(r"[HM]\d{8}(\d{2})?"),
     TAIWAN_PERMIT: re.compile(r"\d{8}"),
@@ -39,7 +39,7 @@ KINDS = (
 )
 # These documents share one range of 18-character numbers and differ by prefix (GB 11643; National
 # Immigration Administration notice on the 2023 card, which begins with 9).
-_BEGINS = {
+_PREFIXES = {
     RESIDENT_CARD: re.compile(r"[1-7]"),
     RESIDENCE_PERMIT: re.compile(r"8[123]"),
     FOREIGNER_CARD: re.compile(r"9"),
@@ -84,7 +84,7 @@ class SexDiffers(Invalid):
     en = "The gender does not match the ID number. Check both."
 
 
-_EXPECTED = {
+_FORMAT_HINTS = {
     RESIDENT_CARD: ("18位，最后一位可以是X", "18 characters, the last may be X"),
     PASSPORT: ("5至9位字母或数字", "5 to 9 letters or digits"),
     HK_MACAU_PERMIT: ("H或M加8位或10位数字", "H or M followed by 8 or 10 digits"),
@@ -110,7 +110,7 @@ class IdentityDocument:
 
         The last two digits of a Hong Kong or Macau permit count renewals and are omitted.
         """
-        if _EIGHTEEN.fullmatch(self.number):
+        if _NATIONAL_ID_PATTERN.fullmatch(self.number):
             return f"cn18|{self.number}"
         if self.kind == HK_MACAU_PERMIT:
             return f"{self.kind}|{self.number[:9]}"
@@ -118,16 +118,18 @@ class IdentityDocument:
 
     def birth_date(self) -> date | None:
         """Return the birth date encoded in the number, if any."""
-        return read_day(self.number[6:14]) if _EIGHTEEN.fullmatch(self.number) else None
+        return (
+            parse_date(self.number[6:14]) if _NATIONAL_ID_PATTERN.fullmatch(self.number) else None
+        )
 
     def sex(self) -> str | None:
         """Return the sex encoded in a GB 11643 number, or None for other documents."""
-        if not _EIGHTEEN.fullmatch(self.number) or self.kind == FOREIGNER_CARD:
+        if not _NATIONAL_ID_PATTERN.fullmatch(self.number) or self.kind == FOREIGNER_CARD:
             return None
         return "male" if int(self.number[16]) % 2 else "female"
 
 
-def read_document(kind: str, number: str, country: str = "") -> IdentityDocument:
+def parse_document(kind: str, number: str, country: str = "") -> IdentityDocument:
     """Validate a document, normalising full-width digits, case, spaces and hyphens.
 
     ``country`` (a three-letter ICAO 9303 code) applies only to passports and defaults to CHN.
@@ -136,16 +138,16 @@ def read_document(kind: str, number: str, country: str = "") -> IdentityDocument
     if kind not in KINDS:
         raise UnknownDocumentKind(field="identity.kind", kinds=", ".join(KINDS))
     normalised = re.sub(r"[\s\-‐-―()]", "", unicodedata.normalize("NFKC", number)).upper()
-    prefix = _BEGINS.get(kind)
-    if prefix and prefix.match(normalised) and _EIGHTEEN.fullmatch(normalised):
-        _check(normalised)
-    elif kind not in _FORMS or not _FORMS[kind].fullmatch(normalised):
-        zh, en = _EXPECTED[kind]
+    prefix = _PREFIXES.get(kind)
+    if prefix and prefix.match(normalised) and _NATIONAL_ID_PATTERN.fullmatch(normalised):
+        _validate_national_id(normalised)
+    elif kind not in _NUMBER_PATTERNS or not _NUMBER_PATTERNS[kind].fullmatch(normalised):
+        zh, en = _FORMAT_HINTS[kind]
         raise DocumentMisspelt(field="identity.number", expected_zh=zh, expected_en=en)
-    return IdentityDocument(kind, _country(kind, country), normalised)
+    return IdentityDocument(kind, _parse_country(kind, country), normalised)
 
 
-def compare(document: IdentityDocument, birth_date: date, sex: str) -> None:
+def check_matches_holder(document: IdentityDocument, birth_date: date, sex: str) -> None:
     """Check the birth date and sex against the ID number. Raises BirthDateDiffers, SexDiffers."""
     if document.birth_date() not in (None, birth_date):
         raise BirthDateDiffers(field="birth_date")
@@ -153,16 +155,16 @@ def compare(document: IdentityDocument, birth_date: date, sex: str) -> None:
         raise SexDiffers(field="sex")
 
 
-def _check(number: str) -> None:
+def _validate_national_id(number: str) -> None:
     if check_character(number[:17]) != number[17]:
         raise DocumentMistyped(field="identity.number")
     try:
-        read_day(number[6:14])
+        parse_date(number[6:14])
     except NoSuchDay:
         raise DocumentMistyped(field="identity.number") from None
 
 
-def _country(kind: str, country: str) -> str:
+def _parse_country(kind: str, country: str) -> str:
     if kind != PASSPORT:
         return ""
     normalised = unicodedata.normalize("NFKC", country).strip().upper() or _CHINA

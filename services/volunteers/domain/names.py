@@ -5,12 +5,12 @@ import unicodedata
 
 from shared.refusal import Invalid
 
-LONGEST = 50
-_ALIKE = {"·": "•‧・･∙⋅．", "'": "’‘ʼ＇`´", "-": "‐‑‒–−"}
+MAX_NAME_LENGTH = 50
+_LOOKALIKES = {"·": "•‧・･∙⋅．", "'": "’‘ʼ＇`´", "-": "‐‑‒–−"}
 """Punctuation used in names, mapped to its lookalike characters."""
-_SIGNS = {ord(other): sign for sign, others in _ALIKE.items() for other in others}
+_PUNCTUATION_MAP = {ord(other): sign for sign, others in _LOOKALIKES.items() for other in others}
 _SEPARATORS = "·-' ."
-_MOST_PIECES = 12
+_MAX_SUFFIXES = 12
 _HAN = ((0x3400, 0x4DBF), (0x4E00, 0x9FFF), (0x20000, 0x3FFFF))
 
 
@@ -24,17 +24,21 @@ class NameUnreadable(Invalid):
     )
 
 
-def read_name(text: str, *, field: str = "name") -> str:
+def parse_name(text: str, *, field: str = "name") -> str:
     """Validate a name and normalise its Unicode form, middle dots and spaces.
 
     Spaces are removed from Chinese names (王 芳 becomes 王芳).
     """
-    normalised = _composed(text)
+    normalised = _normalise(text)
     normalised = re.sub(r"\s*·\s*", "·", re.sub(r"\s+", " ", normalised).strip())
     if is_chinese(normalised):
         normalised = normalised.replace(" ", "").replace(".", "·")
     letters = sum(character not in _SEPARATORS for character in normalised)
-    if not letters or len(normalised) > LONGEST or not all(map(_belongs, normalised)):
+    if (
+        not letters
+        or len(normalised) > MAX_NAME_LENGTH
+        or not all(map(_is_name_character, normalised))
+    ):
         raise NameUnreadable(field=field)
     return normalised
 
@@ -50,31 +54,33 @@ def is_han(character: str) -> bool:
     return character == "〇" or any(first <= ord(character) <= last for first, last in _HAN)
 
 
-def pieces(name: str) -> list[str]:
+def name_suffixes(name: str) -> list[str]:
     """Return a name's suffixes, so that a prefix search for 小芳 matches 王小芳.
 
     Suffixes of non-Chinese names are lower case and start at word boundaries.
     """
     if is_chinese(name):
-        return [name[start:] for start in range(min(len(name), _MOST_PIECES))]
-    words = name.casefold().split(" ")[:_MOST_PIECES]
+        return [name[start:] for start in range(min(len(name), _MAX_SUFFIXES))]
+    words = name.casefold().split(" ")[:_MAX_SUFFIXES]
     return [" ".join(words[start:]) for start in range(len(words))]
 
 
-def _composed(text: str) -> str:
+def _normalise(text: str) -> str:
     """Apply NFKC normalisation and replace lookalike punctuation."""
-    return unicodedata.normalize("NFKC", text.translate(_SIGNS)).translate(_SIGNS)
+    return unicodedata.normalize("NFKC", text.translate(_PUNCTUATION_MAP)).translate(
+        _PUNCTUATION_MAP
+    )
 
 
-def _belongs(character: str) -> bool:
+def _is_name_character(character: str) -> bool:
     category = unicodedata.category(character)[0]
     return character in _SEPARATORS or category in "LM" or is_han(character)
 
 
-def read_search(text: str) -> str:
+def normalise_query(text: str) -> str:
     """Normalise a search query like a stored name, dropping characters that names cannot have."""
-    normalised = _composed(text).casefold()
-    normalised = re.sub(r"\s+", " ", "".join(filter(_belongs, normalised))).strip()
+    normalised = _normalise(text).casefold()
+    normalised = re.sub(r"\s+", " ", "".join(filter(_is_name_character, normalised))).strip()
     return (
         normalised.replace(" ", "").replace(".", "·")
         if any(map(is_han, normalised))

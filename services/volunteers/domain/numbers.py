@@ -17,10 +17,10 @@ def new_number(random_below: Callable[[int], int]) -> str:
 
 def check_digit(digits: str) -> str:
     """Return the ISO 7064 MOD 11,10 digit, which detects single errors and most transpositions."""
-    return str((1 - (_run(digits) or 10) * 2 % 11) % 10)
+    return str((1 - (_checksum(digits) or 10) * 2 % 11) % 10)
 
 
-def is_number(text: str) -> bool:
+def is_volunteer_number(text: str) -> bool:
     """Return whether the text is a volunteer number with a valid check digit."""
     return (
         len(text) == DIGITS
@@ -30,7 +30,7 @@ def is_number(text: str) -> bool:
     )
 
 
-def _run(digits: str) -> int:
+def _checksum(digits: str) -> int:
     check = 5
     for digit in digits:
         check = ((check or 10) * 2 % 11 + int(digit)) % 10

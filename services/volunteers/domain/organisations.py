@@ -8,9 +8,9 @@ from typing import Any
 from shared.refusal import Conflict, Invalid
 
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
-DEEPEST = 12
-MOST_BELOW = 5_000
-_DIGITS = {
+MAX_DEPTH = 12
+MAX_DESCENDANTS = 5_000
+_CODE_PATTERNS = {
     "city": re.compile(r"\d{4}(00)?"),
     "county": re.compile(r"\d{6}"),
     "town": re.compile(r"\d{9}"),
@@ -95,17 +95,17 @@ class OrganisationExists(Conflict):
     )
 
 
-def path_of(organisation_id: str, parent: Mapping[str, Any] | None) -> str:
+def build_path(organisation_id: str, parent: Mapping[str, Any] | None) -> str:
     """Return the materialised path "/id/id/…/" from the root to the organisation."""
     return (parent["path"] if parent else "/") + organisation_id + "/"
 
 
-def ids_of(path: str) -> list[str]:
+def split_path(path: str) -> list[str]:
     """Return the organisation IDs in a path, root first."""
     return path.strip("/").split("/")
 
 
-def check_place(level: str, parent: Mapping[str, Any] | None) -> None:
+def check_placement(level: str, parent: Mapping[str, Any] | None) -> None:
     """Check that ``level`` is allowed under ``parent``.
 
     Raises LevelMisplaced, ParentClosed, TreeTooDeep.
@@ -114,8 +114,8 @@ def check_place(level: str, parent: Mapping[str, Any] | None) -> None:
         return
     if parent["status"] != "active":
         raise ParentClosed(field="parent_id")
-    if len(ids_of(parent["path"])) >= DEEPEST:
-        raise TreeTooDeep(field="parent_id", deepest=DEEPEST)
+    if len(split_path(parent["path"])) >= MAX_DEPTH:
+        raise TreeTooDeep(field="parent_id", deepest=MAX_DEPTH)
     parent_level = parent["level"]
     if level == "unit":
         allowed = parent_level != "grid"
@@ -133,17 +133,19 @@ def check_move(node: Mapping[str, Any], parent: Mapping[str, Any], deepest_below
     """
     if parent["path"].startswith(node["path"]):
         raise MovedUnderItself(field="parent_id")
-    check_place(node["level"], parent)
-    if len(ids_of(parent["path"])) + 1 + deepest_below > DEEPEST:
-        raise TreeTooDeep(field="parent_id", deepest=DEEPEST)
+    check_placement(node["level"], parent)
+    if len(split_path(parent["path"])) + 1 + deepest_below > MAX_DEPTH:
+        raise TreeTooDeep(field="parent_id", deepest=MAX_DEPTH)
 
 
-def read_code(level: str, text: str | None, is_known_district: Callable[[str], bool]) -> str | None:
+def parse_area_code(
+    level: str, text: str | None, is_known_district: Callable[[str], bool]
+) -> str | None:
     """Validate an optional area code, padding a city's to six digits. Raises CodeUnknown."""
     if text is None:
         return None
-    digits = _digits(text)
-    pattern = _DIGITS.get(level)
+    digits = _normalise_digits(text)
+    pattern = _CODE_PATTERNS.get(level)
     if pattern is None or not pattern.fullmatch(digits):
         raise CodeUnknown(field="code")
     padded = digits.ljust(6, "0")
@@ -152,14 +154,14 @@ def read_code(level: str, text: str | None, is_known_district: Callable[[str], b
     return padded
 
 
-def read_area(
+def parse_residence_code(
     text: str, is_known_district: Callable[[str], bool], *, field: str = "residence_code"
 ) -> str:
     """Validate the code of a district, town or village of residence.
 
     Raises AreaMissing, CodeUnknown.
     """
-    digits = _digits(text)
+    digits = _normalise_digits(text)
     if not digits:
         raise AreaMissing(field=field)
     if not _AREA.fullmatch(digits) or not is_known_district(digits[:6]):
@@ -167,7 +169,7 @@ def read_area(
     return digits
 
 
-def state_of(node: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(node: Mapping[str, Any]) -> dict[str, Any]:
     """Build the payload of the organisation_changed event."""
     return {
         "organisation_id": node["_id"],
@@ -176,5 +178,5 @@ def state_of(node: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _digits(text: str) -> str:
+def _normalise_digits(text: str) -> str:
     return re.sub(r"\s", "", unicodedata.normalize("NFKC", text))

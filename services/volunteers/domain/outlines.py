@@ -17,7 +17,7 @@ from services.volunteers.domain.organisations import LEVELS
 from shared.cells import PastedRow, read_pasted, strip_list_marker
 from shared.refusal import Invalid, Refusal
 
-MOST_LINES = 500
+MAX_LINES = 500
 _UNIT = ("单位", "unit")
 _MAX_NAME_LENGTH, _COLUMN_WIDTH = 100, 4
 _HEADING = re.compile(
@@ -29,7 +29,7 @@ _HEADING = re.compile(
 )
 _PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]{0,4}(\d{6,})[)）]?")
 _SEVERAL_NAMES = re.compile(r"[;；|\n]|[镇乡道村区联会][、/\s]+(?!妇)\w")
-_ENDINGS = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}
+_LEVEL_SUFFIXES = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}
 
 
 class TooManyLines(Invalid):
@@ -75,11 +75,11 @@ class Line(NamedTuple):
     number: int
 
 
-def read_outline(text: str) -> list[Line]:
+def parse_outline(text: str) -> list[Line]:
     """Return the organisations, parents first. Raises TooManyLines, LineRefused."""
     rows = read_pasted(text)
-    if len(rows) > MOST_LINES:
-        raise TooManyLines(field="rows", most=MOST_LINES)
+    if len(rows) > MAX_LINES:
+        raise TooManyLines(field="rows", most=MAX_LINES)
     if len(rows) > 1 and all(_HEADING.fullmatch(cell) for cell in rows[0].cells if cell):
         rows = rows[1:]
     lines: list[Line] = []
@@ -88,7 +88,7 @@ def read_outline(text: str) -> list[Line]:
         try:
             entries = _read_row(row)
         except NameUnclear as error:
-            raise refusal_at(row.number, row.text, error) from None
+            raise line_error(row.number, row.text, error) from None
         for indent, line in entries:
             while indents and indents[-1] >= indent:
                 indents.pop()
@@ -97,7 +97,7 @@ def read_outline(text: str) -> list[Line]:
     return lines
 
 
-def refusal_at(number: int, text: str, reason: Refusal) -> LineRefused:
+def line_error(number: int, text: str, reason: Refusal) -> LineRefused:
     """Wrap an error with the number and text of the line that caused it."""
     return LineRefused(
         field="rows", number=number, text=text[:60], zh=reason.text("zh"), en=reason.text("en")
@@ -111,13 +111,13 @@ def level_below(level: str, unit: bool) -> str:
 
 def check_level(line: Line, level: str) -> None:
     """Raise LevelUnclear if, for example, a lost indent would make 东村 a town."""
-    suggested = _level_in(line.name)
+    suggested = _infer_level(line.name)
     if suggested in ("town", "village") and suggested != level and not (line.unit or line.code):
         raise LevelUnclear
 
 
-def _level_in(name: str) -> str | None:
-    for level, ending in _ENDINGS.items():
+def _infer_level(name: str) -> str | None:
+    for level, ending in _LEVEL_SUFFIXES.items():
         if re.search(f"(?:{ending})(?:妇联|妇女联合会|妇代会|委会|居委会|办事处)?$", name):
             return level
     return None
@@ -126,7 +126,7 @@ def _level_in(name: str) -> str | None:
 def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
     """Return the row's organisations, each with its indent. Raises NameUnclear."""
     lines: dict[int, Line] = {}
-    for column, part in _parts(row):
+    for column, part in _split_row(row):
         last = max(lines, default=-1)
         if part.isdecimal() and lines and not lines[last].code:
             lines[last] = lines[last]._replace(code=unicodedata.normalize("NFKC", part))
@@ -138,12 +138,12 @@ def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
             raise NameUnclear
     # Extra columns may hold contacts or remarks, so each must be recognisable as an organisation.
     children = list(lines.values())[1:]
-    if not lines or not all(line.unit or line.code or _level_in(line.name) for line in children):
+    if not lines or not all(line.unit or line.code or _infer_level(line.name) for line in children):
         raise NameUnclear
     return [(row.indent + column * _COLUMN_WIDTH, line) for column, line in lines.items()]
 
 
-def _parts(row: PastedRow) -> Iterator[tuple[int, str]]:
+def _split_row(row: PastedRow) -> Iterator[tuple[int, str]]:
     """Yield names, codes and unit flags with their column, without list and row numbers."""
     first, *others = dropwhile(lambda cell: not cell, row.cells)
     first = strip_list_marker(re.sub(r"^\d{1,3}(?:\.\d{1,3})*(?:\s+|$)", "", first))

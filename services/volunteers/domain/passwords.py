@@ -5,11 +5,11 @@ There are no character-class rules, and passwords are never truncated or normali
 
 from shared.refusal import Invalid
 
-SHORTEST = 8
-LONGEST = 128
+MIN_LENGTH = 8
+MAX_LENGTH = 128
 
 # Passwords common in China or specific to this product, which global dictionaries may lack.
-_WORDS = """
+_COMMON_PASSWORD_TEXT = """
     12345678 123456789 1234567890 87654321 987654321 0123456789 11111111 00000000 88888888
     66666666 99999999 12341234 11223344 12121212 123123123 123321123 147258369 147852369
     123654789 789456123 111222333 123456123 12344321 13145200 13141314 52013140 5201314520
@@ -21,7 +21,7 @@ _WORDS = """
     admin123 admin888 administrator root1234 welcome1 sunshine princess football baseball
     superman trustno1 letmein1 computer internet changeme kindhours aixinjishi zhiyuanzhe
 """
-COMMONEST = tuple(_WORDS.split())
+COMMON_PASSWORDS = tuple(_COMMON_PASSWORD_TEXT.split())
 
 
 class PasswordTooShort(Invalid):
@@ -50,10 +50,10 @@ class PasswordTooCommon(Invalid):
 
 def check_password(password: str, *, field: str = "password") -> None:
     """Validate a password. Raises PasswordTooShort, PasswordTooLong, PasswordTooCommon."""
-    if len(password) < SHORTEST:
-        raise PasswordTooShort(field=field, shortest=SHORTEST)
-    if len(password) > LONGEST:
-        raise PasswordTooLong(field=field, longest=LONGEST)
+    if len(password) < MIN_LENGTH:
+        raise PasswordTooShort(field=field, shortest=MIN_LENGTH)
+    if len(password) > MAX_LENGTH:
+        raise PasswordTooLong(field=field, longest=MAX_LENGTH)
     folded = password.casefold()
-    if folded in COMMONEST or len(set(folded)) == 1:
+    if folded in COMMON_PASSWORDS or len(set(folded)) == 1:
         raise PasswordTooCommon(field=field)

@@ -44,7 +44,7 @@ class PersonalData:
         parts += [
             run for size in range(_MIN_PART, _CERTAIN_DIGITS) for run in self._digit_runs(size)
         ]
-        rest = _without(parts, _compact(rest))
+        rest = _remove_parts(parts, _compact(rest))
         return None if rest == _compact(password) else rest
 
     def _orders(self) -> Iterator[list[str]]:
@@ -86,7 +86,7 @@ def _compact(text: str) -> str:
     return "".join(filter(str.isalnum, _normalise(text)))
 
 
-def _without(parts: Iterable[str], text: str) -> str:
+def _remove_parts(parts: Iterable[str], text: str) -> str:
     for part in sorted(parts, key=lambda part: (-len(part), part)):
         text = text.replace(part, " ")
     return text.replace(" ", "")

@@ -7,20 +7,20 @@ from typing import Any
 from shared.refusal import Conflict, Forbidden
 
 ROLES = ("organiser", "coordinator", "administrator")
-_MAY_GIVE = {
+_GRANTABLE_ROLES = {
     "organiser": frozenset[str](),
     "coordinator": frozenset({"organiser"}),
     "administrator": frozenset(ROLES),
 }
 
-_AROUND = 8  # quotes and brackets per serialised role
-_MOST_LETTERS = 5_100
+_ROLE_OVERHEAD = 8  # quotes and brackets per serialised role
+_MAX_ROLES_SIZE = 5_100
 """The size budget for roles in an access token, enough for 42 villages. Servers limit headers to
 8,190 bytes and browsers may limit cookies to 4,096.
 """
 
-_A_WHILE = timedelta(days=14)
-Held = Mapping[str, Any]  # {"role": …, "organisation_id": …, "organisation_path": "/a/b/"}
+_SECOND_FACTOR_GRACE = timedelta(days=14)
+RoleGrant = Mapping[str, Any]  # {"role": …, "organisation_id": …, "organisation_path": "/a/b/"}
 
 
 class RoleNotYours(Forbidden):
@@ -61,17 +61,17 @@ class TooManyRoles(Conflict):
     )
 
 
-def may_give(grants: Iterable[Held], role: str, path: str) -> bool:
+def can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> bool:
     """Return whether ``grants`` allow granting or revoking ``role`` at ``path``."""
     return any(
-        path.startswith(grant["organisation_path"]) and role in _MAY_GIVE[grant["role"]]
+        path.startswith(grant["organisation_path"]) and role in _GRANTABLE_ROLES[grant["role"]]
         for grant in grants
     )
 
 
-def check_giving(grants: Iterable[Held], role: str, path: str) -> None:
+def check_can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> None:
     """Raise RoleNotYours unless ``grants`` allow managing ``role`` at ``path``."""
-    if not may_give(grants, role, path):
+    if not can_grant(grants, role, path):
         raise RoleNotYours(field="role")
 
 
@@ -84,11 +84,11 @@ def check_rank(actor: Mapping[str, Any], other: Mapping[str, Any]) -> None:
     if actor["_id"] == other["_id"]:
         return
     for grant in other["grants"]:
-        if not may_give(actor["grants"], grant["role"], grant["organisation_path"]):
+        if not can_grant(actor["grants"], grant["role"], grant["organisation_path"]):
             raise RanksAbove()
 
 
-def step(name: str, role: Held, *, by: str | None, at: datetime) -> dict[str, Any]:
+def step(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> dict[str, Any]:
     """Build a role history entry. ``name`` is "given" or "taken"."""
     role_fields = {key: role[key] for key in ("role", "organisation_id")}
     return {"step": name, **role_fields, "by": by, "at": at}
@@ -109,8 +109,8 @@ def history(person: Mapping[str, Any]) -> list[dict[str, Any]]:
     return sorted([*older, *entries], key=lambda entry: entry["at"])
 
 
-def taken(
-    person: Mapping[str, Any], remaining: list[Held], *, by: str, at: datetime
+def revocation_changes(
+    person: Mapping[str, Any], remaining: list[RoleGrant], *, by: str, at: datetime
 ) -> dict[str, Any]:
     """Return the field updates that revoke all roles except ``remaining``."""
     revoked = [
@@ -119,24 +119,28 @@ def taken(
     return {"grants": remaining, "role_history": [*history(person), *revoked]}
 
 
-def by_password_alone(person: Mapping[str, Any], at: datetime) -> bool:
+def is_second_factor_overdue(person: Mapping[str, Any], at: datetime) -> bool:
     """Return whether a coordinator or administrator lacks 2FA after the grace period."""
     grant_times = [grant["at"] for grant in person["grants"] if grant["role"] != "organiser"]
     return (
-        bool(grant_times) and at - min(grant_times) > _A_WHILE and not person.get("second_factor")
+        bool(grant_times)
+        and at - min(grant_times) > _SECOND_FACTOR_GRACE
+        and not person.get("second_factor")
     )
 
 
-def with_role(grants: list[Held], new_grant: Held) -> list[Held]:
+def with_role(grants: list[RoleGrant], new_grant: RoleGrant) -> list[RoleGrant]:
     """Return the grants with ``new_grant`` added, replacing any duplicate. Raises TooManyRoles."""
     updated = [*without_role(grants, new_grant["role"], new_grant["organisation_id"]), new_grant]
-    size = sum(len(grant["role"] + grant["organisation_path"]) + _AROUND for grant in updated)
-    if len(updated) > len(grants) and size > _MOST_LETTERS:
+    size = sum(
+        len(grant["role"] + grant["organisation_path"]) + _ROLE_OVERHEAD for grant in updated
+    )
+    if len(updated) > len(grants) and size > _MAX_ROLES_SIZE:
         raise TooManyRoles(field="organisation_id")
     return updated
 
 
-def without_role(grants: Iterable[Held], role: str, organisation_id: str) -> list[Held]:
+def without_role(grants: Iterable[RoleGrant], role: str, organisation_id: str) -> list[RoleGrant]:
     """Return the grants with this role removed."""
     return [
         grant

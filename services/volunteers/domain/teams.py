@@ -5,8 +5,8 @@ from typing import Any
 
 from shared.refusal import Conflict, Invalid
 
-MOST_LEADERS = 10
-MOST_TEAMS = 20
+MAX_LEADERS = 10
+MAX_TEAMS = 20
 
 
 class TeamDissolved(Conflict):
@@ -61,8 +61,8 @@ class TooManyTeams(Conflict):
 def check_leaders(leader_ids: Sequence[str]) -> list[str]:
     """Return the leader IDs in order, without duplicates. Raises TooManyLeaders."""
     unique = list(dict.fromkeys(leader_ids))
-    if len(unique) > MOST_LEADERS:
-        raise TooManyLeaders(field="leader_ids", most=MOST_LEADERS)
+    if len(unique) > MAX_LEADERS:
+        raise TooManyLeaders(field="leader_ids", most=MAX_LEADERS)
     return unique
 
 
@@ -82,8 +82,8 @@ def join(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
     if person["status"] != "active":
         raise NotActive(name=person["name"])
     teams: list[str] = [*dict.fromkeys([*person["team_ids"], team["_id"]])]
-    if len(teams) > MOST_TEAMS:
-        raise TooManyTeams(most=MOST_TEAMS)
+    if len(teams) > MAX_TEAMS:
+        raise TooManyTeams(most=MAX_TEAMS)
     return teams
 
 
@@ -94,7 +94,7 @@ def leave(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
     return [team_id for team_id in person["team_ids"] if team_id != team["_id"]]
 
 
-def state_of(team: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(team: Mapping[str, Any]) -> dict[str, Any]:
     """Build the payload of the team_changed event."""
     keys = ("name", "organisation_id", "organisation_path", "leader_ids", "status", "revision")
     return {"team_id": team["_id"], **{key: team[key] for key in keys}}

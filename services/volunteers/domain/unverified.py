@@ -21,13 +21,13 @@ class NobodyKnown(Invalid):
     )
 
 
-def listed_person(organisation_id: str, source: str | None, listed_as: str | None) -> str:
+def build_external_key(organisation_id: str, source: str | None, listed_as: str | None) -> str:
     """Build the key that identifies a volunteer in an external list. Raises NobodyKnown."""
     if not source or not listed_as:
         raise NobodyKnown(field="identity_number")
     return f"{organisation_id}|{source}|{listed_as}"
 
 
-def unverified(key: str) -> IdentityDocument:
+def placeholder_document(key: str) -> IdentityDocument:
     """Return a placeholder document for an external key."""
     return IdentityDocument(UNVERIFIED, "", key)

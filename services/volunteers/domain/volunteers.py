@@ -18,10 +18,10 @@ SEXES = ("female", "male")
 LANGUAGES = ("zh", "en")
 STATUSES = ("active", "suspended", "left")
 RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
-MOST_WORDS = 20
+MAX_TAGS = 20
 
 # Core profile fields published to other services.
-_TOLD = (
+_PUBLISHED_FIELDS = (
     "number", "name", "pinyin", "sex", "birth_date", "phone", "email", "wants_email", "language",
     "status", "organisation_id", "organisation_path", "team_ids", "qualifications", "revision",
 )  # fmt: skip
@@ -85,7 +85,7 @@ def check_consent(accepted_version: str | None, version: str) -> None:
         raise ConsentMissing(field="consent_version", version=version)
 
 
-def has_agreed(person: Mapping[str, Any], version: str) -> bool:
+def has_consented(person: Mapping[str, Any], version: str) -> bool:
     """Return whether the volunteer's latest consent is for this version."""
     consents = person["consents"]
     return bool(consents) and consents[-1]["version"] == version
@@ -97,18 +97,18 @@ def check_mail(email: str | None, wants_email: bool) -> None:
         raise EmailMissing(field="email")
 
 
-def words(tags: Sequence[str], *, field: str) -> list[str]:
+def clean_tags(tags: Sequence[str], *, field: str) -> list[str]:
     """Remove blanks and duplicates, preserving order. Raises TooManyWords."""
     unique = list(dict.fromkeys(tag for tag in tags if tag))
-    if len(unique) > MOST_WORDS:
-        raise TooManyWords(field=field, most=MOST_WORDS)
+    if len(unique) > MAX_TAGS:
+        raise TooManyWords(field=field, most=MAX_TAGS)
     return unique
 
 
-def told(given: Mapping[str, Any]) -> dict[str, Any]:
+def extract_profile_fields(given: Mapping[str, Any]) -> dict[str, Any]:
     """Extract and clean the profile fields present in ``given``. Raises TooManyWords."""
     return {
-        field.name: words(given[field.name], field=field.name)
+        field.name: clean_tags(given[field.name], field=field.name)
         if field.kind == "texts"
         else given[field.name]
         for field in FIELDS
@@ -116,7 +116,7 @@ def told(given: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def standing(
+def status_changes(
     person: Mapping[str, Any], step: str, *, by: str, reason: str | None, at: datetime
 ) -> dict[str, Any]:
     """Return the field updates for the transition "suspended", "left" or "returned".
@@ -133,21 +133,25 @@ def standing(
     entry = {"step": step, "by": by, "reason": reason, "at": at}
     changes: dict[str, Any] = {"status": status, "standings": [*person["standings"], entry]}
     if step == "left":
-        changes |= {"team_ids": [], "password_hash": None, **roles.taken(person, [], by=by, at=at)}
+        changes |= {
+            "team_ids": [],
+            "password_hash": None,
+            **roles.revocation_changes(person, [], by=by, at=at),
+        }
     return changes
 
 
-def reason_of(changes: Mapping[str, Any]) -> dict[str, str]:
+def status_reason(changes: Mapping[str, Any]) -> dict[str, str]:
     """Return {"reason": …} if the changes include a status change with a reason, else {}."""
     reason = changes["standings"][-1]["reason"] if "standings" in changes else None
     return {"reason": reason} if reason else {}
 
 
-def state_of(person: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(person: Mapping[str, Any]) -> dict[str, Any]:
     """Build the payload of the volunteer_registered and volunteer_changed events."""
     return {
         "volunteer_id": person["_id"],
-        **{key: person[key] for key in _TOLD},
+        **{key: person[key] for key in _PUBLISHED_FIELDS},
         **said(ON_ROSTER, person),
         "identified": not person.get("by_name_only"),
     }

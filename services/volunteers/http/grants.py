@@ -5,14 +5,14 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.answers import GrantsAnswer, RoleHolderAnswer, UsesAnswer
 from services.volunteers.http.inputs import GrantInput, GrantsArgs
+from services.volunteers.http.responses import GrantsAnswer, RoleHolderAnswer, UsesAnswer
 from services.volunteers.operations.organisations.grant_role import (
-    Giving,
+    RoleAssignment,
     grant_role,
-    withdraw_role,
+    revoke_role,
 )
-from services.volunteers.operations.people.look_at_volunteer import look_at_uses
+from services.volunteers.operations.people.view_volunteer import authorise_access_audit
 from services.volunteers.views import accesses
 from services.volunteers.views import grants as views
 from shared.web import allow, current
@@ -24,12 +24,12 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     """Build the /grants blueprint."""
     routes = Blueprint("grants", __name__, url_prefix="/api/v1/grants")
-    _reading(routes, context)
-    _giving(routes, context)
+    _add_read_routes(routes, context)
+    _add_write_routes(routes, context)
     return routes
 
 
-def _reading(routes: Blueprint, context: Context) -> None:
+def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
@@ -42,7 +42,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
             path = context.store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        return views.grants(context.store, paths=paths, **args)
+        return views.list_role_holders(context.store, paths=paths, **args)
 
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
@@ -51,24 +51,28 @@ def _reading(routes: Blueprint, context: Context) -> None:
     def uses(args: Plain, volunteer_id: str) -> Plain:
         """List data accessed by a role holder you manage, newest first."""
         actor = current()
-        look_at_uses(volunteer_id, actor=actor, context=context)
-        return accesses.uses(volunteer_id, context.store, paths=actor.paths("coordinator"), **args)
+        authorise_access_audit(volunteer_id, actor=actor, context=context)
+        return accesses.list_by_actor(
+            volunteer_id, context.store, paths=actor.paths("coordinator"), **args
+        )
 
 
-def _giving(routes: Blueprint, context: Context) -> None:
+def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
     def grant(fields: Plain) -> Plain:
         """Grant a role. Coordinators can only appoint organisers."""
-        person = grant_role(Giving(**fields), actor=current(), context=context)
-        return views.holder(person, [""])
+        person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
+        return views.serialise_role_holder(person, [""])
 
     @routes.delete("/<string:volunteer_id>/<string:role>/<string:organisation_id>")
     @allow("organiser")
     @routes.response(204)
     def withdraw(volunteer_id: str, role: str, organisation_id: str) -> None:
         """Revoke a role, or step down from your own."""
-        assignment = Giving(volunteer_id=volunteer_id, role=role, organisation_id=organisation_id)
-        withdraw_role(assignment, actor=current(), context=context)
+        assignment = RoleAssignment(
+            volunteer_id=volunteer_id, role=role, organisation_id=organisation_id
+        )
+        revoke_role(assignment, actor=current(), context=context)

@@ -3,7 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.operations.people.import_volunteers import ImportVolunteers
+from services.volunteers.operations.people.import_volunteers import VolunteerImporter
 from shared.imports import http
 
 
@@ -11,10 +11,10 @@ def blueprint(context: Context) -> Blueprint:
     """Build the template, upload, job and error sheet routes. See shared.imports.http."""
 
     def scope_of(organisation_id: str) -> str:
-        path: str = context.store.organisations.chosen(organisation_id, field="organisation_id")[
-            "path"
-        ]
+        path: str = context.store.organisations.get_active(
+            organisation_id, field="organisation_id"
+        )["path"]
         return path
 
-    importer = ImportVolunteers(context)
+    importer = VolunteerImporter(context)
     return http.blueprint(importer, scope_of, database=context.store.database, clock=context.clock)

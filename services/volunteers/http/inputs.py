@@ -7,10 +7,10 @@ from marshmallow import ValidationError, fields, validate
 from services.volunteers.domain import documents, roles, volunteers
 from services.volunteers.domain.organisations import LEVELS
 from shared.contracts.volunteer_fields import FIELDS
-from shared.web.described import changed, taken
+from shared.web.schema_fields import changed, input_field
 from shared.web.schemas import CursorArgs, Id, Input, Prose, Text, YesNo
 
-_MOST_WORDS = validate.Length(max=50)
+_MAX_LIST_LENGTH = validate.Length(max=50)
 
 
 class Secret(fields.String):
@@ -78,14 +78,14 @@ class AllFields(OwnFields):
     birth_date = Text(max=20)
     identity = fields.Nested(DocumentInput())
     guardian = fields.Nested(GuardianInput(), allow_none=True)
-    qualifications = fields.List(Text(max=40), validate=_MOST_WORDS)
+    qualifications = fields.List(Text(max=40), validate=_MAX_LIST_LENGTH)
 
 
 class Entry(Input):
     """A registration made on a volunteer's behalf, with their consent."""
 
     class Meta(Input.Meta):
-        include: ClassVar = {field.name: taken(field) for field in FIELDS}
+        include: ClassVar = {field.name: input_field(field) for field in FIELDS}
 
     name = Text(required=True, max=60)
     sex = fields.String(required=True, validate=validate.OneOf(volunteers.SEXES))
@@ -164,12 +164,12 @@ class TeamsArgs(CursorArgs):
 class NewTeamInput(Input):
     name = Text(required=True, max=100)
     organisation_id = Id(required=True)
-    leader_ids = fields.List(Id(), load_default=list, validate=_MOST_WORDS)
+    leader_ids = fields.List(Id(), load_default=list, validate=_MAX_LIST_LENGTH)
 
 
 class TeamInput(Input):
     name = Text(max=100)
-    leader_ids = fields.List(Id(), validate=_MOST_WORDS)
+    leader_ids = fields.List(Id(), validate=_MAX_LIST_LENGTH)
     status = fields.String(validate=validate.OneOf(("dissolved", "active")))
 
 

@@ -5,18 +5,18 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.answers import AccessesAnswer, VolunteerAnswer
+from services.volunteers.http.account_inputs import ConsentInput, PasswordInput
 from services.volunteers.http.inputs import OwnFields
-from services.volunteers.http.own_inputs import ConsentInput, PasswordInput
+from services.volunteers.http.responses import AccessesAnswer, VolunteerAnswer
 from services.volunteers.http.session_inputs import CodeInput
 from services.volunteers.operations.accounts.set_password import change_password, use_sign_in_code
 from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.operations.people.look_at_volunteer import look_at_volunteer
 from services.volunteers.operations.people.renew_consent import renew_consent
+from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.views import people as views
-from services.volunteers.views.accesses import accesses as list_accesses
+from services.volunteers.views.accesses import list_by_subject as list_accesses
 from shared.web import allow, current
-from shared.web.caller import household
+from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs
 
@@ -26,21 +26,21 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     """Build the blueprint for /volunteers/me and /volunteers/password."""
     routes = Blueprint("me", __name__, url_prefix="/api/v1/volunteers")
-    _record(routes, context)
-    _consent(routes, context)
-    _passwords(routes, context)
+    _add_profile_routes(routes, context)
+    _add_consent_routes(routes, context)
+    _add_password_routes(routes, context)
     return routes
 
 
-def _record(routes: Blueprint, context: Context) -> None:
+def _add_profile_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
     def me() -> Tagged:
         """Get your profile."""
         actor = current()
-        person = look_at_volunteer(actor.volunteer_id, actor=actor, context=context)
-        return views.details(person, context.settings, context.clock()), etag(person)
+        person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
+        return views.serialise_profile(person, context.settings, context.clock()), etag(person)
 
     @routes.patch("/me")
     @allow("volunteer", secret=True)
@@ -55,7 +55,7 @@ def _record(routes: Blueprint, context: Context) -> None:
         person = change_details(
             actor.volunteer_id, fields, actor=actor, context=context, trust_recent_sign_in=True
         )
-        return views.details(person, context.settings, context.clock()), etag(person)
+        return views.serialise_profile(person, context.settings, context.clock()), etag(person)
 
     @routes.get("/me/accesses")
     @allow("volunteer")
@@ -66,7 +66,7 @@ def _record(routes: Blueprint, context: Context) -> None:
         return list_accesses(current().volunteer_id, context.store, **args)
 
 
-def _consent(routes: Blueprint, context: Context) -> None:
+def _add_consent_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/me/consents")
     @allow("volunteer")
     @routes.arguments(ConsentInput())
@@ -75,10 +75,10 @@ def _consent(routes: Blueprint, context: Context) -> None:
         """Accept the privacy notice version given by /volunteers/terms."""
         version = fields["consent_version"]
         person = renew_consent(version, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.serialise_profile(person, context.settings, context.clock())
 
 
-def _passwords(routes: Blueprint, context: Context) -> None:
+def _add_password_routes(routes: Blueprint, context: Context) -> None:
     @routes.put("/me/password")
     @allow("volunteer", secret=True, provisional=True)
     @routes.arguments(PasswordInput())
@@ -98,6 +98,6 @@ def _passwords(routes: Blueprint, context: Context) -> None:
             fields["number"],
             fields["code"],
             fields["new_password"],
-            address=household(),
+            address=client_network(),
             context=context,
         )

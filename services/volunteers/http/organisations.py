@@ -5,12 +5,12 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.answers import OrganisationAnswer, OrganisationsAnswer
 from services.volunteers.http.inputs import (
     NewOrganisationInput,
     OrganisationInput,
     OrganisationsArgs,
 )
+from services.volunteers.http.responses import OrganisationAnswer, OrganisationsAnswer
 from services.volunteers.operations.organisations.add_organisation import (
     NewOrganisation,
     add_organisation,
@@ -33,7 +33,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, OrganisationsAnswer())
     def organisations(args: Plain) -> Plain:
         """List organisations."""
-        return views.organisations(views.Listing(**args), context.store)
+        return views.list_organisations(views.OrganisationFilter(**args), context.store)
 
     def load(organisation_id: str) -> Plain:
         return context.store.organisations.get(organisation_id)
@@ -44,7 +44,7 @@ def blueprint(context: Context) -> Blueprint:
     def organisation(organisation_id: str) -> Tagged:
         """Get an organisation."""
         node = load(organisation_id)
-        return views.shown(node), etag(node)
+        return views.serialise_organisation(node), etag(node)
 
     @routes.post("")
     @allow("administrator")
@@ -53,7 +53,9 @@ def blueprint(context: Context) -> Blueprint:
     def add(fields: Plain) -> Plain:
         """Create an organisation under a parent in your scope."""
         new_organisation = NewOrganisation(**fields)
-        return views.shown(add_organisation(new_organisation, actor=current(), context=context))
+        return views.serialise_organisation(
+            add_organisation(new_organisation, actor=current(), context=context)
+        )
 
     @routes.patch("/<string:organisation_id>")
     @allow("administrator")
@@ -63,6 +65,6 @@ def blueprint(context: Context) -> Blueprint:
     def change(fields: Plain, organisation_id: str) -> Tagged:
         """Rename, move, close or reopen an organisation."""
         node = change_organisation(organisation_id, fields, actor=current(), context=context)
-        return views.shown(node), etag(node)
+        return views.serialise_organisation(node), etag(node)
 
     return routes

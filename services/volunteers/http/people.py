@@ -5,20 +5,20 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.answers import CodeAnswer, VolunteerAnswer, VolunteersAnswer
 from services.volunteers.http.inputs import (
     AllFields,
     StandingInput,
     SuspensionInput,
     VolunteersArgs,
 )
+from services.volunteers.http.responses import CodeAnswer, VolunteerAnswer, VolunteersAnswer
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
 from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.operations.people.change_standing import change_standing
-from services.volunteers.operations.people.look_at_volunteer import (
-    look_at_volunteer,
-    look_through_list,
+from services.volunteers.operations.people.change_status import change_status
+from services.volunteers.operations.people.view_volunteer import (
+    log_list_access,
+    view_volunteer,
 )
 from services.volunteers.views import people as views
 from shared.web import allow, current
@@ -30,13 +30,13 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     """Build the blueprint for /volunteers and /volunteers/{id}."""
     routes = Blueprint("people", __name__, url_prefix="/api/v1/volunteers")
-    _reading(routes, context)
-    _writing(routes, context)
-    _standing(routes, context)
+    _add_read_routes(routes, context)
+    _add_write_routes(routes, context)
+    _add_status_routes(routes, context)
     return routes
 
 
-def _reading(routes: Blueprint, context: Context) -> None:
+def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(VolunteersArgs(), location="query")
@@ -49,7 +49,7 @@ def _reading(routes: Blueprint, context: Context) -> None:
         query = views.Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
         page = views.search(query, context.store)
         volunteer_ids = [item["volunteer_id"] for item in page["items"]]
-        look_through_list(volunteer_ids, actor=actor, context=context)
+        log_list_access(volunteer_ids, actor=actor, context=context)
         return page
 
     @routes.get("/<string:volunteer_id>")
@@ -57,22 +57,22 @@ def _reading(routes: Blueprint, context: Context) -> None:
     @routes.response(200, VolunteerAnswer())
     def volunteer(volunteer_id: str) -> Tagged:
         """Get a volunteer's profile. Access by others is logged."""
-        person = look_at_volunteer(volunteer_id, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock()), etag(person)
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        return views.serialise_profile(person, context.settings, context.clock()), etag(person)
 
 
-def _writing(routes: Blueprint, context: Context) -> None:
+def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.patch("/<string:volunteer_id>")
     @allow("coordinator", secret=True)
     @routes.arguments(AllFields())
     @routes.response(200, VolunteerAnswer())
-    @if_match(lambda key: look_at_volunteer(key, actor=current(), context=context))
+    @if_match(lambda key: view_volunteer(key, actor=current(), context=context))
     def change(fields: Plain, volunteer_id: str) -> Tagged:
         """Update a volunteer's profile."""
         person = change_details(
             volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
         )
-        return views.details(person, context.settings, context.clock()), etag(person)
+        return views.serialise_profile(person, context.settings, context.clock()), etag(person)
 
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
@@ -88,15 +88,15 @@ def _writing(routes: Blueprint, context: Context) -> None:
     def vouch(volunteer_id: str) -> Plain:
         """Confirm in person that a password set by code is the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.serialise_profile(person, context.settings, context.clock())
 
 
-def _standing(routes: Blueprint, context: Context) -> None:
+def _add_status_routes(routes: Blueprint, context: Context) -> None:
     def step(volunteer_id: str, name: str, fields: Plain) -> Plain:
-        person = change_standing(
+        person = change_status(
             volunteer_id, name, reason=fields["reason"], actor=current(), context=context
         )
-        return views.details(person, context.settings, context.clock())
+        return views.serialise_profile(person, context.settings, context.clock())
 
     @routes.post("/<string:volunteer_id>/suspend")
     @allow("coordinator")

@@ -6,9 +6,12 @@ from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
 from services.volunteers.http.session_inputs import AskForCodeInput, OwnCodeInput
-from services.volunteers.operations.accounts.recover_password import ask_for_code, recover_password
+from services.volunteers.operations.accounts.recover_password import (
+    recover_password,
+    request_reset_code,
+)
 from shared.web import allow
-from shared.web.caller import household
+from shared.web.caller import client_network
 
 Plain = dict[str, Any]
 
@@ -26,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
 
         The response does not reveal whether the account exists.
         """
-        ask_for_code(fields["phone"], address=household(), context=context)
+        request_reset_code(fields["phone"], address=client_network(), context=context)
 
     @routes.put("")
     @allow("public", secret=True)
@@ -35,6 +38,6 @@ def blueprint(context: Context) -> Blueprint:
     def recover(fields: Plain) -> None:
         """Reset your password with a code and sign out of all devices."""
         phone, code, new = fields["phone"], fields["code"], fields["new_password"]
-        recover_password(phone, code, new, address=household(), context=context)
+        recover_password(phone, code, new, address=client_network(), context=context)
 
     return routes

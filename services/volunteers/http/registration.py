@@ -6,8 +6,8 @@ from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, volunteers
-from services.volunteers.http.answers import RegisteredAnswer, TermsAnswer
 from services.volunteers.http.inputs import Entry, RegistrationInput
+from services.volunteers.http.responses import RegisteredAnswer, TermsAnswer
 from services.volunteers.operations.people.enter_volunteer import enter_volunteer
 from services.volunteers.operations.people.register_volunteer import (
     Registration,
@@ -31,7 +31,7 @@ def blueprint(context: Context) -> Blueprint:
         """Register as a volunteer. Duplicate ID documents are rejected."""
         registration = Registration(**fields)
         person = register_volunteer(registration, context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.serialise_profile(person, context.settings, context.clock())
 
     @routes.post("/enter")
     @allow("coordinator", secret=True)
@@ -41,7 +41,7 @@ def blueprint(context: Context) -> Blueprint:
         """Register a volunteer on their behalf, with their consent."""
         registration = Registration(**fields)
         person = enter_volunteer(registration, actor=current(), context=context)
-        return views.details(person, context.settings, context.clock())
+        return views.serialise_profile(person, context.settings, context.clock())
 
     @routes.get("/terms")
     @allow("public")

@@ -5,12 +5,12 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.own_inputs import OneTimeCodeInput, PasswordAgainInput
-from services.volunteers.http.session_answers import SecondFactorAnswer
+from services.volunteers.http.account_inputs import OneTimeCodeInput, PasswordAgainInput
+from services.volunteers.http.session_responses import SecondFactorAnswer
 from services.volunteers.operations.accounts.set_second_factor import (
-    offer_second_factor,
-    recover_second_factor,
+    reset_second_factor,
     set_second_factor,
+    start_second_factor_setup,
     turn_off_second_factor,
 )
 from shared.web import allow, current
@@ -29,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
     def offer(fields: Plain) -> Plain:
         """Generate an authenticator secret for two-step verification."""
         password = fields.get("password")
-        secret, uri = offer_second_factor(password, actor=current(), context=context)
+        secret, uri = start_second_factor_setup(password, actor=current(), context=context)
         return {"secret": secret, "address": uri}
 
     @routes.put("/me/second-factor")
@@ -54,6 +54,6 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def recover(volunteer_id: str) -> None:
         """Reset a volunteer's two-step verification and notify them."""
-        recover_second_factor(volunteer_id, actor=current(), context=context)
+        reset_second_factor(volunteer_id, actor=current(), context=context)
 
     return routes

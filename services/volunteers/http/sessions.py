@@ -6,18 +6,18 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.session_answers import SessionsAnswer, SignedAnswer
 from services.volunteers.http.session_inputs import RefreshInput, SignInInput
+from services.volunteers.http.session_responses import SessionsAnswer, SignedAnswer
 from services.volunteers.operations.accounts.refresh_session import refresh_session
-from services.volunteers.operations.accounts.sign_in import SignIn, sign_in
+from services.volunteers.operations.accounts.sign_in import SignInRequest, sign_in
 from services.volunteers.operations.accounts.sign_out import (
     end_session,
     sign_out,
     sign_out_everywhere,
 )
-from services.volunteers.views.sessions import sessions
+from services.volunteers.views.sessions import list_sessions
 from shared.web import allow, current
-from shared.web.caller import device, household
+from shared.web.caller import client_network, device
 
 Plain = dict[str, Any]
 
@@ -25,19 +25,19 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     """Build the /sessions blueprint."""
     routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
-    _own(routes, context)
-    _everywhere(routes, context)
+    _add_token_routes(routes, context)
+    _add_device_routes(routes, context)
     return routes
 
 
-def _own(routes: Blueprint, context: Context) -> None:
+def _add_token_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("public", secret=True)
     @routes.arguments(SignInInput())
     @routes.response(201, SignedAnswer())
     def begin(fields: Plain) -> Plain:
         """Sign in with phone (or volunteer number) and password."""
-        credentials = SignIn(**fields, address=household(), device=device())
+        credentials = SignInRequest(**fields, address=client_network(), device=device())
         return asdict(sign_in(credentials, context=context))
 
     @routes.post("/refresh")
@@ -58,13 +58,13 @@ def _own(routes: Blueprint, context: Context) -> None:
         sign_out(fields["refresh_token"], context=context)
 
 
-def _everywhere(routes: Blueprint, context: Context) -> None:
+def _add_device_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.response(200, SessionsAnswer())
     def mine() -> Plain:
         """List your sessions, most recently used first."""
-        return {"items": sessions(current(), context.store, context.clock())}
+        return {"items": list_sessions(current(), context.store, context.clock())}
 
     @routes.delete("/<string:session_id>")
     @allow("volunteer", provisional=True)

@@ -5,10 +5,14 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.answers import TeamAnswer, TeamsAnswer
 from services.volunteers.http.inputs import NewTeamInput, TeamInput, TeamsArgs
-from services.volunteers.operations.organisations.found_team import NewTeam, change_team, found_team
+from services.volunteers.http.responses import TeamAnswer, TeamsAnswer
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
+from services.volunteers.operations.organisations.manage_team import (
+    NewTeam,
+    change_team,
+    create_team,
+)
 from services.volunteers.views import teams as views
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -19,12 +23,12 @@ Plain = dict[str, Any]
 def blueprint(context: Context) -> Blueprint:
     """Build the /teams blueprint."""
     routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
-    _teams(routes, context)
-    _members(routes, context)
+    _add_team_routes(routes, context)
+    _add_member_routes(routes, context)
     return routes
 
 
-def _teams(routes: Blueprint, context: Context) -> None:
+def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(TeamsArgs(), location="query")
@@ -45,7 +49,7 @@ def _teams(routes: Blueprint, context: Context) -> None:
         To list its members, use GET /volunteers?team_id=…
         """
         team = load(team_id)
-        return views.shown(team), etag(team)
+        return views.serialise_team(team), etag(team)
 
     @routes.post("")
     @allow("coordinator")
@@ -54,7 +58,7 @@ def _teams(routes: Blueprint, context: Context) -> None:
     def found(fields: Plain) -> Plain:
         """Create a team. Its leaders become members."""
         new_team = NewTeam(**fields)
-        return views.shown(found_team(new_team, actor=current(), context=context))
+        return views.serialise_team(create_team(new_team, actor=current(), context=context))
 
     @routes.patch("/<string:team_id>")
     @allow("coordinator")
@@ -64,10 +68,10 @@ def _teams(routes: Blueprint, context: Context) -> None:
     def change(fields: Plain, team_id: str) -> Tagged:
         """Rename a team, change its leaders, or dissolve it."""
         team = change_team(team_id, fields, actor=current(), context=context)
-        return views.shown(team), etag(team)
+        return views.serialise_team(team), etag(team)
 
 
-def _members(routes: Blueprint, context: Context) -> None:
+def _add_member_routes(routes: Blueprint, context: Context) -> None:
     @routes.put("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(204)

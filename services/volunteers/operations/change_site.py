@@ -7,7 +7,7 @@ from typing import Any
 from services.volunteers.context import Context
 from services.volunteers.store.records import again
 from shared.auth import Identity
-from shared.pictures import small_logo
+from shared.pictures import resize_logo
 
 
 def change_site(
@@ -26,7 +26,7 @@ def change_site(
     actor.must_reach("administrator", context.store.organisations.root()["path"])
     changes = dict(fields)
     if logo:
-        picture = small_logo(logo)
+        picture = resize_logo(logo)
         version = hashlib.sha256(picture).hexdigest()[:12]
         changes |= {"logo": base64.b64encode(picture).decode(), "logo_version": version}
     elif without_logo:

@@ -8,17 +8,17 @@ from datetime import timedelta
 from services.volunteers.context import Context
 from services.volunteers.store.past_states import PastStates
 
-LOTS_AT_ONCE = 20
-_ROUNDS = 50  # then the job releases its lease and the next run continues
+BATCH_SIZE = 20
+_MAX_BATCHES = 50  # then the job releases its lease and the next run continues
 
 
 def forget_past_states(*, context: Context) -> int:
     """Compact events older than the retention period; return the number of messages removed."""
     states = PastStates(context.store.database)
     cutoff, total = context.clock() - timedelta(days=context.settings.past_states_days), 0
-    for _ in range(_ROUNDS):
-        compacted = states.fold(cutoff, LOTS_AT_ONCE)
+    for _ in range(_MAX_BATCHES):
+        compacted = states.compact(cutoff, BATCH_SIZE)
         total += compacted
-        if compacted < LOTS_AT_ONCE:
+        if compacted < BATCH_SIZE:
             break
     return total

@@ -3,7 +3,6 @@
 from services.volunteers.context import Context
 from services.volunteers.pages import (
     consent,
-    forgotten,
     grants,
     health,
     imports,
@@ -12,6 +11,7 @@ from services.volunteers.pages import (
     organisations,
     organisations_new,
     parts,
+    password_reset,
     people,
     person,
     person_change,
@@ -33,7 +33,7 @@ def blueprints(context: Context) -> list[Pages]:
     return [
         setup.pages(context),
         sign_in.pages(context),
-        forgotten.pages(context),
+        password_reset.pages(context),
         renewal.pages(context),
         tour.pages(context),
         register.pages(context),

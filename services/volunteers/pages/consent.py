@@ -10,28 +10,28 @@ from datetime import date
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.domain.days import age_on
-from services.volunteers.domain.volunteers import has_agreed
-from services.volunteers.http.own_inputs import ConsentInput
+from services.volunteers.domain.dates import age_on
+from services.volunteers.domain.volunteers import has_consented
+from services.volunteers.http.account_inputs import ConsentInput
 from services.volunteers.operations.people.renew_consent import renew_consent
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.addresses import inside, own
+from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
-_NOT_NOW = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
+_EXEMPT_PATHS = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
 
 
 def way(next_url: str, volunteer_id: str, context: Context) -> str:
     """Return ``next_url``, routed through the consent page if consent is outstanding."""
     path = next_url.partition("?")[0]
-    if any(path == prefix or path.startswith(f"{prefix}/") for prefix in _NOT_NOW):
+    if any(path == prefix or path.startswith(f"{prefix}/") for prefix in _EXEMPT_PATHS):
         return next_url
     person = context.store.people.get(volunteer_id)
     provisional = person.get("provisional_by") is not None  # identity not yet confirmed
-    if provisional or has_agreed(person, context.settings.consent_version):
+    if provisional or has_consented(person, context.settings.consent_version):
         return next_url
-    return f"/me/consent?next={inside(next_url)}"
+    return f"/me/consent?next={quote_local_url(next_url)}"
 
 
 def pages(context: Context) -> Pages:
@@ -42,9 +42,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def consent() -> Response:
         """Show the current privacy notice and its changes, and record consent."""
-        next_url = own(request.args.get("next", "/me"))
+        next_url = safe_local_url(request.args.get("next", "/me"))
         form = Form()
-        if form.sent and form.attempt(lambda: _agree(form, context)):
+        if form.sent and form.attempt(lambda: _record_consent(form, context)):
             return done(next_url, "谢谢，您的同意已记录。", "Your consent has been recorded.")
         if "consent_version" in form.errors and not request.form.get("consent_version"):
             form.errors["consent_version"] = [t("请阅读并勾选同意。", "Tick the box to agree.")]
@@ -57,19 +57,19 @@ def pages(context: Context) -> Pages:
             form=form,
             own=context.settings,
             last=person["consents"][-1] if person["consents"] else None,
-            agreed=has_agreed(person, context.settings.consent_version),
-            guardian=_guardian(person, context),
+            agreed=has_consented(person, context.settings.consent_version),
+            guardian=_guardian_name(person, context),
         )
 
     return routes
 
 
-def _agree(form: Form, context: Context) -> Document:
+def _record_consent(form: Form, context: Context) -> Document:
     version = form.load(ConsentInput())["consent_version"]
     return renew_consent(version, actor=current(), context=context)
 
 
-def _guardian(person: Document, context: Context) -> str | None:
+def _guardian_name(person: Document, context: Context) -> str | None:
     """Return the guardian's name if the volunteer is a child."""
     age = age_on(date.fromisoformat(person["birth_date"]), context.today)
     is_child = age < context.settings.guardian_age

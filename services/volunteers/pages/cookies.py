@@ -2,35 +2,35 @@
 
 from flask import Response
 
-from services.volunteers.operations.accounts.sign_in import Signed
+from services.volunteers.operations.accounts.sign_in import SessionTokens
 from services.volunteers.settings import VolunteerSettings
 from shared.pages import cookies
-from shared.tokens import short
+from shared.tokens import compress_token
 from shared.web.problems import language
 
 RENEWAL_PATH = "/session"
 """The only path to which the browser sends the refresh token."""
 
 
-def keep(response: Response, tokens: Signed, settings: VolunteerSettings) -> Response:
+def keep(response: Response, tokens: SessionTokens, settings: VolunteerSettings) -> Response:
     """Set the session cookies and keep the current page language instead of the account's."""
     cookies.remember_language(response, language())
     return set_tokens(response, tokens, settings)
 
 
-def set_tokens(response: Response, tokens: Signed, settings: VolunteerSettings) -> Response:
+def set_tokens(response: Response, tokens: SessionTokens, settings: VolunteerSettings) -> Response:
     """Store the tokens in cookies.
 
     The cookie outlives the access token, so pages can distinguish an expired token from no session.
     """
     seconds = settings.session_days * 24 * 3600
-    cookies.put(response, cookies.SESSION, short(tokens.access_token), seconds=seconds)
+    cookies.put(response, cookies.SESSION, compress_token(tokens.access_token), seconds=seconds)
     cookies.put(response, cookies.SIGNED, "1", seconds=seconds)
     cookies.put(response, cookies.RENEWAL, tokens.refresh_token, seconds=seconds, path=RENEWAL_PATH)
     return response
 
 
-def forget(response: Response) -> Response:
+def clear_session(response: Response) -> Response:
     """Clear the session cookies and the CSRF token.
 
     On a shared device, a form left open then cannot be submitted as the next user.

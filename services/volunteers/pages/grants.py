@@ -9,14 +9,17 @@ from services.volunteers.context import Context
 from services.volunteers.domain import roles
 from services.volunteers.http.inputs import GrantInput, GrantsArgs
 from services.volunteers.operations.organisations.grant_role import (
-    Giving,
+    RoleAssignment,
     grant_role,
-    withdraw_role,
+    revoke_role,
 )
-from services.volunteers.operations.people.look_at_volunteer import look_at_uses, look_through_list
-from services.volunteers.pages import choosing, words
-from services.volunteers.pages.queries import query
-from services.volunteers.pages.whom import find_volunteer_id
+from services.volunteers.operations.people.view_volunteer import (
+    authorise_access_audit,
+    log_list_access,
+)
+from services.volunteers.pages import labels, organisation_picker
+from services.volunteers.pages.queries import parse_query
+from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.views import accesses, organisations
 from services.volunteers.views import grants as views
@@ -38,26 +41,26 @@ class GivingPage(Input):
 def pages(context: Context) -> Pages:
     """Build the /office/grants blueprint."""
     routes = Pages("grants", __name__, url_prefix="/office/grants")
-    _listing(routes, context.store)
-    _uses(routes, context)
-    _giving(routes, context)
-    _taking(routes, context)
+    _add_list_route(routes, context.store)
+    _add_audit_route(routes, context)
+    _add_grant_route(routes, context)
+    _add_revoke_route(routes, context)
     return routes
 
 
-def _listing(routes: Pages, store: Store) -> None:
+def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def every() -> Response:
         """List the role holders in the caller's scope."""
-        args = query(GrantsArgs(), "organisation_id", "cursor")
+        args = parse_query(GrantsArgs(), "organisation_id", "cursor")
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
         if organisation_id:
             path = store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        results = views.grants(store, paths=paths, **args)
+        results = views.list_role_holders(store, paths=paths, **args)
         organisation_ids = [
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]
@@ -69,22 +72,22 @@ def _listing(routes: Pages, store: Store) -> None:
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
             found=results,
-            places=organisations.named(store, organisation_ids),
-            names=words.ROLES,
-            may_take=_may_give(current()),
-            choice=choosing.organisations(store, form, current().paths("coordinator")),
+            places=organisations.get_by_ids(store, organisation_ids),
+            names=labels.ROLES,
+            may_take=_grantable_roles(current()),
+            choice=organisation_picker.build_picker(store, form, current().paths("coordinator")),
             following="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
 
-def _uses(routes: Pages, context: Context) -> None:
+def _add_audit_route(routes: Pages, context: Context) -> None:
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
     def uses(volunteer_id: str) -> Response:
         """List the volunteer data that a role holder has accessed."""
-        actor, args = current(), query(CursorArgs(), "cursor")
-        person = look_at_uses(volunteer_id, actor=actor, context=context)
-        results = accesses.uses(
+        actor, args = current(), parse_query(CursorArgs(), "cursor")
+        person = authorise_access_audit(volunteer_id, actor=actor, context=context)
+        results = accesses.list_by_actor(
             volunteer_id, context.store, paths=actor.paths("coordinator"), **args
         )
         return show(
@@ -92,18 +95,18 @@ def _uses(routes: Pages, context: Context) -> None:
             title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
             back=(f"/office/people/{volunteer_id}", person["name"]),
             found=results,
-            uses=words.USES,
+            uses=labels.AUDIT_ACTIONS,
         )
 
 
-def _giving(routes: Pages, context: Context) -> None:
+def _add_grant_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
         candidates: list[Document] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
-        if choosing.carried_out(form, lambda: _grant(form, candidates)):
+        if organisation_picker.submit_unless_search(form, lambda: _grant(form, candidates)):
             name = form.result["name"]
             return done(
                 "/office/grants",
@@ -111,7 +114,7 @@ def _giving(routes: Pages, context: Context) -> None:
                 f"{name} will have the role within 15 minutes, or as soon as they sign in again.",
             )
         candidate_ids = [candidate["volunteer_id"] for candidate in candidates]
-        look_through_list(candidate_ids, actor=current(), context=context)
+        log_list_access(candidate_ids, actor=current(), context=context)
         return show(
             "volunteers/grant_new.html",
             title=t("授予角色", "Assign a role"),
@@ -119,18 +122,20 @@ def _giving(routes: Pages, context: Context) -> None:
             back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
             several=candidates,
-            roles=words.options(words.ROLES, _may_give(current())),
-            choice=choosing.organisations(context.store, form, current().paths("coordinator")),
+            roles=labels.options(labels.ROLES, _grantable_roles(current())),
+            choice=organisation_picker.build_picker(
+                context.store, form, current().paths("coordinator")
+            ),
         )
 
     def _grant(form: Form, candidates: list[Document]) -> Document:
         values = form.load(GivingPage())
         volunteer_id = find_volunteer_id(values.pop("number"), "number", candidates, context)
-        assignment = Giving(volunteer_id=volunteer_id, **values)
+        assignment = RoleAssignment(volunteer_id=volunteer_id, **values)
         return grant_role(assignment, actor=current(), context=context)
 
 
-def _taking(routes: Pages, context: Context) -> None:
+def _add_revoke_route(routes: Pages, context: Context) -> None:
     @routes.post("/withdraw")
     @allow("organiser")
     def withdraw() -> Response:
@@ -149,10 +154,10 @@ def _taking(routes: Pages, context: Context) -> None:
         )
 
     def _revoke(form: Form) -> Document:
-        assignment = Giving(**form.load(GrantInput()))
-        return withdraw_role(assignment, actor=current(), context=context)
+        assignment = RoleAssignment(**form.load(GrantInput()))
+        return revoke_role(assignment, actor=current(), context=context)
 
 
-def _may_give(actor: Identity) -> list[str]:
+def _grantable_roles(actor: Identity) -> list[str]:
     """Return the roles to offer, based on the token. The operation does the full check."""
     return list(roles.ROLES) if actor.has("administrator") else ["organiser"]

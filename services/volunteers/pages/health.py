@@ -4,7 +4,7 @@ from services.volunteers.store import Store
 from shared.pages import Both, Pages
 from shared.watch.pages import pages as health_pages
 
-_WORK = {
+_HANDLER_LABELS = {
     "volunteers.register_entered": Both("登记现场录入人员", "Registering people entered by name"),
     "volunteers.log_hours_read": Both("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.keep_sending": Both("更新邮件与短信设置", "Updating email and SMS settings"),
@@ -13,4 +13,4 @@ _WORK = {
 
 def pages(store: Store) -> Pages:
     """Build the status blueprint. See shared.watch.pages."""
-    return health_pages("volunteers", Both("志愿者", "Volunteers"), _WORK, store.database)
+    return health_pages("volunteers", Both("志愿者", "Volunteers"), _HANDLER_LABELS, store.database)

@@ -1,8 +1,8 @@
 """Pages under /office/people/import for uploading, previewing and confirming an import."""
 
 from services.volunteers.context import Context
-from services.volunteers.operations.people.import_volunteers import ImportVolunteers
-from services.volunteers.pages import choosing
+from services.volunteers.operations.people.import_volunteers import VolunteerImporter
+from services.volunteers.pages import organisation_picker
 from services.volunteers.views import organisations as views
 from shared.imports import pages as imports
 from shared.pages import Both, Form, Pages
@@ -13,20 +13,20 @@ def pages(context: Context) -> Pages:
     """Build the shared import pages, configured for volunteers."""
 
     def scope_of(organisation_id: str) -> str:
-        path: str = context.store.organisations.chosen(organisation_id, field="organisation_id")[
-            "path"
-        ]
+        path: str = context.store.organisations.get_active(
+            organisation_id, field="organisation_id"
+        )["path"]
         return path
 
     def organisation_options() -> list[tuple[str, str]]:
         """List the caller's organisations; for a large scope only its roots (rows can override)."""
         paths = current().paths("coordinator")
-        choice = choosing.organisations(context.store, Form(), paths)
-        roots = views.tops(context.store, paths) if choice.searched else []
+        choice = organisation_picker.build_picker(context.store, Form(), paths)
+        roots = views.list_roots(context.store, paths) if choice.searched else []
         return [(root["organisation_id"], root["name"]) for root in roots] or choice.options
 
-    config = imports.Desk(
-        importer=ImportVolunteers(context),
+    config = imports.ImportPageConfig(
+        importer=VolunteerImporter(context),
         href="/office/people/import",
         title=Both("导入志愿者", "Import volunteers"),
         back=("/office/people", Both("志愿者", "Volunteers")),

@@ -8,9 +8,9 @@ from flask import Response, request
 from services.volunteers.context import Context
 from services.volunteers.http.inputs import OwnFields, Phone, StandingInput
 from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.operations.people.change_standing import change_standing
-from services.volunteers.operations.people.look_at_volunteer import look_at_volunteer
-from services.volunteers.pages import choosing, cookies, words
+from services.volunteers.operations.people.change_status import change_status
+from services.volunteers.operations.people.view_volunteer import view_volunteer
+from services.volunteers.pages import cookies, labels, organisation_picker
 from services.volunteers.store import Store
 from services.volunteers.views import accesses as looks
 from services.volunteers.views import organisations, people, teams
@@ -21,9 +21,9 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import CursorArgs, Id, Input
 
-_TOLD_FOR = timedelta(days=60)
-_YEAR = 365 * 24 * 3600
-_WORD_LISTS = ("qualifications", *(field.name for field in FIELDS if field.kind == "texts"))
+_CODE_NOTICE_PERIOD = timedelta(days=60)
+_YEAR_SECONDS = 365 * 24 * 3600
+_LIST_FIELDS = ("qualifications", *(field.name for field in FIELDS if field.kind == "texts"))
 
 
 class ContactPage(OwnFields):
@@ -44,24 +44,24 @@ def pages(context: Context) -> Pages:
 
     def load_profile() -> dict[str, Any]:
         actor = current()
-        person = look_at_volunteer(actor.volunteer_id, actor=actor, context=context)
-        return people.details(person, context.settings, context.clock())
+        person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
+        return people.serialise_profile(person, context.settings, context.clock())
 
-    _reading(routes, load_profile, context)
-    _contact(routes, load_profile, context)
-    _moving(routes, load_profile, context)
-    _leaving(routes, context)
+    _add_read_routes(routes, load_profile, context)
+    _add_contact_route(routes, load_profile, context)
+    _add_move_route(routes, load_profile, context)
+    _add_leave_route(routes, context)
     return routes
 
 
-def _reading(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_read_routes(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def record() -> Response:
         """Show the caller's profile, without the ID number."""
         person = load_profile()
         codes = looks.codes(
-            person["volunteer_id"], context.store, after=context.clock() - _TOLD_FOR
+            person["volunteer_id"], context.store, after=context.clock() - _CODE_NOTICE_PERIOD
         )
         return show(
             "volunteers/me.html",
@@ -69,7 +69,7 @@ def _reading(routes: Pages, load_profile: Any, context: Context) -> None:
             person=person,
             codes=codes,
             own=context.settings,
-            **around(person, context.store),
+            **profile_context(person, context.store),
         )
 
     @routes.get("/accesses")
@@ -77,7 +77,7 @@ def _reading(routes: Pages, load_profile: Any, context: Context) -> None:
     def accesses() -> Response:
         """List who accessed the caller's data, newest first."""
         args = CursorArgs().load({"cursor": request.args.get("cursor")})
-        entries = looks.accesses(
+        entries = looks.list_by_subject(
             current().volunteer_id, context.store, cursor=args["cursor"], limit=50
         )
         return show(
@@ -85,23 +85,23 @@ def _reading(routes: Pages, load_profile: Any, context: Context) -> None:
             title=t("访问记录", "Access log"),
             back=("/me", t("我的资料", "My profile")),
             found=entries,
-            looks=words.LOOKS,
+            looks=labels.ACCESS_LOG_ACTIONS,
         )
 
 
-def _contact(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_contact_route(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.route("/contact", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def contact() -> Response:
         """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
         form = EditForm(
-            as_typed(load_profile()), record=context.store.people.get(current().volunteer_id)
+            to_form_values(load_profile()), record=context.store.people.get(current().volunteer_id)
         )
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
-        if form.sent and form.attempt(lambda: _change(form, schema, context)):
+        if form.sent and form.attempt(lambda: _save_profile(form, schema, context)):
             response = done("/me", "资料已修改。", "Your profile has been updated.")
-            put(response, LANGUAGE, form.result["language"], seconds=_YEAR)
+            put(response, LANGUAGE, form.result["language"], seconds=_YEAR_SECONDS)
             return response
         return show(
             "volunteers/contact.html",
@@ -110,18 +110,20 @@ def _contact(routes: Pages, load_profile: Any, context: Context) -> None:
             back=("/me", t("我的资料", "My profile")),
             form=form,
             said=FIELDS,
-            languages=words.options(words.LANGUAGES),
+            languages=labels.options(labels.LANGUAGES),
         )
 
 
-def _moving(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_move_route(routes: Pages, load_profile: Any, context: Context) -> None:
     @routes.route("/organisation", methods=["GET", "POST"])
     @allow("volunteer")
     def organisation() -> Response:
         """Move the caller, with their hours, to another organisation."""
         lock_for_edit(current().volunteer_id)
         form = EditForm(load_profile())
-        if choosing.carried_out(form, lambda: _change(form, OrganisationPage(), context)):
+        if organisation_picker.submit_unless_search(
+            form, lambda: _save_profile(form, OrganisationPage(), context)
+        ):
             return done("/me", "所属组织已更改。", "Your organisation has been changed.")
         return show(
             "volunteers/my_organisation.html",
@@ -129,23 +131,23 @@ def _moving(routes: Pages, load_profile: Any, context: Context) -> None:
             status=form.status,
             back=("/me", t("我的资料", "My profile")),
             form=form,
-            choice=choosing.organisations(context.store, form),
+            choice=organisation_picker.build_picker(context.store, form),
         )
 
 
-def _change(form: Form, schema: Input, context: Context) -> Any:
+def _save_profile(form: Form, schema: Input, context: Context) -> Any:
     actor = current()
     return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
 
 
-def _leaving(routes: Pages, context: Context) -> None:
+def _add_leave_route(routes: Pages, context: Context) -> None:
     @routes.route("/leave", methods=["GET", "POST"])
     @allow("volunteer")
     def leave() -> Response:
         """Confirm that the caller wants to stop volunteering, and close the account."""
         form = Form()
         if form.sent and form.attempt(lambda: _leave(form)):
-            return cookies.forget(
+            return cookies.clear_session(
                 done(
                     "/",
                     "您已退出。感谢您的付出。",
@@ -163,48 +165,48 @@ def _leaving(routes: Pages, context: Context) -> None:
     def _leave(form: Form) -> Any:
         actor = current()
         reason = form.load(StandingInput())["reason"]
-        return change_standing(
+        return change_status(
             actor.volunteer_id, "left", reason=reason, actor=actor, context=context
         )
 
 
-def around(person: dict[str, Any], store: Store) -> dict[str, Any]:
+def profile_context(person: dict[str, Any], store: Store) -> dict[str, Any]:
     """Build a profile's template context: organisation, team and role names, and labels."""
     role_organisation_ids = [
         entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
     ]
     grantor_names = store.people.names(entry["by"] for entry in person["role_history"])
-    nodes = organisations.named(store, [person["organisation_id"], *role_organisation_ids])
-    trails = organisations.trails(store, list(nodes.values()))
+    nodes = organisations.get_by_ids(store, [person["organisation_id"], *role_organisation_ids])
+    trails = organisations.build_breadcrumbs(store, list(nodes.values()))
     names = teams.names(store, person["team_ids"])
     return {
         "organisation": trails.get(person["organisation_id"], ""),
         "teams": [names[team_id] for team_id in person["team_ids"] if team_id in names],
         "roles": [
-            (words.ROLES[grant["role"]], trails.get(grant["organisation_id"], ""), grant)
+            (labels.ROLES[grant["role"]], trails.get(grant["organisation_id"], ""), grant)
             for grant in person["roles"]
         ],
         "role_steps": [
             (
-                words.ROLE_STEPS[entry["step"]],
-                words.ROLES[entry["role"]],
+                labels.ROLE_CHANGES[entry["step"]],
+                labels.ROLES[entry["role"]],
                 trails.get(entry["organisation_id"], ""),
                 grantor_names.get(entry["by"]),
                 entry["at"],
             )
             for entry in person["role_history"]
         ],
-        "document": words.document(person["identity_kind"]),
+        "document": labels.document_label(person["identity_kind"]),
         "said": FIELDS,
-        "sexes": words.SEXES,
-        "statuses": words.STATUSES,
-        "steps": words.STEPS,
-        "relations": words.RELATIONS,
-        "languages_of": words.LANGUAGES,
+        "sexes": labels.SEXES,
+        "statuses": labels.STATUSES,
+        "steps": labels.STEPS,
+        "relations": labels.RELATIONS,
+        "languages_of": labels.LANGUAGES,
     }
 
 
-def as_typed(person: dict[str, Any]) -> dict[str, Any]:
+def to_form_values(person: dict[str, Any]) -> dict[str, Any]:
     """Convert a profile to initial form values, joining each list into one line."""
-    lists = {name: value for name, value in person.items() if name in _WORD_LISTS}
+    lists = {name: value for name, value in person.items() if name in _LIST_FIELDS}
     return {**person, **{name: "、".join(value) for name, value in lists.items()}}

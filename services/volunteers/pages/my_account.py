@@ -3,13 +3,13 @@
 from flask import Response, request
 
 from services.volunteers.context import Context
+from services.volunteers.http.account_inputs import PasswordInput
 from services.volunteers.http.inputs import Secret
-from services.volunteers.http.own_inputs import PasswordInput
 from services.volunteers.operations.accounts.set_password import change_password
-from services.volunteers.operations.accounts.sign_in import Signed
+from services.volunteers.operations.accounts.sign_in import SessionTokens
 from services.volunteers.operations.accounts.sign_out import end_session, sign_out_everywhere
 from services.volunteers.pages import cookies
-from services.volunteers.pages.sign_in import begin, check_twice
+from services.volunteers.pages.sign_in import check_password_confirmation, sign_in_with_password
 from services.volunteers.views import sessions as views
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
@@ -24,13 +24,13 @@ class PasswordPage(PasswordInput):
 def pages(context: Context) -> Pages:
     """Build the blueprint for /me/password, /me/sessions and /me/sign-out."""
     routes = Pages("my_account", __name__, url_prefix="/me")
-    _password(routes, context)
-    _sessions(routes, context)
-    _sign_out(routes, context)
+    _add_password_route(routes, context)
+    _add_session_routes(routes, context)
+    _add_sign_out_route(routes, context)
     return routes
 
 
-def _password(routes: Pages, context: Context) -> None:
+def _add_password_route(routes: Pages, context: Context) -> None:
     @routes.route("/password", methods=["GET", "POST"])
     @allow("volunteer", secret=True, provisional=True)
     def password() -> Response:
@@ -51,15 +51,15 @@ def _password(routes: Pages, context: Context) -> None:
             form=form,
         )
 
-    def _change(form: Form) -> Signed:
+    def _change(form: Form) -> SessionTokens:
         fields = form.load(PasswordPage())
-        check_twice(fields, "new_password")
+        check_password_confirmation(fields, "new_password")
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)
-        return begin(current().number, new, context, known=True)
+        return sign_in_with_password(current().number, new, context, known=True)
 
 
-def _sessions(routes: Pages, context: Context) -> None:
+def _add_session_routes(routes: Pages, context: Context) -> None:
     @routes.get("/sessions")
     @allow("volunteer")
     def where() -> Response:
@@ -69,8 +69,8 @@ def _sessions(routes: Pages, context: Context) -> None:
             "volunteers/sessions.html",
             title=t("登录设备", "Signed-in devices"),
             back=("/me", t("我的资料", "My profile")),
-            sessions=views.sessions(actor, context.store, context.clock()),
-            tries=views.tries(actor, context.store),
+            sessions=views.list_sessions(actor, context.store, context.clock()),
+            tries=views.list_sign_in_attempts(actor, context.store),
         )
 
     @routes.post("/sessions/end")
@@ -80,16 +80,16 @@ def _sessions(routes: Pages, context: Context) -> None:
         actor, session_id = current(), request.form.get("session_id", "")
         end_session(session_id, actor=actor, context=context)
         if session_id == actor.session_id:
-            return cookies.forget(done("/sign-in", "您已退出登录。", "You are signed out."))
+            return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))
         return done("/me/sessions", "该设备已退出登录。", "The device has been signed out.")
 
 
-def _sign_out(routes: Pages, context: Context) -> None:
+def _add_sign_out_route(routes: Pages, context: Context) -> None:
     @routes.post("/sign-out")
     @allow("volunteer", secret=True, provisional=True)
     def everywhere() -> Response:
         """End all of the caller's sessions."""
         sign_out_everywhere(actor=current(), context=context)
-        return cookies.forget(
+        return cookies.clear_session(
             done("/sign-in", "所有设备均已退出登录。", "You are signed out on all devices.")
         )

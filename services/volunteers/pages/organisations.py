@@ -7,7 +7,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.operations.organisations.change_organisation import change_organisation
-from services.volunteers.pages import choosing, words
+from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.store import Store
 from services.volunteers.views import organisations as views
 from shared.pages import EditForm, Pages, done, show, t
@@ -16,7 +16,7 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text
 
-_MOST_SHOWN = 300
+_MAX_TREE_ROWS = 300
 Change = Callable[[str, dict[str, Any]], Document]
 
 
@@ -40,40 +40,44 @@ def pages(context: Context) -> Pages:
     def change(organisation_id: str, fields: dict[str, Any]) -> Document:
         return change_organisation(organisation_id, fields, actor=current(), context=context)
 
-    _reading(routes, context.store)
-    _changing(routes, context.store, change)
-    _moving(routes, context.store, change)
+    _add_read_routes(routes, context.store)
+    _add_edit_routes(routes, context.store, change)
+    _add_move_route(routes, context.store, change)
     return routes
 
 
-def _reading(routes: Pages, store: Store) -> None:
+def _add_read_routes(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def tree() -> Response:
         """Show the organisation tree in the caller's scope, or search results."""
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
-        rows = views.found(store, query, paths, most=100) if query else _whole(store, paths)
+        rows = (
+            views.search_organisations(store, query, paths, most=100)
+            if query
+            else _tree_rows(store, paths)
+        )
         return show(
             "volunteers/organisations.html",
             title=t("组织机构", "Organisations"),
             back=("/office/people", t("志愿者", "Volunteers")),
             typed=query,
             rows=rows,
-            trails=views.trails(store, rows) if query else {},
+            trails=views.build_breadcrumbs(store, rows) if query else {},
             top=min((row["path"].count("/") for row in rows), default=0),
-            levels=words.LEVELS,
+            levels=labels.LEVELS,
         )
 
     @routes.get("/<string:organisation_id>")
     @allow("coordinator")
     def one(organisation_id: str) -> Response:
         """Show an organisation and its direct children."""
-        node = views.shown(store.organisations.get(organisation_id))
+        node = views.serialise_organisation(store.organisations.get(organisation_id))
         children = [
             child
             for status in ("active", "closed")
-            for child in views.children(store, organisation_id, status)
+            for child in views.list_children(store, organisation_id, status)
         ]
         return show(
             "volunteers/organisation.html",
@@ -81,29 +85,31 @@ def _reading(routes: Pages, store: Store) -> None:
             back=("/office/organisations", t("组织机构", "Organisations")),
             node=node,
             below=children,
-            trail=views.above(store, node),
-            levels=words.LEVELS,
+            trail=views.list_ancestors(store, node),
+            levels=labels.LEVELS,
             mine=current().reaches("administrator", node["path"]),
         )
 
 
-def _whole(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
+def _tree_rows(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
     """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
-    roots = views.tops(store, paths)
-    nodes = views.branches(store, [root["organisation_id"] for root in roots], most=_MOST_SHOWN + 1)
-    return nodes if len(nodes) <= _MOST_SHOWN else roots
+    roots = views.list_roots(store, paths)
+    nodes = views.list_subtrees(
+        store, [root["organisation_id"] for root in roots], most=_MAX_TREE_ROWS + 1
+    )
+    return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
 
 
-def _changing(routes: Pages, store: Store, change: Change) -> None:
+def _add_edit_routes(routes: Pages, store: Store, change: Change) -> None:
     @routes.route("/<string:organisation_id>/rename", methods=["GET", "POST"])
     @allow("administrator")
     def rename(organisation_id: str) -> Response:
         """Edit the name or area code."""
         lock_for_edit(organisation_id)
-        node = administered(organisation_id, store)
+        node = get_managed_organisation(organisation_id, store)
         form = EditForm({"name": node["name"], "code": node["code"]}, record=node)
         if form.sent and form.attempt(lambda: change(organisation_id, form.load(NamePage()))):
-            return _back(organisation_id)
+            return _redirect_after_save(organisation_id)
         return show(
             "volunteers/rename.html",
             title=t("修改名称或区划代码", "Edit name or area code"),
@@ -118,30 +124,30 @@ def _changing(routes: Pages, store: Store, change: Change) -> None:
     def close(organisation_id: str) -> Response:
         """Close the subtree to new volunteers and teams. Existing records are kept."""
         change(organisation_id, {"status": "closed"})
-        return _back(organisation_id)
+        return _redirect_after_save(organisation_id)
 
     @routes.post("/<string:organisation_id>/open")
     @allow("administrator")
     def open_(organisation_id: str) -> Response:
         """Reopen a closed organisation."""
         change(organisation_id, {"status": "active"})
-        return _back(organisation_id)
+        return _redirect_after_save(organisation_id)
 
 
-def _moving(routes: Pages, store: Store, change: Change) -> None:
+def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
     @routes.route("/<string:organisation_id>/move", methods=["GET", "POST"])
     @allow("administrator")
     def move(organisation_id: str) -> Response:
         """Move an organisation and its subtree to another parent."""
         lock_for_edit(organisation_id)
-        node = administered(organisation_id, store)
+        node = get_managed_organisation(organisation_id, store)
         form = EditForm({"organisation_id": node["parent_id"]}, record=node)
 
         def submit() -> Document:
             return change(organisation_id, {"parent_id": form.load(MovePage())["organisation_id"]})
 
-        if choosing.carried_out(form, submit):
-            return _back(organisation_id)
+        if organisation_picker.submit_unless_search(form, submit):
+            return _redirect_after_save(organisation_id)
         if errors := form.errors.pop("parent_id", None):
             form.errors["organisation_id"] = errors
         return show(
@@ -151,17 +157,17 @@ def _moving(routes: Pages, store: Store, change: Change) -> None:
             back=(f"/office/organisations/{organisation_id}", node["name"]),
             form=form,
             node=node,
-            choice=choosing.organisations(store, form, current().paths("administrator")),
+            choice=organisation_picker.build_picker(store, form, current().paths("administrator")),
         )
 
 
-def administered(organisation_id: str, store: Store) -> Document:
+def get_managed_organisation(organisation_id: str, store: Store) -> Document:
     """Return an organisation the caller administers. Raises UnknownOrganisation, OutOfScope."""
     node = store.organisations.get(organisation_id)
     current().must_reach("administrator", node["path"])
     return node
 
 
-def _back(organisation_id: str) -> Response:
+def _redirect_after_save(organisation_id: str) -> Response:
     url = f"/office/organisations/{organisation_id}"
     return done(url, "组织已修改。", "The organisation has been updated.")

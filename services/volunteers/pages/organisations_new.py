@@ -3,15 +3,15 @@
 from flask import Response
 
 from services.volunteers.context import Context
-from services.volunteers.domain.organisations import LEVELS, check_place
+from services.volunteers.domain.organisations import LEVELS, check_placement
 from services.volunteers.http.inputs import NewOrganisationInput
 from services.volunteers.operations.organisations.add_organisation import (
     NewOrganisation,
     add_organisation,
 )
 from services.volunteers.operations.organisations.add_outline import add_outline
-from services.volunteers.pages import words
-from services.volunteers.pages.organisations import administered
+from services.volunteers.pages import labels
+from services.volunteers.pages.organisations import get_managed_organisation
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
@@ -28,18 +28,18 @@ class ListPage(Input):
 def pages(context: Context) -> Pages:
     """Build the blueprint for adding sub-organisations."""
     routes = Pages("organisations_new", __name__, url_prefix="/office/organisations")
-    _adding(routes, context)
-    _listing(routes, context)
+    _add_single_route(routes, context)
+    _add_bulk_route(routes, context)
     return routes
 
 
-def _adding(routes: Pages, context: Context) -> None:
+def _add_single_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
     @allow("administrator")
     def add(organisation_id: str) -> Response:
         """Add one sub-organisation."""
-        parent = administered(organisation_id, context.store)
-        allowed_levels = [level for level in LEVELS if _fits(level, parent)]
+        parent = get_managed_organisation(organisation_id, context.store)
+        allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
         form = Form({"level": allowed_levels[0] if allowed_levels else ""})
 
         def submit() -> Document:
@@ -57,16 +57,16 @@ def _adding(routes: Pages, context: Context) -> None:
             back=(f"/office/organisations/{organisation_id}", parent["name"]),
             form=form,
             parent=parent,
-            levels=words.options(words.LEVELS, allowed_levels),
+            levels=labels.options(labels.LEVELS, allowed_levels),
         )
 
 
-def _listing(routes: Pages, context: Context) -> None:
+def _add_bulk_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
     @allow("administrator")
     def several(organisation_id: str) -> Response:
         """Add sub-organisations from a typed or pasted list."""
-        parent = administered(organisation_id, context.store)
+        parent = get_managed_organisation(organisation_id, context.store)
         form = Form()
 
         def submit() -> int:
@@ -89,9 +89,9 @@ def _listing(routes: Pages, context: Context) -> None:
         )
 
 
-def _fits(level: str, parent: Document) -> bool:
+def _is_level_allowed(level: str, parent: Document) -> bool:
     try:
-        check_place(level, parent)
+        check_placement(level, parent)
     except Refusal:
         return False
     return True

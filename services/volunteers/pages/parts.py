@@ -3,19 +3,19 @@
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.domain.roles import by_password_alone
+from services.volunteers.domain.roles import is_second_factor_overdue
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.http.inputs import VolunteersArgs
-from services.volunteers.operations.people.look_at_volunteer import look_through_list
-from services.volunteers.pages.people import word
-from services.volunteers.pages.queries import query
+from services.volunteers.operations.people.view_volunteer import log_list_access
+from services.volunteers.pages.people import parse_search_term
+from services.volunteers.pages.queries import parse_query
 from services.volunteers.views import organisations, people, teams
-from services.volunteers.views.waiting import waiting
+from services.volunteers.views.pending import count_pending
 from shared.pages import Pages, fragment
-from shared.pages.showing import nothing
+from shared.pages.rendering import empty_fragment
 from shared.web import allow, current
 
-_A_FEW = 8
+_MAX_RESULTS = 8
 
 
 def pages(context: Context) -> Pages:
@@ -27,7 +27,7 @@ def pages(context: Context) -> Pages:
     def office() -> Response:
         """Render the coordinator's to-do items, such as pending imports and identity checks."""
         actor, at = current(), context.clock()
-        counts = waiting(context.store, actor.paths("coordinator"), at)
+        counts = count_pending(context.store, actor.paths("coordinator"), at)
         person, root = (
             context.store.people.get(actor.volunteer_id),
             context.store.organisations.root(),
@@ -40,7 +40,7 @@ def pages(context: Context) -> Pages:
         return fragment(
             "volunteers/parts_office.html",
             counts=counts,
-            alone=by_password_alone(person, at),
+            alone=is_second_factor_overdue(person, at),
             add_document_to=is_top and lacks_document and person["_id"],
             add_code_to=is_top and lacks_code and root["_id"],
         )
@@ -54,24 +54,24 @@ def pages(context: Context) -> Pages:
         alone = people.count_documents({}, limit=2) < 2
         return fragment("volunteers/parts_first_day.html", done=holders > 1, alone=alone)
 
-    _searching(routes, context)
+    _add_search_route(routes, context)
     return routes
 
 
-def _searching(routes: Pages, context: Context) -> None:
+def _add_search_route(routes: Pages, context: Context) -> None:
     @routes.get("/search")
     @allow("coordinator")
     def search() -> Response:
         """Render matching volunteers, teams and organisations, and log the access."""
         term, paths = request.args.get("q", "").strip()[:50], current().paths("coordinator")
         if not term:
-            return nothing()
-        args = query(VolunteersArgs(), limit=str(_A_FEW), **word(term))
+            return empty_fragment()
+        args = parse_query(VolunteersArgs(), limit=str(_MAX_RESULTS), **parse_search_term(term))
         del args["organisation_id"]
         results = people.search(people.Search(paths=paths, **args), context.store)
         volunteer_ids = [person["volunteer_id"] for person in results["items"]]
-        look_through_list(volunteer_ids, actor=current(), context=context)
-        nodes = organisations.named(
+        log_list_access(volunteer_ids, actor=current(), context=context)
+        nodes = organisations.get_by_ids(
             context.store, [person["organisation_id"] for person in results["items"]]
         )
         return fragment(
@@ -80,6 +80,6 @@ def _searching(routes: Pages, context: Context) -> None:
             people=results["items"],
             more=results["total"] if results["total"] > len(volunteer_ids) else 0,
             offices={key: node["name"] for key, node in nodes.items()},
-            teams=teams.found(context.store, term, paths, most=_A_FEW),
-            units=organisations.found(context.store, term, paths, most=_A_FEW),
+            teams=teams.search_teams(context.store, term, paths, most=_MAX_RESULTS),
+            units=organisations.search_organisations(context.store, term, paths, most=_MAX_RESULTS),
         )

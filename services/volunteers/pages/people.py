@@ -8,19 +8,19 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.domain.numbers import is_number
+from services.volunteers.domain.numbers import is_volunteer_number
 from services.volunteers.http.inputs import VolunteersArgs
-from services.volunteers.operations.people.look_at_volunteer import look_through_list
-from services.volunteers.pages import choosing, words
-from services.volunteers.pages.queries import query
+from services.volunteers.operations.people.view_volunteer import log_list_access
+from services.volunteers.pages import labels, organisation_picker
+from services.volunteers.pages.queries import parse_query
 from services.volunteers.store import Store
 from services.volunteers.views import organisations, people, teams
 from shared.pages import Both, Form, Pages, show, t
 from shared.web import allow, current
 
 _FILTERS = ("status", "organisation_id", "team_id", "unverified", "provisional", "sort")
-_SHORTEST_TAIL = 3
-_LONGEST_TAIL = 15
+_MIN_PHONE_DIGITS = 3
+_MAX_PHONE_DIGITS = 15
 _SORTS = {"name": Both("按姓名", "By name"), "newest": Both("最新注册在前", "Newest first")}
 
 
@@ -36,9 +36,9 @@ def pages(context: Context) -> Pages:
         has_query = any(request.args.get(name) for name in ("q", "all", *_FILTERS))
         results: dict[str, Any] = {"items": [], "next_cursor": None, "total": 0}
         if has_query:
-            results = _find(context.store)
+            results = _run_search(context.store)
             volunteer_ids = [person["volunteer_id"] for person in results["items"]]
-            look_through_list(volunteer_ids, actor=actor, context=context)
+            log_list_access(volunteer_ids, actor=actor, context=context)
         form = Form(request.args.to_dict())
         return show(
             "volunteers/people.html",
@@ -47,58 +47,68 @@ def pages(context: Context) -> Pages:
             asked=has_query,
             units=[]
             if has_query
-            else organisations.with_people(context.store, actor.paths("coordinator")),
-            month=_last_month(context.today),
+            else organisations.list_with_volunteer_counts(
+                context.store, actor.paths("coordinator")
+            ),
+            month=_last_month_query(context.today),
             found=results,
-            following=_address(cursor=results["next_cursor"]) if results["next_cursor"] else "",
-            first=_address() if request.args.get("cursor") else "",
-            choice=choosing.organisations(context.store, form, actor.paths("coordinator")),
+            following=_page_url(cursor=results["next_cursor"]) if results["next_cursor"] else "",
+            first=_page_url() if request.args.get("cursor") else "",
+            choice=organisation_picker.build_picker(
+                context.store, form, actor.paths("coordinator")
+            ),
             sorts=[(key, str(label)) for key, label in _SORTS.items()],
-            status_choices=words.options(words.STATUSES),
-            statuses=words.STATUSES,
-            **_names(results["items"], context.store),
+            status_choices=labels.options(labels.STATUSES),
+            statuses=labels.STATUSES,
+            **_load_names(results["items"], context.store),
         )
 
     return routes
 
 
-def _last_month(today: date) -> str:
+def _last_month_query(today: date) -> str:
     """Return the roster query string for attendance in the previous calendar month."""
     last = today.replace(day=1) - timedelta(days=1)
     return f"from={last.replace(day=1)}&to={last}&presence=came"
 
 
-def _find(store: Store) -> dict[str, Any]:
-    args = query(VolunteersArgs(), *_FILTERS, "cursor", **word(request.args.get("q", "")))
+def _run_search(store: Store) -> dict[str, Any]:
+    args = parse_query(
+        VolunteersArgs(), *_FILTERS, "cursor", **parse_search_term(request.args.get("q", ""))
+    )
     organisation_id = args.pop("organisation_id")
     path = store.organisations.get(organisation_id)["path"] if organisation_id else None
     paths = current().paths("coordinator")
     return people.search(people.Search(paths=paths, organisation_path=path, **args), store)
 
 
-def word(text: str) -> dict[str, str]:
+def parse_search_term(text: str) -> dict[str, str]:
     """Interpret search text as a volunteer number, a phone suffix, or a name or pinyin."""
     normalised = unicodedata.normalize("NFKC", text).strip()
     digits = "".join(normalised.split()).replace("-", "")
-    if is_number(digits):
+    if is_volunteer_number(digits):
         return {"number": digits}
-    if digits.isascii() and digits.isdigit() and _SHORTEST_TAIL <= len(digits) <= _LONGEST_TAIL:
+    if (
+        digits.isascii()
+        and digits.isdigit()
+        and _MIN_PHONE_DIGITS <= len(digits) <= _MAX_PHONE_DIGITS
+    ):
         return {"phone_tail": digits}
     return {"q": normalised}
 
 
-def _address(**overrides: str) -> str:
+def _page_url(**overrides: str) -> str:
     """Return the current query string without its cursor, plus ``overrides``."""
     params = {key: value for key, value in request.args.items() if value and key != "cursor"}
     return "?" + urlencode({**params, **overrides})
 
 
-def _names(items: list[dict[str, Any]], store: Store) -> dict[str, Any]:
+def _load_names(items: list[dict[str, Any]], store: Store) -> dict[str, Any]:
     """Load organisation and team names for the results and the team filter."""
     team_ids = {team_id for item in items for team_id in item["team_ids"]}
     if selected_team_id := request.args.get("team_id"):
         team_ids.add(selected_team_id)
-    nodes = organisations.named(store, [item["organisation_id"] for item in items])
+    nodes = organisations.get_by_ids(store, [item["organisation_id"] for item in items])
     return {
         "offices": {key: node["name"] for key, node in nodes.items()},
         "teams": teams.names(store, team_ids),

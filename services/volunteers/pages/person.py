@@ -9,14 +9,14 @@ from services.volunteers.context import Context
 from services.volunteers.http.inputs import StandingInput, SuspensionInput
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
-from services.volunteers.operations.people.change_standing import change_standing
-from services.volunteers.operations.people.look_at_volunteer import look_at_volunteer
-from services.volunteers.pages.me import around
+from services.volunteers.operations.people.change_status import change_status
+from services.volunteers.operations.people.view_volunteer import view_volunteer
+from services.volunteers.pages.me import profile_context
 from services.volunteers.views import people
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
-Record = Callable[[str, Form], Response]
+ProfileRenderer = Callable[[str, Form], Response]
 
 
 def pages(context: Context) -> Pages:
@@ -25,8 +25,8 @@ def pages(context: Context) -> Pages:
 
     def render_profile(volunteer_id: str, form: Form) -> Response:
         """Render the profile and log the access. ``form`` carries errors from a failed action."""
-        document = look_at_volunteer(volunteer_id, actor=current(), context=context)
-        person = people.details(document, context.settings, context.clock())
+        document = view_volunteer(volunteer_id, actor=current(), context=context)
+        person = people.serialise_profile(document, context.settings, context.clock())
         return show(
             "volunteers/person.html",
             title=person["name"],
@@ -35,7 +35,7 @@ def pages(context: Context) -> Pages:
             person=person,
             form=form,
             myself=volunteer_id == current().volunteer_id,
-            **around(person, context.store),
+            **profile_context(person, context.store),
         )
 
     @routes.get("/<string:volunteer_id>")
@@ -44,18 +44,18 @@ def pages(context: Context) -> Pages:
         """Show a volunteer. Activities and hours are embedded from other services."""
         return render_profile(volunteer_id, Form())
 
-    _standing(routes, render_profile, context)
-    _code(routes, render_profile, context)
+    _add_status_routes(routes, render_profile, context)
+    _add_sign_in_code_routes(routes, render_profile, context)
     return routes
 
 
-def _standing(routes: Pages, render_profile: Record, context: Context) -> None:
+def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: Context) -> None:
     def apply_transition(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
         form = Form()
 
         def submit() -> Any:
             reason = form.load(schema)["reason"]
-            return change_standing(
+            return change_status(
                 volunteer_id, name, reason=reason, actor=current(), context=context
             )
 
@@ -88,7 +88,9 @@ def _standing(routes: Pages, render_profile: Record, context: Context) -> None:
         )
 
 
-def _code(routes: Pages, render_profile: Record, context: Context) -> None:
+def _add_sign_in_code_routes(
+    routes: Pages, render_profile: ProfileRenderer, context: Context
+) -> None:
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
     def sign_in_code(volunteer_id: str) -> Response:

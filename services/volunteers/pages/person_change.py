@@ -9,9 +9,9 @@ from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
 from services.volunteers.http.inputs import AllFields, Phone
 from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.operations.people.look_at_volunteer import look_at_volunteer
-from services.volunteers.pages import choosing, words
-from services.volunteers.pages.me import as_typed
+from services.volunteers.operations.people.view_volunteer import view_volunteer
+from services.volunteers.pages import labels, organisation_picker
+from services.volunteers.pages.me import to_form_values
 from services.volunteers.views import people
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import EditForm, Form, Pages, done, show, t
@@ -35,21 +35,23 @@ class PersonPage(AllFields):
 def pages(context: Context) -> Pages:
     """Build the blueprint for /office/people/{id}/change and …/document."""
     routes = Pages("person_change", __name__, url_prefix="/office/people")
-    _details(routes, context)
-    _document(routes, context)
+    _add_details_route(routes, context)
+    _add_document_route(routes, context)
     return routes
 
 
-def _details(routes: Pages, context: Context) -> None:
+def _add_details_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/change", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def details(volunteer_id: str) -> Response:
         """Edit all profile fields except the ID document."""
         lock_for_edit(volunteer_id)
-        person = _seen(volunteer_id, context)
-        form = EditForm(as_typed(person), record=context.store.people.get(volunteer_id))
+        person = _load_profile(volunteer_id, context)
+        form = EditForm(to_form_values(person), record=context.store.people.get(volunteer_id))
         schema = PersonPage(partial=() if person["phone"] else ("phone",))
-        if choosing.carried_out(form, lambda: _change(volunteer_id, form, schema, context)):
+        if organisation_picker.submit_unless_search(
+            form, lambda: _save_profile(volunteer_id, form, schema, context)
+        ):
             return done(
                 f"/office/people/{volunteer_id}", "资料已修改。", "The profile has been updated."
             )
@@ -62,21 +64,23 @@ def _details(routes: Pages, context: Context) -> None:
             said=FIELDS,
             own=context.settings,
             myself=volunteer_id == current().volunteer_id,
-            choice=choosing.organisations(context.store, form, current().paths("coordinator")),
-            sexes=words.options(words.SEXES),
-            languages=words.options(words.LANGUAGES),
-            relations=words.options(words.RELATIONS),
+            choice=organisation_picker.build_picker(
+                context.store, form, current().paths("coordinator")
+            ),
+            sexes=labels.options(labels.SEXES),
+            languages=labels.options(labels.LANGUAGES),
+            relations=labels.options(labels.RELATIONS),
         )
 
 
-def _document(routes: Pages, context: Context) -> None:
+def _add_document_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/document", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def document(volunteer_id: str) -> Response:
         """Replace the ID document. The stored number is never displayed."""
-        person = _seen(volunteer_id, context)
+        person = _load_profile(volunteer_id, context)
         form, schema = Form({"identity": {"kind": "resident_card"}}), AllFields(only=("identity",))
-        if form.sent and form.attempt(lambda: _change(volunteer_id, form, schema, context)):
+        if form.sent and form.attempt(lambda: _save_profile(volunteer_id, form, schema, context)):
             return done(
                 f"/office/people/{volunteer_id}",
                 "证件已更正。",
@@ -88,16 +92,16 @@ def _document(routes: Pages, context: Context) -> None:
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
-            kinds=words.options(words.DOCUMENTS),
-            kept=words.document(person["identity_kind"]),
+            kinds=labels.options(labels.DOCUMENTS),
+            kept=labels.document_label(person["identity_kind"]),
         )
 
 
-def _seen(volunteer_id: str, context: Context) -> Plain:
+def _load_profile(volunteer_id: str, context: Context) -> Plain:
     """Return the serialised profile and log the access."""
-    person = look_at_volunteer(volunteer_id, actor=current(), context=context)
-    return people.details(person, context.settings, context.clock())
+    person = view_volunteer(volunteer_id, actor=current(), context=context)
+    return people.serialise_profile(person, context.settings, context.clock())
 
 
-def _change(volunteer_id: str, form: Form, schema: AllFields, context: Context) -> Any:
+def _save_profile(volunteer_id: str, form: Form, schema: AllFields, context: Context) -> Any:
     return change_details(volunteer_id, form.load(schema), actor=current(), context=context)

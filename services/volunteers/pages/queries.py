@@ -18,7 +18,7 @@ class AddressUnreadable(Invalid):
     en = "The search filters in this link are not valid. Try searching again."
 
 
-def query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
+def parse_query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
     """Validate the named query parameters and ``extra``, omitting blanks.
 
     Raises AddressUnreadable.
@@ -33,7 +33,7 @@ def query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
     return parsed
 
 
-def by_id(volunteer_id: str, store: Store) -> Document | None:
+def find_volunteer(volunteer_id: str, store: Store) -> Document | None:
     """Return the volunteer, or None if the ID is unknown."""
     try:
         return store.people.get(volunteer_id)

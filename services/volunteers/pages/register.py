@@ -12,68 +12,72 @@ from services.volunteers.operations.people.register_volunteer import (
     Registration,
     register_volunteer,
 )
-from services.volunteers.pages import choosing, cookies, words
-from services.volunteers.pages.registering import EntryPage, RegistrationPage
-from services.volunteers.pages.sign_in import begin, check_twice
+from services.volunteers.pages import cookies, labels, organisation_picker
+from services.volunteers.pages.registration_forms import EntryPage, RegistrationPage
+from services.volunteers.pages.sign_in import check_password_confirmation, sign_in_with_password
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.addresses import own
+from shared.pages.return_urls import safe_local_url
 from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
 Plain = dict[str, Any]
 
-_FIRST = {"identity": {"kind": documents.RESIDENT_CARD}}
+_DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
 
 
 def pages(context: Context) -> Pages:
     """Build the blueprint for /register and /office/people/enter."""
     routes = Pages("register", __name__)
-    _by_herself(routes, context)
-    _by_a_coordinator(routes, context)
+    _add_self_registration_route(routes, context)
+    _add_staff_registration_route(routes, context)
     return routes
 
 
-def _by_herself(routes: Pages, context: Context) -> None:
+def _add_self_registration_route(routes: Pages, context: Context) -> None:
     @routes.route("/register", methods=["GET", "POST"])
     @allow("public", secret=True)
     def register() -> Response:
         """Register a volunteer and sign them in."""
-        form = _form()
-        if choosing.carried_out(form, lambda: _register(form)):
+        form = _build_form()
+        if organisation_picker.submit_unless_search(form, lambda: _register(form)):
             person, password = form.result
             response = done(
-                own(request.args.get("next")),
+                safe_local_url(request.args.get("next")),
                 f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。",
                 f"Welcome, {person['name']}! Your volunteer number is {person['number']}.",
             )
             return cookies.keep(
-                response, begin(person["number"], password, context=context), context.settings
+                response,
+                sign_in_with_password(person["number"], password, context=context),
+                context.settings,
             )
-        return _shown("register", t("注册成为志愿者", "Register as a volunteer"), form, context)
+        return _render_page(
+            "register", t("注册成为志愿者", "Register as a volunteer"), form, context
+        )
 
     def _register(form: Form) -> tuple[Document, str]:
         fields = form.load(RegistrationPage())
-        check_twice(fields, "password")
+        check_password_confirmation(fields, "password")
         values = complete_registration({**fields, "language": language()}, store=context.store)
         return register_volunteer(Registration(**values), context=context), fields["password"]
 
 
-def _by_a_coordinator(routes: Pages, context: Context) -> None:
+def _add_staff_registration_route(routes: Pages, context: Context) -> None:
     @routes.route("/office/people/enter", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def enter() -> Response:
         """Register a volunteer on their behalf. They set a password with a sign-in code."""
-        form = _form()
-        if choosing.carried_out(form, lambda: _enter(form)):
+        form = _build_form()
+        if organisation_picker.submit_unless_search(form, lambda: _enter(form)):
             return done(
                 f"/office/people/{form.result['_id']}",
                 f"已登记 {form.result['name']}。需要登录时，请为其开具登录码。",
                 f"{form.result['name']} has been added. Issue a code if they need to sign in.",
             )
         paths = current().paths("coordinator")
-        return _shown("enter", t("代为登记", "Add volunteer"), form, context, paths)
+        return _render_page("enter", t("代为登记", "Add volunteer"), form, context, paths)
 
     def _enter(form: Form) -> Document:
         registration = Registration(
@@ -82,11 +86,11 @@ def _by_a_coordinator(routes: Pages, context: Context) -> None:
         return enter_volunteer(registration, actor=current(), context=context)
 
 
-def _form() -> Form:
-    return Form({**_FIRST, "organisation_id": request.args.get("organisation", "")})
+def _build_form() -> Form:
+    return Form({**_DEFAULTS, "organisation_id": request.args.get("organisation", "")})
 
 
-def _shown(
+def _render_page(
     name: str, title: str, form: Form, context: Context, paths: list[str] | None = None
 ) -> Response:
     """Render the form. ``paths`` limits the organisations that a coordinator can select."""
@@ -99,18 +103,18 @@ def _shown(
         back=("/office/people", t("志愿者", "Volunteers")) if paths is not None else None,
         form=form,
         said=FIELDS,
-        choice=choosing.organisations(context.store, form, paths),
+        choice=organisation_picker.build_picker(context.store, form, paths),
         own=context.settings,
         signed_in=current_or_none() is not None,
-        **_words(),
+        **_select_options(),
     )
 
 
-def _words() -> dict[str, Any]:
+def _select_options() -> dict[str, Any]:
     """Return the form's select options in the current language."""
     return {
-        "kinds": words.options(words.DOCUMENTS),
-        "sexes": words.options(words.SEXES, volunteers.SEXES),
-        "relations": words.options(words.RELATIONS),
-        "languages": words.options(words.LANGUAGES),
+        "kinds": labels.options(labels.DOCUMENTS),
+        "sexes": labels.options(labels.SEXES, volunteers.SEXES),
+        "relations": labels.options(labels.RELATIONS),
+        "languages": labels.options(labels.LANGUAGES),
     }

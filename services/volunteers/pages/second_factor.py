@@ -8,11 +8,11 @@ from flask import Response
 from markupsafe import Markup
 
 from services.volunteers.context import Context
-from services.volunteers.http.own_inputs import OneTimeCodeInput, PasswordAgainInput
+from services.volunteers.http.account_inputs import OneTimeCodeInput, PasswordAgainInput
 from services.volunteers.operations.accounts.set_second_factor import (
-    offer_second_factor,
-    recover_second_factor,
+    reset_second_factor,
     set_second_factor,
+    start_second_factor_setup,
     turn_off_second_factor,
 )
 from shared.pages import Form, Pages, done, show, t
@@ -33,15 +33,15 @@ def pages(context: Context) -> Pages:
             form=form,
             since=factor["since"] if factor else None,
             secret=secret,
-            code=_drawn(address) if address else "",
+            code=_render_qr_code(address) if address else "",
         )
 
-    _own(routes, page, context)
-    _recovery(routes, context)
+    _add_own_routes(routes, page, context)
+    _add_reset_route(routes, context)
     return routes
 
 
-def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None:
+def _add_own_routes(routes: Pages, page: Callable[..., Response], context: Context) -> None:
     @routes.get("/me/second-factor")
     @allow("volunteer")
     def shown() -> Response:
@@ -53,7 +53,9 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
     def offer() -> Response:
         """Generate a secret and display it once."""
         form = Form()
-        if form.attempt(lambda: offer_second_factor(_password(form), **_mine(context))):
+        if form.attempt(
+            lambda: start_second_factor_setup(_read_password(form), **_operation_kwargs(context))
+        ):
             return page(form, *form.result)
         return page(form)
 
@@ -65,7 +67,7 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
 
         def submit() -> None:
             code = form.load(OneTimeCodeInput())["one_time_code"]
-            set_second_factor(code, **_mine(context))
+            set_second_factor(code, **_operation_kwargs(context))
 
         if form.attempt(submit):
             return done(
@@ -80,7 +82,9 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
     def off() -> Response:
         """Turn off two-step verification."""
         form = Form()
-        if form.attempt(lambda: turn_off_second_factor(_password(form), **_mine(context))):
+        if form.attempt(
+            lambda: turn_off_second_factor(_read_password(form), **_operation_kwargs(context))
+        ):
             return done(
                 "/me",
                 "两步验证已关闭，其他设备已退出登录。",
@@ -89,12 +93,12 @@ def _own(routes: Pages, page: Callable[..., Response], context: Context) -> None
         return page(form)
 
 
-def _recovery(routes: Pages, context: Context) -> None:
+def _add_reset_route(routes: Pages, context: Context) -> None:
     @routes.post("/office/people/<string:volunteer_id>/second-factor")
     @allow("coordinator")
     def recover(volunteer_id: str) -> Response:
         """Reset two-step verification for a volunteer who has lost their device."""
-        recover_second_factor(volunteer_id, **_mine(context))
+        reset_second_factor(volunteer_id, **_operation_kwargs(context))
         url = f"/office/people/{volunteer_id}"
         return done(
             url,
@@ -103,14 +107,14 @@ def _recovery(routes: Pages, context: Context) -> None:
         )
 
 
-def _mine(context: Context) -> Any:
+def _operation_kwargs(context: Context) -> Any:
     return {"actor": current(), "context": context}
 
 
-def _password(form: Form) -> str | None:
+def _read_password(form: Form) -> str | None:
     return form.load(PasswordAgainInput()).get("password")
 
 
-def _drawn(uri: str) -> Markup:
+def _render_qr_code(uri: str) -> Markup:
     svg = segno.make(uri, error="m", micro=False).svg_inline(scale=5, border=4, light="white")
     return Markup(svg)  # noqa: S704 - the SVG is generated locally

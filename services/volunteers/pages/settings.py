@@ -5,7 +5,7 @@ from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.operations.change_site import change_site
-from services.volunteers.pages import words
+from services.volunteers.pages import labels
 from shared.contracts.volunteers import COLOURS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
@@ -29,8 +29,8 @@ class SitePage(Input):
 def pages(context: Context) -> Pages:
     """Build the blueprint. Only top-level administrators can edit the settings."""
     routes = Pages("settings", __name__)
-    _about(routes, context)
-    _looks(routes)
+    _add_about_route(routes, context)
+    _add_style_guide_route(routes)
 
     @routes.route("/office/settings", methods=["GET", "POST"])
     @allow("administrator")
@@ -57,13 +57,13 @@ def pages(context: Context) -> Pages:
             title=t("网站设置", "Site settings"),
             status=form.status,
             form=form,
-            colours=words.options(words.COLOURS),
+            colours=labels.options(labels.COLOURS),
         )
 
     return routes
 
 
-def _looks(routes: Pages) -> None:
+def _add_style_guide_route(routes: Pages) -> None:
     @routes.get("/office/settings/looks")
     @allow("coordinator")
     def looks() -> Response:
@@ -72,7 +72,7 @@ def _looks(routes: Pages) -> None:
             "looks.html",
             title=t("界面样式", "Style guide"),
             form=Form(),
-            colours=words.options(words.COLOURS),
+            colours=labels.options(labels.COLOURS),
             pictures=[
                 ("elderly", t("助老", "Older people")),
                 ("children", t("关爱儿童", "Children")),
@@ -81,7 +81,7 @@ def _looks(routes: Pages) -> None:
         )
 
 
-def _about(routes: Pages, context: Context) -> None:
+def _add_about_route(routes: Pages, context: Context) -> None:
     @routes.get("/about")
     @allow("public")
     def about() -> Response:

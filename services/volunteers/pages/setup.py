@@ -7,17 +7,17 @@ from services.volunteers.context import Context
 from services.volunteers.domain.setup import AlreadySetUp, SetupLinkInvalid
 from services.volunteers.domain.volunteers import SEXES
 from services.volunteers.http.inputs import DocumentInput, Phone, Secret
-from services.volunteers.operations.accounts.sign_in import Signed
+from services.volunteers.operations.accounts.sign_in import SessionTokens
 from services.volunteers.operations.organisations.set_up_office import (
     OfficeSetup,
     check_link,
     set_up_office,
 )
-from services.volunteers.pages import cookies, words
-from services.volunteers.pages.sign_in import begin, check_twice
+from services.volunteers.pages import cookies, labels
+from services.volunteers.pages.sign_in import check_password_confirmation, sign_in_with_password
 from services.volunteers.store.setup import LINK_HOURS
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.refused import status_of
+from shared.pages.error_pages import status_of
 from shared.web import allow, current_or_none
 from shared.web.problems import language
 from shared.web.schemas import Input, Text
@@ -90,15 +90,15 @@ def pages(context: Context) -> Pages:
             form=form,
             root=root,
             own=context.settings,
-            levels=words.options(words.LEVELS, _LEVELS),
-            sexes=words.options(words.SEXES),
+            levels=labels.options(labels.LEVELS, _LEVELS),
+            sexes=labels.options(labels.SEXES),
         )
 
     return routes
 
 
-def _submit(token: str, form: Form, schema: Input, context: Context) -> Signed:
+def _submit(token: str, form: Form, schema: Input, context: Context) -> SessionTokens:
     values = form.load(schema)
-    check_twice(values, "password")
+    check_password_confirmation(values, "password")
     person = set_up_office(token, OfficeSetup(**values, language=language()), context=context)
-    return begin(person["number"], values["password"], context)
+    return sign_in_with_password(person["number"], values["password"], context)

@@ -7,23 +7,23 @@ from flask import Response, make_response, redirect, request
 from services.volunteers.context import Context
 from services.volunteers.http.inputs import Secret
 from services.volunteers.http.session_inputs import CodeInput, SignInInput
-from services.volunteers.operations.accounts.recover_password import codes_by
+from services.volunteers.operations.accounts.recover_password import available_channels
 from services.volunteers.operations.accounts.set_password import use_sign_in_code
 from services.volunteers.operations.accounts.set_second_factor import OneTimeCodeNeeded
 from services.volunteers.operations.accounts.sign_in import (
-    Signed,
-    SignIn,
+    SessionTokens,
     SignInFailed,
-    identity_of,
+    SignInRequest,
+    build_identity,
     sign_in,
 )
 from services.volunteers.pages import consent, cookies
 from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.addresses import inside, own
+from shared.pages.return_urls import quote_local_url, safe_local_url
 from shared.refusal import Invalid
 from shared.web import allow, current_or_none
-from shared.web.caller import device, household
+from shared.web.caller import client_network, device
 
 
 class NotThisPair(Invalid):
@@ -54,21 +54,21 @@ def pages(context: Context) -> Pages:
     @allow("public", secret=True)
     def enter() -> Response:
         """Sign in and redirect to ``next``, which must be a local path."""
-        next_url = own(request.args.get("next"))
+        next_url = safe_local_url(request.args.get("next"))
         if request.method == "GET" and (identity := current_or_none()):
             return make_response(redirect(_landing_page(next_url, identity), 303))
         form = Form()
-        if form.sent and form.attempt(lambda: _begin(form.load(SignInInput()), context)):
-            return go_on(next_url, form.result, context)
-        return _shown(
-            "sign_in", t("登录", "Sign in"), form, next_url, codes=bool(codes_by(context))
+        if form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
+            return redirect_after_sign_in(next_url, form.result, context)
+        return _render_page(
+            "sign_in", t("登录", "Sign in"), form, next_url, codes=bool(available_channels(context))
         )
 
     @routes.route("/sign-in/code", methods=["GET", "POST"])
     @allow("public", secret=True)
     def by_code() -> Response:
         """Set a password with a sign-in code, then sign in."""
-        next_url = own(request.args.get("next"))
+        next_url = safe_local_url(request.args.get("next"))
         form = Form()
         if form.sent and form.attempt(lambda: _use_code(form, context)):
             if form.result is None:
@@ -77,51 +77,53 @@ def pages(context: Context) -> Pages:
                     "密码已设置，请登录。",
                     "Your password has been set. You can now sign in.",
                 )
-            return go_on(next_url, form.result, context)
+            return redirect_after_sign_in(next_url, form.result, context)
         title = t("用登录码设置密码", "Set a password with a code")
-        return _shown("sign_in_code", title, form, next_url)
+        return _render_page("sign_in_code", title, form, next_url)
 
     return routes
 
 
-def begin(number: str, password: str, context: Context, **options: bool) -> Signed:
+def sign_in_with_password(
+    number: str, password: str, context: Context, **options: bool
+) -> SessionTokens:
     """Start a session with a known password. Raises the errors of sign_in."""
-    return _begin({"phone": number, "password": password, **options}, context)
+    return _authenticate({"phone": number, "password": password, **options}, context)
 
 
-def check_twice(fields: dict[str, str], name: str) -> None:
+def check_password_confirmation(fields: dict[str, str], name: str) -> None:
     """Check ``password_again`` and remove it from ``fields``. Raises PasswordsDiffer."""
     if fields.pop("password_again") != fields[name]:
         raise PasswordsDiffer(field="password_again")
 
 
-def _begin(fields: dict[str, Any], context: Context) -> Signed:
-    credentials = SignIn(**fields, address=household(), device=device())
+def _authenticate(fields: dict[str, Any], context: Context) -> SessionTokens:
+    credentials = SignInRequest(**fields, address=client_network(), device=device())
     try:
         return sign_in(credentials, context=context)
     except SignInFailed:
         raise NotThisPair() from None
 
 
-def _sign_in(form: Form, context: Context) -> Signed:
-    return _begin(form.load(SignInInput()), context)
+def _sign_in(form: Form, context: Context) -> SessionTokens:
+    return _authenticate(form.load(SignInInput()), context)
 
 
-def _use_code(form: Form, context: Context) -> Signed | None:
+def _use_code(form: Form, context: Context) -> SessionTokens | None:
     """Set the password and return session tokens, or None if a one-time code is required."""
     fields = form.load(CodePage())
-    check_twice(fields, "new_password")
+    check_password_confirmation(fields, "new_password")
     number, code, new = fields["number"], fields["code"], fields["new_password"]
-    use_sign_in_code(number, code, new, address=household(), context=context)
+    use_sign_in_code(number, code, new, address=client_network(), context=context)
     try:
-        return begin(number, new, context)
+        return sign_in_with_password(number, new, context)
     except OneTimeCodeNeeded:
         return None
 
 
-def go_on(next_url: str, tokens: Signed, context: Context) -> Response:
+def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
     """Set the session cookies and redirect, via the consent page if required."""
-    identity = identity_of(context.store.people.get(tokens.volunteer_id))
+    identity = build_identity(context.store.people.get(tokens.volunteer_id))
     next_url = consent.way(_landing_page(next_url, identity), tokens.volunteer_id, context)
     return cookies.keep(make_response(redirect(next_url, 303)), tokens, context.settings)
 
@@ -131,8 +133,10 @@ def _landing_page(requested: str, identity: Identity) -> str:
     return "/office" if requested == "/" and identity.has("organiser") else requested
 
 
-def _shown(name: str, title: str, form: Form, next_url: str, *, codes: bool = False) -> Response:
-    back = None if next_url == "/" else inside(next_url)
+def _render_page(
+    name: str, title: str, form: Form, next_url: str, *, codes: bool = False
+) -> Response:
+    back = None if next_url == "/" else quote_local_url(next_url)
     return show(
         f"volunteers/{name}.html", title=title, form=form,
         status=form.status, next=back, codes=codes,

@@ -9,11 +9,11 @@ from marshmallow import fields
 
 from services.volunteers.context import Context
 from services.volunteers.http.inputs import VolunteersArgs
-from services.volunteers.operations.organisations.found_team import change_team
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
-from services.volunteers.operations.people.look_at_volunteer import look_through_list
-from services.volunteers.pages.queries import query
-from services.volunteers.pages.whom import find_volunteer_id
+from services.volunteers.operations.organisations.manage_team import change_team
+from services.volunteers.operations.people.view_volunteer import log_list_access
+from services.volunteers.pages.queries import parse_query
+from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.views import organisations, people
 from shared.pages import Form, Pages, done, show, t
@@ -40,12 +40,12 @@ def pages(context: Context) -> Pages:
     routes = Pages("team", __name__, url_prefix="/office/teams")
 
     def render_page(team_id: str, form: Form, candidates: Any = ()) -> Response:
-        team = coordinated(team_id, context.store)
+        team = get_managed_team(team_id, context.store)
         members = _search(context.store, team_id=team_id)
         listed_people = [*members["items"], *candidates]
         ids = [person["volunteer_id"] for person in listed_people]
-        look_through_list(ids, actor=current(), context=context)
-        nodes = organisations.named(context.store, [team["organisation_id"]])
+        log_list_access(ids, actor=current(), context=context)
+        nodes = organisations.get_by_ids(context.store, [team["organisation_id"]])
         return show(
             "volunteers/team.html",
             title=team["name"],
@@ -55,7 +55,7 @@ def pages(context: Context) -> Pages:
             form=form,
             members=members,
             candidates=candidates,
-            organisation=organisations.trails(context.store, list(nodes.values())),
+            organisation=organisations.build_breadcrumbs(context.store, list(nodes.values())),
             following=f"?cursor={members['next_cursor']}" if members["next_cursor"] else "",
         )
 
@@ -65,39 +65,39 @@ def pages(context: Context) -> Pages:
         """Show the team and those of its members who are in the caller's scope."""
         return render_page(team_id, Form())
 
-    actions = Tools(context, render_page)
-    _adding(routes, actions)
-    _letting_go(routes, actions)
-    _leading(routes, actions)
+    actions = TeamActions(context, render_page)
+    _add_join_route(routes, actions)
+    _add_remove_route(routes, actions)
+    _add_leaders_route(routes, actions)
     return routes
 
 
 @dataclass(frozen=True, slots=True)
-class Tools:
+class TeamActions:
     """Helpers shared by the team page's action routes."""
 
     context: Context
     render_page: Callable[..., Response]
 
-    def acting(self) -> dict[str, Any]:
+    def operation_kwargs(self) -> dict[str, Any]:
         """Return the actor and context arguments for an operation."""
         return {"actor": current(), "context": self.context}
 
-    def end(self, team_id: str, form: Form, action: Callable[[], Any]) -> Response:
+    def run(self, team_id: str, form: Form, action: Callable[[], Any]) -> Response:
         """Run an action, then redirect on success or render the page with its errors."""
         if form.attempt(action):
             return done(f"/office/teams/{team_id}", "服务队已修改。", "The team has been updated.")
         return self.render_page(team_id, form)
 
 
-def coordinated(team_id: str, store: Store) -> Document:
+def get_managed_team(team_id: str, store: Store) -> Document:
     """Return a team that the caller manages. Raises UnknownTeam, OutOfScope."""
     team = store.teams.get(team_id)
     current().must_reach("coordinator", team["organisation_path"])
     return team
 
 
-def _adding(routes: Pages, actions: Tools) -> None:
+def _add_join_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/add")
     @allow("coordinator")
     def add(team_id: str) -> Response:
@@ -112,14 +112,14 @@ def _adding(routes: Pages, actions: Tools) -> None:
                 volunteer_id = find_volunteer_id(
                     form.load(WhoPage())["who"], "who", candidates, actions.context
                 )
-            return join_team(team_id, volunteer_id, **actions.acting())
+            return join_team(team_id, volunteer_id, **actions.operation_kwargs())
 
         if form.attempt(join):
             return done(f"/office/teams/{team_id}", "已加入。", "Member added.")
         return actions.render_page(team_id, form, candidates)
 
 
-def _letting_go(routes: Pages, actions: Tools) -> None:
+def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/remove")
     @allow("coordinator")
     def remove(team_id: str) -> Response:
@@ -128,12 +128,12 @@ def _letting_go(routes: Pages, actions: Tools) -> None:
 
         def leave() -> Any:
             volunteer_id = form.load(MemberPage())["volunteer_id"]
-            return leave_team(team_id, volunteer_id, **actions.acting())
+            return leave_team(team_id, volunteer_id, **actions.operation_kwargs())
 
-        return actions.end(team_id, form, leave)
+        return actions.run(team_id, form, leave)
 
 
-def _leading(routes: Pages, actions: Tools) -> None:
+def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
     @routes.post("/<string:team_id>/leaders")
     @allow("coordinator")
     def leaders(team_id: str) -> Response:
@@ -148,12 +148,12 @@ def _leading(routes: Pages, actions: Tools) -> None:
             )
             others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
             leader_ids = [*others, volunteer_id] if values["leads"] else others
-            return change_team(team_id, {"leader_ids": leader_ids}, **actions.acting())
+            return change_team(team_id, {"leader_ids": leader_ids}, **actions.operation_kwargs())
 
-        return actions.end(team_id, form, change)
+        return actions.run(team_id, form, change)
 
 
 def _search(store: Store, **filters: Any) -> dict[str, Any]:
-    args = query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
+    args = parse_query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
     del args["organisation_id"]
     return people.search(people.Search(paths=current().paths("coordinator"), **args), store)

@@ -7,10 +7,14 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.http.inputs import NewTeamInput, TeamsArgs
-from services.volunteers.operations.organisations.found_team import NewTeam, change_team, found_team
-from services.volunteers.pages import choosing
-from services.volunteers.pages.queries import query
-from services.volunteers.pages.team import coordinated
+from services.volunteers.operations.organisations.manage_team import (
+    NewTeam,
+    change_team,
+    create_team,
+)
+from services.volunteers.pages import organisation_picker
+from services.volunteers.pages.queries import parse_query
+from services.volunteers.pages.team import get_managed_team
 from services.volunteers.store import Store
 from services.volunteers.views import organisations
 from services.volunteers.views import teams as views
@@ -30,25 +34,27 @@ class NamePage(Input):
 def pages(context: Context) -> Pages:
     """Build the /office/teams blueprint."""
     routes = Pages("teams", __name__, url_prefix="/office/teams")
-    _listing(routes, context.store)
-    _founding(routes, context)
-    _changing(routes, context)
+    _add_list_route(routes, context.store)
+    _add_create_route(routes, context)
+    _add_edit_routes(routes, context)
     return routes
 
 
-def _listing(routes: Pages, store: Store) -> None:
+def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def every() -> Response:
         """List the teams in the caller's scope, optionally filtered by organisation."""
-        args = query(TeamsArgs(), "organisation_id", "cursor", "status")
+        args = parse_query(TeamsArgs(), "organisation_id", "cursor", "status")
         paths = current().paths("coordinator")
         if args["organisation_id"]:
             path = store.organisations.get(args["organisation_id"])["path"]
             current().must_reach("coordinator", path)
         results = views.teams(store, paths=paths, **args)
         form = Form(request.args.to_dict())
-        names = organisations.named(store, [team["organisation_id"] for team in results["items"]])
+        names = organisations.get_by_ids(
+            store, [team["organisation_id"] for team in results["items"]]
+        )
         next_params = {
             "status": args["status"],
             "organisation_id": args["organisation_id"] or "",
@@ -62,18 +68,18 @@ def _listing(routes: Pages, store: Store) -> None:
             found=results,
             names=names,
             dissolved=args["status"] == "dissolved",
-            choice=choosing.organisations(store, form, paths),
+            choice=organisation_picker.build_picker(store, form, paths),
             following="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
 
-def _founding(routes: Pages, context: Context) -> None:
+def _add_create_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
         """Create a team."""
         form = Form({"organisation_id": request.args.get("organisation", "")})
-        if choosing.carried_out(form, lambda: _create(form)):
+        if organisation_picker.submit_unless_search(form, lambda: _create(form)):
             return done(
                 f"/office/teams/{form.result['_id']}",
                 "服务队已创建。现在可以添加成员，再从成员中选定队长。",
@@ -85,15 +91,17 @@ def _founding(routes: Pages, context: Context) -> None:
             status=form.status,
             back=("/office/teams", t("服务队", "Teams")),
             form=form,
-            choice=choosing.organisations(context.store, form, current().paths("coordinator")),
+            choice=organisation_picker.build_picker(
+                context.store, form, current().paths("coordinator")
+            ),
         )
 
     def _create(form: Form) -> Document:
         details = NewTeam(**form.load(NewTeamInput()))
-        return found_team(details, actor=current(), context=context)
+        return create_team(details, actor=current(), context=context)
 
 
-def _changing(routes: Pages, context: Context) -> None:
+def _add_edit_routes(routes: Pages, context: Context) -> None:
     def change(team_id: str, fields: dict[str, Any]) -> Document:
         return change_team(team_id, fields, actor=current(), context=context)
 
@@ -102,7 +110,7 @@ def _changing(routes: Pages, context: Context) -> None:
     def rename(team_id: str) -> Response:
         """Rename a team."""
         lock_for_edit(team_id)
-        team = coordinated(team_id, context.store)
+        team = get_managed_team(team_id, context.store)
         form = EditForm({"name": team["name"]}, record=team)
         if form.sent and form.attempt(lambda: change(team_id, form.load(NamePage()))):
             return done(

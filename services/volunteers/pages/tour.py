@@ -6,9 +6,9 @@ from services.volunteers.context import Context
 from services.volunteers.operations.accounts.set_second_factor import OneTimeCodeNeeded
 from services.volunteers.operations.accounts.sign_out import sign_out
 from services.volunteers.pages.cookies import keep
-from services.volunteers.pages.sign_in import NotThisPair, begin
+from services.volunteers.pages.sign_in import NotThisPair, sign_in_with_password
 from shared.pages import Pages, cookies
-from shared.pages.addresses import own
+from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import STARTED_COOKIE, require_tour
 from shared.refusal import Conflict
 from shared.web import allow
@@ -30,13 +30,13 @@ def pages(context: Context) -> Pages:
         """Sign in with the printed password; with ``start``, also restart the tour."""
         account = require_tour().accounts.get(request.form.get("role", "")) or abort(404)
         try:
-            session = begin(account.phone, account.password, context)
+            session = sign_in_with_password(account.phone, account.password, context)
         except (NotThisPair, OneTimeCodeNeeded):
             raise AccountInRealUse from None
         if previous := cookies.get(cookies.RENEWAL):
             sign_out(previous, context=context)
         home = "/" if account.role == "volunteer" else "/office"
-        response = make_response(redirect(own(request.form.get("next") or home), 303))
+        response = make_response(redirect(safe_local_url(request.form.get("next") or home), 303))
         if "start" in request.form:
             cookies.put(response, STARTED_COOKIE, str(int(context.clock().timestamp())))
         return keep(response, session, context.settings)

@@ -7,27 +7,27 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import organisations, people, site, teams
-from services.volunteers.store.accesses import Accesses
-from services.volunteers.store.endings import Endings
-from services.volunteers.store.format import keeping
-from services.volunteers.store.lists import Lists
+from services.volunteers.store.accesses import AccessLog
+from services.volunteers.store.channels import Sending
+from services.volunteers.store.encryption import Vault
+from services.volunteers.store.format import build_format
+from services.volunteers.store.import_lookups import ImportLookups
 from services.volunteers.store.organisations import Organisations
-from services.volunteers.store.own_codes import OwnCodes
 from services.volunteers.store.passwords import Passwords
 from services.volunteers.store.people import People
-from services.volunteers.store.sealing import Vault
+from services.volunteers.store.reset_codes import ResetCodes
 from services.volunteers.store.second_factors import SecondFactors
-from services.volunteers.store.sending import Sending
 from services.volunteers.store.sessions import Sessions
 from services.volunteers.store.setup import Setup
 from services.volunteers.store.sign_ins import SignIns
-from services.volunteers.store.site import Sites
+from services.volunteers.store.site import SiteSettings
 from services.volunteers.store.teams import Teams
 from services.volunteers.store.throttles import Throttles
+from services.volunteers.store.token_revocations import TokenRevocations
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
 OUTBOXES = (people.COLLECTION, organisations.COLLECTION, teams.COLLECTION, site.COLLECTION)
 
@@ -40,27 +40,27 @@ class Store:
         self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
-        self.lists = Lists(database)
+        self.lists = ImportLookups(database)
         self.organisations = Organisations(database)
         self.teams = Teams(database)
-        self.site = Sites(database)
+        self.site = SiteSettings(database)
         self.setup = Setup(database)
         self.sending = Sending(database)
         self.second_factors = SecondFactors(self.people, self.vault)
-        self.endings = Endings(database, self.people, settings.access_token_minutes)
+        self.endings = TokenRevocations(database, self.people, settings.access_token_minutes)
         self.sessions = Sessions(
             database, settings.session_days, settings.token_private_key, self.endings
         )
         self.sign_ins = SignIns(database)
         self.throttles = Throttles(database)
-        self.own_codes = OwnCodes(database)
-        self.accesses = Accesses(database)
+        self.own_codes = ResetCodes(database)
+        self.accesses = AccessLog(database)
         self._accesses_days = settings.accesses_days
 
     def prepare(self) -> None:
         """Migrate the database to this release's schema. Idempotent."""
-        migrate(self.database, keeping(self._accesses_days))
+        migrate(self.database, build_format(self._accesses_days))
 
-    def transaction(self, work: Callable[[ClientSession], Found]) -> Found:
+    def transaction(self, work: Callable[[ClientSession], Result]) -> Result:
         """Run ``work`` in a transaction. See shared.storage.mongo.transaction."""
         return transaction(self.database, work)

@@ -22,13 +22,13 @@ def indexes(days: int) -> list[IndexModel]:
     ]
 
 
-class Accesses:
+class AccessLog:
     """The access log. Volunteers' access to their own data is not recorded."""
 
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
-    def givers(self, person: Document) -> dict[str, str | None]:
+    def contact_editors(self, person: Document) -> dict[str, str | None]:
         """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
 
         Older records lack this field, so their last editor is assumed.
@@ -40,12 +40,12 @@ class Accesses:
         by = last_edit["by"] if last_edit else person.get("created_by")
         return {"sms": by, "email": by}
 
-    def note_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
+    def record_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
         """Store an entry that another service reported, unless ``key`` is stored already."""
         entry = {"by": by, "about": list(about), "what": what, "at": at}
         self.collection.update_one({"_id": key}, {"$setOnInsert": entry}, upsert=True)
 
-    def note(
+    def record(
         self,
         by: str,
         about: Sequence[str],

@@ -5,11 +5,11 @@ from functools import cache
 from threading import Lock
 
 # ``cache`` does not lock, and a second thread would see the tree already cleared by the first.
-_one_at_a_time = Lock()
+_load_lock = Lock()
 
 
 def _codes() -> frozenset[str]:
-    with _one_at_a_time:
+    with _load_lock:
         return _read_codes()
 
 

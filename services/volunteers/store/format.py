@@ -6,8 +6,8 @@ See CONTRIBUTING.md for how to add a migration.
 from services.volunteers.store import (
     accesses,
     organisations,
-    own_codes,
     people,
+    reset_codes,
     sessions,
     sign_ins,
     site,
@@ -17,18 +17,18 @@ from services.volunteers.store import (
 from shared.imports import jobs
 from shared.storage import kernel
 from shared.storage.format import Format, Step
-from shared.storage.indexes import together
-from shared.watch import notes
+from shared.storage.indexes import merge_indexes
+from shared.watch import store
 
 STEPS: tuple[Step, ...] = ()
 
 
-def keeping(accesses_days: int) -> Format:
+def build_format(accesses_days: int) -> Format:
     """Build the schema with the given access log retention period."""
-    collections = (people, organisations, teams, site, sessions, sign_ins, throttles, own_codes)
+    collections = (people, organisations, teams, site, sessions, sign_ins, throttles, reset_codes)
     indexes = {module.COLLECTION: module.INDEXES for module in collections}
     indexes[accesses.COLLECTION] = accesses.indexes(accesses_days)
-    return Format(together(kernel.INDEXES, notes.INDEXES, jobs.INDEXES, indexes), STEPS)
+    return Format(merge_indexes(kernel.INDEXES, store.INDEXES, jobs.INDEXES, indexes), STEPS)
 
 
-FORMAT = keeping(1095)
+FORMAT = build_format(1095)

@@ -14,9 +14,9 @@ from pymongo.errors import DuplicateKeyError
 from services.volunteers.domain.organisations import (
     OrganisationClosed,
     OrganisationExists,
-    state_of,
+    event_payload,
 )
-from services.volunteers.store.records import HIDDEN, beginning, save
+from services.volunteers.store.records import WITHOUT_OUTBOX, save, starts_with
 from shared.contracts.volunteers import OrganisationChanged
 from shared.refusal import Invalid, NotFound
 from shared.storage.mongo import Db, Document
@@ -25,7 +25,7 @@ from shared.storage.outbox import FIELD, fact, outbox_index
 COLLECTION = "organisations"
 LOCK = "trees"
 _ACTIVE = {"status": "active"}
-_UNTOLD = {"untold": True}
+_UNPUBLISHED = {"untold": True}
 INDEXES = [
     IndexModel([("path", ASCENDING)], name="path", unique=True),
     IndexModel(
@@ -41,7 +41,7 @@ INDEXES = [
         partialFilterExpression={**_ACTIVE, "code": {"$type": "string"}},
     ),
     IndexModel([("moved_from.at", ASCENDING)], name="moved", sparse=True),
-    IndexModel([("untold", ASCENDING)], name="untold", partialFilterExpression=_UNTOLD),
+    IndexModel([("untold", ASCENDING)], name="untold", partialFilterExpression=_UNPUBLISHED),
     outbox_index(),
 ]
 
@@ -84,18 +84,20 @@ class Organisations:
     def find_root(self, session: ClientSession | None = None) -> Document | None:
         """Return the organisation at the top of the tree, or None before set-up."""
         order = [("path", ASCENDING)]
-        return self.collection.find_one({"parent_id": None}, HIDDEN, sort=order, session=session)
+        return self.collection.find_one(
+            {"parent_id": None}, WITHOUT_OUTBOX, sort=order, session=session
+        )
 
     def find(self, organisation_id: str, session: ClientSession | None = None) -> Document | None:
         """Return the organisation without its outbox, or None."""
-        return self.collection.find_one({"_id": organisation_id}, HIDDEN, session=session)
+        return self.collection.find_one({"_id": organisation_id}, WITHOUT_OUTBOX, session=session)
 
-    def child(self, parent_id: str, name: str, session: ClientSession) -> Document | None:
+    def find_child(self, parent_id: str, name: str, session: ClientSession) -> Document | None:
         """Return the active direct child with this name, or None."""
         query = {"parent_id": parent_id, "name": name, "status": "active"}
-        return self.collection.find_one(query, HIDDEN, session=session)
+        return self.collection.find_one(query, WITHOUT_OUTBOX, session=session)
 
-    def chosen(
+    def get_active(
         self, organisation_id: str, session: ClientSession | None = None, *, field: str
     ) -> Document:
         """Return an active organisation, reporting errors against the input ``field``.
@@ -110,39 +112,49 @@ class Organisations:
             raise OrganisationClosed(field=field)
         return node
 
-    def called(self, text: str, scope: str) -> list[Document]:
+    def find_matching(self, text: str, scope: str) -> list[Document]:
         """Return the organisations under ``scope`` with this name, area code or ID."""
         conditions: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
-        return list(self.collection.find({"path": beginning(scope), "$or": conditions}, HIDDEN))
+        return list(
+            self.collection.find({"path": starts_with(scope), "$or": conditions}, WITHOUT_OUTBOX)
+        )
 
     def count_below(self, path: str, limit: int, session: ClientSession) -> int:
         """Count the descendants of ``path``, up to ``limit``."""
-        return self.collection.count_documents(_below(path), limit=limit, session=session)
+        return self.collection.count_documents(
+            _descendants_filter(path), limit=limit, session=session
+        )
 
     def levels_below(self, path: str, session: ClientSession) -> int:
         """Return the number of levels below the node at ``path``."""
         ids: Document = {"$size": {"$split": ["$path", "/"]}}
         deepest: Document = {"$group": {"_id": None, "ids": {"$max": ids}}}
-        rows = self.collection.aggregate([{"$match": _below(path)}, deepest], session=session)
+        rows = self.collection.aggregate(
+            [{"$match": _descendants_filter(path)}, deepest], session=session
+        )
         return next((row["ids"] - len(path.split("/")) for row in rows), 0)
 
-    def carry(self, path: str, new_path: str, *, closing: bool, session: ClientSession) -> None:
+    def cascade(self, path: str, new_path: str, *, closing: bool, session: ClientSession) -> None:
         """Move and/or close all descendants of ``path`` in one update; flag them for publishing."""
         rest = {"$substrBytes": ["$path", len(path), -1]}
         changes: Document = {"path": {"$concat": [new_path, rest]}} if path != new_path else {}
         changes |= {"status": "closed"} if closing else {}
-        query = _below(path) if path != new_path else {**_below(path), "status": {"$ne": "closed"}}
-        bookkeeping = {"revision": {"$add": ["$revision", 1]}, **_UNTOLD}
+        query = (
+            _descendants_filter(path)
+            if path != new_path
+            else {**_descendants_filter(path), "status": {"$ne": "closed"}}
+        )
+        bookkeeping = {"revision": {"$add": ["$revision", 1]}, **_UNPUBLISHED}
         self.collection.update_many(query, [{"$set": {**changes, **bookkeeping}}], session=session)
 
-    def tell(self, limit: int, at: datetime) -> int:
+    def publish_pending(self, limit: int, at: datetime) -> int:
         """Write outbox events for up to ``limit`` flagged nodes and return their number.
 
         A node that changes concurrently stays flagged, so its newest state is published later.
         """
-        rows = list(self.collection.find(_UNTOLD, HIDDEN, limit=limit))
+        rows = list(self.collection.find(_UNPUBLISHED, WITHOUT_OUTBOX, limit=limit))
         if rows:
-            self.collection.bulk_write([_telling(node, at) for node in rows], ordered=False)
+            self.collection.bulk_write([_publish_update(node, at) for node in rows], ordered=False)
         return len(rows)
 
     def lock(self, session: ClientSession) -> None:
@@ -160,7 +172,7 @@ class Organisations:
 
     def insert(self, node: Document, at: datetime, session: ClientSession | None = None) -> None:
         """Add a node with its event. Raises OrganisationExists."""
-        event = fact(OrganisationChanged, node["_id"], state_of(node), at=at)
+        event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
         try:
             self.collection.insert_one({**node, "outbox": [event]}, session=session)
         except DuplicateKeyError:
@@ -171,29 +183,29 @@ class Organisations:
     ) -> Document:
         """Save changes with organisation_changed in one write. Raises OrganisationExists."""
         after = {**node, **changes, "revision": node["revision"] + 1}
-        event = fact(OrganisationChanged, node["_id"], state_of(after), at=at)
+        event = fact(OrganisationChanged, node["_id"], event_payload(after), at=at)
         try:
             return save(self.collection, node, changes, [event], session)
         except DuplicateKeyError:
             raise OrganisationExists(field="name") from None
 
-    def moved(self) -> list[Document]:
+    def list_recently_moved(self) -> list[Document]:
         """Return recently moved nodes, whose volunteers and teams may have stale paths."""
-        return list(self.collection.find({"moved_from.at": {"$exists": True}}, HIDDEN))
+        return list(self.collection.find({"moved_from.at": {"$exists": True}}, WITHOUT_OUTBOX))
 
-    def forget_moves(self, node: Document, before: datetime) -> None:
+    def prune_moves(self, node: Document, before: datetime) -> None:
         """Remove the node's move records that are older than ``before``."""
         self.collection.update_one(
             {"_id": node["_id"]}, {"$pull": {"moved_from": {"at": {"$lt": before}}}}
         )
 
 
-def _below(path: str) -> Document:
+def _descendants_filter(path: str) -> Document:
     """Build a filter for the descendants of ``path``, excluding the node itself."""
-    return {"$and": [{"path": beginning(path)}, {"path": {"$ne": path}}]}
+    return {"$and": [{"path": starts_with(path)}, {"path": {"$ne": path}}]}
 
 
-def _telling(node: Document, at: datetime) -> UpdateOne:
-    event = fact(OrganisationChanged, node["_id"], state_of(node), at=at)
+def _publish_update(node: Document, at: datetime) -> UpdateOne:
+    event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
     unchanged = {"_id": node["_id"], "revision": node["revision"]}
     return UpdateOne(unchanged, {"$push": {FIELD: event}, "$unset": {"untold": ""}})

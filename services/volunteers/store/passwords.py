@@ -12,9 +12,9 @@ from threading import BoundedSemaphore
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
-from services.volunteers.domain.passwords import COMMONEST, PasswordTooCommon, check_password
+from services.volunteers.domain.passwords import COMMON_PASSWORDS, PasswordTooCommon, check_password
 from services.volunteers.domain.personal_data import PersonalData
-from services.volunteers.store.phones import national
+from services.volunteers.store.phones import national_digits
 from services.volunteers.store.spelling import spellings
 from shared.refusal import TooMany
 
@@ -22,20 +22,23 @@ _PROFILES = {
     "standard": PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1),
     "quick": PasswordHasher(time_cost=1, memory_cost=256, parallelism=1),
 }
-_PATIENCE_SECONDS = 5.0
-_FEWEST_GUESSES = 100_000  # months of guessing under the sign-in rate limits
-_LOOKED_AT = 20  # characters: a strong prefix is enough, and scoring more is slow
+_SLOT_TIMEOUT_SECONDS = 5.0
+_MIN_GUESSES = 100_000  # months of guessing under the sign-in rate limits
+_SCORED_LENGTH = 20  # characters: a strong prefix is enough, and scoring more is slow
 
 
 def personal_data(name: str, phone: str | None, born: date, *numbers: str) -> PersonalData:
     """Collect the data that a person's password must not be built from."""
-    return PersonalData(spellings(name), [national(phone) if phone else "", *numbers], born)
+    return PersonalData(spellings(name), [national_digits(phone) if phone else "", *numbers], born)
 
 
 def _is_weak(text: str) -> bool:
     from zxcvbn import zxcvbn  # imported lazily: its word lists take 14 MB
 
-    return not text or zxcvbn(text[:_LOOKED_AT], user_inputs=COMMONEST)["guesses"] < _FEWEST_GUESSES
+    return (
+        not text
+        or zxcvbn(text[:_SCORED_LENGTH], user_inputs=COMMON_PASSWORDS)["guesses"] < _MIN_GUESSES
+    )
 
 
 class Passwords:
@@ -59,7 +62,7 @@ class Passwords:
 
     def hash(self, password: str) -> str:
         """Hash a password. Raises TooMany if no worker slot becomes free in time."""
-        with self._place():
+        with self._acquire_slot():
             return self._hasher.hash(password)
 
     def fits(self, password: str, stored: str | None) -> bool:
@@ -67,20 +70,20 @@ class Passwords:
 
         For None, a dummy hash is checked so that timing does not reveal which accounts exist.
         """
-        with self._place():
+        with self._acquire_slot():
             try:
                 self._hasher.verify(stored or self._dummy_hash, password)
             except (VerificationError, InvalidHashError):
                 return False
         return stored is not None
 
-    def outdated(self, stored: str) -> bool:
+    def needs_rehash(self, stored: str) -> bool:
         """Return whether the hash was made with different parameters."""
         return self._hasher.check_needs_rehash(stored)
 
     @contextmanager
-    def _place(self) -> Iterator[None]:
-        if not self._places.acquire(timeout=_PATIENCE_SECONDS):
+    def _acquire_slot(self) -> Iterator[None]:
+        if not self._places.acquire(timeout=_SLOT_TIMEOUT_SECONDS):
             raise TooMany(seconds=2)
         try:
             yield

@@ -15,7 +15,7 @@ from datetime import datetime
 from pymongo import ASCENDING, UpdateOne
 from pymongo.errors import BulkWriteError
 
-from shared.contracts.envelope import Event, instant, packed, read, written
+from shared.contracts.envelope import Event, compress_batch, format_instant, parse_body, written
 from shared.contracts.volunteers import (
     PasswordCodeRequested,
     SignInChanged,
@@ -25,8 +25,8 @@ from shared.contracts.volunteers import (
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import HISTORY
 
-_STATE = "state-"
-_STATES = (VolunteerRegistered.type, VolunteerChanged.type)
+_SNAPSHOT_PREFIX = "state-"
+_STATE_EVENT_TYPES = (VolunteerRegistered.type, VolunteerChanged.type)
 _DUPLICATE = 11000
 
 
@@ -36,22 +36,22 @@ class PastStates:
     def __init__(self, database: Db) -> None:
         self._messages = database[HISTORY]
 
-    def fold(self, before: datetime, limit: int) -> int:
+    def compact(self, before: datetime, limit: int) -> int:
         """Compact up to ``limit`` of the oldest messages before the cutoff; return the count.
 
         Snapshots are written before messages are deleted, so an interrupted run is safe to repeat.
         """
-        types = [*_STATES, SignInChanged.type, PasswordCodeRequested.type]
+        types = [*_STATE_EVENT_TYPES, SignInChanged.type, PasswordCodeRequested.type]
         messages = self._messages.find(
-            {"type": {"$in": types}, "_id": {"$lt": _STATE}}, limit=limit
+            {"type": {"$in": types}, "_id": {"$lt": _SNAPSHOT_PREFIX}}, limit=limit
         )
         expired_ids, latest = [], dict[str, Event]()
         for message in messages.sort("_id", ASCENDING):
-            events = read(message["body"])
-            if any(event["time"] >= instant(before) for event in events):
+            events = parse_body(message["body"])
+            if any(event["time"] >= format_instant(before) for event in events):
                 break
             expired_ids.append(message["_id"])
-            for event in events if message["type"] in _STATES else ():
+            for event in events if message["type"] in _STATE_EVENT_TYPES else ():
                 if _revision(event) > _revision(latest.get(event["subject"])):
                     latest[event["subject"]] = event
         if expired_ids:
@@ -62,8 +62,8 @@ class PastStates:
     def _keep(self, states: Iterable[Event]) -> None:
         writes = [
             UpdateOne(
-                {"_id": _STATE + state["subject"], "revision": {"$lt": _revision(state)}},
-                {"$set": _message(state)},
+                {"_id": _SNAPSHOT_PREFIX + state["subject"], "revision": {"$lt": _revision(state)}},
+                {"$set": _snapshot_message(state)},
                 upsert=True,
             )
             for state in states
@@ -79,6 +79,6 @@ def _revision(state: Event | None) -> int:
     return int(state["data"]["revision"]) if state else -1
 
 
-def _message(state: Event) -> Document:
-    body = packed(written([state]))
+def _snapshot_message(state: Event) -> Document:
+    body = compress_batch(written([state]))
     return {"type": state["type"], "count": 1, "body": body, "revision": _revision(state)}

@@ -8,14 +8,14 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.domain.roles import RoleNotYours
-from services.volunteers.domain.volunteers import AlreadyRegistered, reason_of, state_of
-from services.volunteers.store.derived import derived
+from services.volunteers.domain.volunteers import AlreadyRegistered, event_payload, status_reason
 from services.volunteers.store.people_indexes import COLLECTION, INDEXES
-from services.volunteers.store.records import HIDDEN, beginning, save
+from services.volunteers.store.records import WITHOUT_OUTBOX, save, starts_with
+from services.volunteers.store.search_fields import derive_search_fields
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, fact
+from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import marking
 
 __all__ = ["COLLECTION", "INDEXES", "People"]
@@ -36,7 +36,7 @@ class SameCommand(Exception):
     """Raised when a retried command has already inserted its record."""
 
 
-_TAKEN: dict[str, type[Exception]] = {
+_DUPLICATE_ERRORS: dict[str, type[Exception]] = {
     "identity.indexes": AlreadyRegistered,
     "number": NumberTaken,
     "_id": SameCommand,
@@ -51,7 +51,7 @@ class People:
 
     def get(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
         """Return the volunteer without the outbox. Raises UnknownVolunteer."""
-        person = self.collection.find_one({"_id": volunteer_id}, HIDDEN, session=session)
+        person = self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX, session=session)
         if person is None:
             raise UnknownVolunteer()
         return person
@@ -61,13 +61,13 @@ class People:
         rows = self.collection.find({"_id": {"$in": list(set(ids))}}, {"name": 1})
         return {row["_id"]: row["name"] for row in rows}
 
-    def authority(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
+    def get_actor(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
         """Load the acting user with their current roles, since a token may be out of date.
 
         Raises RoleNotYours unless the user is active.
         """
         person = self.collection.find_one(
-            {"_id": volunteer_id, "status": "active"}, HIDDEN, session=session
+            {"_id": volunteer_id, "status": "active"}, WITHOUT_OUTBOX, session=session
         )
         if person is None:
             raise RoleNotYours()
@@ -75,11 +75,11 @@ class People:
 
     def find(self, volunteer_id: str) -> Document | None:
         """Return the record without its outbox, or None."""
-        return self.collection.find_one({"_id": volunteer_id}, HIDDEN)
+        return self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX)
 
     def has_administrator(self, session: ClientSession | None = None) -> bool:
         """Return whether anybody holds the administrator role, at any level."""
-        grant = {"$elemMatch": {"role": "administrator", "organisation_path": beginning("/")}}
+        grant = {"$elemMatch": {"role": "administrator", "organisation_path": starts_with("/")}}
         return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
 
     def has_other_administrator(self, path: str, excluded_id: str, session: ClientSession) -> bool:
@@ -88,15 +88,19 @@ class People:
         query = {"grants": grant, "status": "active", "_id": {"$ne": excluded_id}}
         return self.collection.find_one(query, {"_id": 1}, session=session) is not None
 
-    def of_phone(self, phone: str) -> list[Document]:
+    def find_by_phone(self, phone: str) -> list[Document]:
         """Return the volunteers with this phone number, excluding those who have left."""
-        return list(self.collection.find({"phone": phone, "status": {"$ne": "left"}}, HIDDEN))
+        return list(
+            self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
+        )
 
-    def of_number(self, number: str) -> list[Document]:
+    def find_by_number(self, number: str) -> list[Document]:
         """Return the volunteer with this number in a list, which is empty if they have left."""
-        return list(self.collection.find({"number": number, "status": {"$ne": "left"}}, HIDDEN))
+        return list(
+            self.collection.find({"number": number, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
+        )
 
-    def registered(
+    def find_by_blind_indexes(
         self, indexes: Iterable[str], session: ClientSession | None = None
     ) -> dict[str, str]:
         """Look up blind indexes and map the registered ones to volunteer IDs."""
@@ -106,18 +110,21 @@ class People:
         )
         return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
 
-    def below(self, path: str) -> Iterator[Document]:
+    def iter_in_subtree(self, path: str) -> Iterator[Document]:
         """Yield the volunteers whose stored path is at or below ``path``."""
-        yield from self.collection.find({"organisation_path": beginning(path)}, HIDDEN)
+        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
 
     def with_roles_below(self, path: str) -> Iterator[Document]:
         """Yield the volunteers with a role at or below ``path``."""
-        yield from self.collection.find({"grants.organisation_path": beginning(path)}, HIDDEN)
+        yield from self.collection.find(
+            {"grants.organisation_path": starts_with(path)}, WITHOUT_OUTBOX
+        )
 
-    def sealed_with_other_keys(self, version: int, index_versions: set[str]) -> Iterator[Document]:
+    def iter_with_outdated_keys(self, version: int, index_versions: set[str]) -> Iterator[Document]:
         """Yield the volunteers whose ID number is encrypted or indexed with other key versions."""
         patterns = [
-            {"identity.indexes": beginning(f"{index_version}:")} for index_version in index_versions
+            {"identity.indexes": starts_with(f"{index_version}:")}
+            for index_version in index_versions
         ]
         fresh = {
             "identity.key_version": version,
@@ -126,7 +133,7 @@ class People:
         }
         yield from self.collection.find({"$nor": [fresh]}, {"identity": 1})
 
-    def reseal(self, person: Document, sealed: Document) -> bool:
+    def save_reencrypted(self, person: Document, sealed: Document) -> bool:
         """Store a re-encrypted ID document; return False if it changed concurrently."""
         result = self.collection.update_one(
             {"_id": person["_id"], "identity.cipher": person["identity"]["cipher"]},
@@ -136,8 +143,8 @@ class People:
 
     def complete(self, person: Document, at: datetime) -> Document:
         """Add the search fields and the registration event to a new record."""
-        record = {**person, **derived(person)}
-        event = fact(VolunteerRegistered, record["_id"], state_of(record), at=at)
+        record = {**person, **derive_search_fields(person)}
+        event = fact(VolunteerRegistered, record["_id"], event_payload(record), at=at)
         return {**record, "outbox": [event]}
 
     def insert(self, person: Document, session: ClientSession | None = None) -> None:
@@ -146,7 +153,7 @@ class People:
             self.collection.insert_one(person, session=session)
         except DuplicateKeyError as error:
             key = next(iter((error.details or {}).get("keyPattern", {})), "")
-            if error_class := _TAKEN.get(key):
+            if error_class := _DUPLICATE_ERRORS.get(key):
                 raise error_class() from None
             raise
 
@@ -162,17 +169,17 @@ class People:
         told: str,
         at: datetime,
         session: ClientSession | None = None,
-        events: Sequence[Fact] = (),
+        events: Sequence[OutboxEntry] = (),
     ) -> Document:
         """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
-        updates = {**changes, **derived(changes)}
-        state = state_of({**person, **updates, "revision": person["revision"] + 1})
-        state |= {"change": told, **reason_of(changes)}
+        updates = {**changes, **derive_search_fields(changes)}
+        state = event_payload({**person, **updates, "revision": person["revision"] + 1})
+        state |= {"change": told, **status_reason(changes)}
         event = fact(VolunteerChanged, person["_id"], state, at=at)
         return save(self.collection, person, updates, [*events, event], session)
 
-    def tell(
-        self, volunteer_id: str, event: Fact, session: ClientSession, **latest: datetime
+    def append_event(
+        self, volunteer_id: str, event: OutboxEntry, session: ClientSession, **latest: datetime
     ) -> None:
         """Append an event to the outbox. Timestamps in ``latest`` only ever move forward."""
         self.collection.update_one(
@@ -183,7 +190,7 @@ class People:
 
     def change_silently(
         self, person: Document, changes: dict[str, Any], session: ClientSession | None = None,
-        events: Sequence[Fact] = (),
+        events: Sequence[OutboxEntry] = (),
     ) -> Document:  # fmt: skip
         """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
         return save(self.collection, person, changes, events, session)

@@ -8,7 +8,7 @@ import phonenumbers
 from shared.refusal import Invalid
 
 _MAINLAND = 86
-_TYPED = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
+_INPUT_PATTERN = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
 
 
 class PhoneUnreadable(Invalid):
@@ -21,14 +21,14 @@ class PhoneUnreadable(Invalid):
     )
 
 
-def read_phone(value: object, region: str, *, field: str = "phone") -> str:
+def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
     """Return the number in E.164 form. ``region`` applies if it has no country code.
 
     Accepts full-width digits and spreadsheet values such as 13800138000.0. Raises PhoneUnreadable,
     also if a spreadsheet has rounded the number.
     """
-    text = _plain(value)
-    if not _TYPED.fullmatch(text):
+    text = _to_text(value)
+    if not _INPUT_PATTERN.fullmatch(text):
         raise PhoneUnreadable(field=field)
     try:
         number = phonenumbers.parse(text, region)
@@ -39,14 +39,14 @@ def read_phone(value: object, region: str, *, field: str = "phone") -> str:
     return phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164)
 
 
-def national(phone: str) -> str:
+def national_digits(phone: str) -> str:
     """Return the national digits, without the country code but with a landline's leading 0."""
     number = phonenumbers.parse(phone)
     text = phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.NATIONAL)
     return re.sub(r"\D", "", text)
 
 
-def takes_sms(phone: str | None) -> bool:
+def can_receive_sms(phone: str | None) -> bool:
     """Return whether this is a mainland mobile number, as the approved SMS templates require."""
     if phone is None:
         return False
@@ -55,17 +55,17 @@ def takes_sms(phone: str | None) -> bool:
     return mobile and number.country_code == _MAINLAND
 
 
-def masked(phone: str | None) -> str | None:
+def mask_phone(phone: str | None) -> str | None:
     """Mask the middle of a number: 138****8000. Short numbers show only their last digits."""
     if phone is None:
         return None
-    digits = national(phone)
+    digits = national_digits(phone)
     tail = 4 if len(digits) > 7 else 2
     start = 3 if len(digits) > 7 else 0
     return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
 
 
-def _plain(value: object) -> str:
+def _to_text(value: object) -> str:
     if isinstance(value, bool) or not isinstance(value, str | int | float):
         return ""
     if isinstance(value, float):

@@ -11,20 +11,20 @@ from pymongo.collection import Collection
 
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import marking
 
-Found = TypeVar("Found")
+Result = TypeVar("Found")
 
-_TRIES = 8
-HIDDEN = {"outbox": 0}
+_MAX_RETRIES = 8
+WITHOUT_OUTBOX = {"outbox": 0}
 
 
 def save(
     collection: Collection[Document],
     record: Document,
     changes: dict[str, Any],
-    events: Sequence[Fact],
+    events: Sequence[OutboxEntry],
     session: ClientSession | None = None,
 ) -> Document:
     """Write ``changes`` and ``events`` if the revision is unchanged; return the updated record.
@@ -41,14 +41,14 @@ def save(
     return {**record, **updates}
 
 
-def beginning(text: str) -> dict[str, str]:
+def starts_with(text: str) -> dict[str, str]:
     """Build a prefix condition that can use an index."""
     return {"$regex": "^" + re.escape(text)}
 
 
-def again(work: Callable[[], Found]) -> Found:
+def again(work: Callable[[], Result]) -> Result:
     """Retry ``work`` with backoff on write conflicts. Raises Changed after the last attempt."""
-    for attempt in range(_TRIES):
+    for attempt in range(_MAX_RETRIES):
         try:
             return work()
         except Changed:

@@ -16,8 +16,8 @@ from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 from pymongo.client_session import ClientSession
 
+from services.volunteers.store.encryption import Vault
 from services.volunteers.store.people import People
-from services.volunteers.store.sealing import Vault
 from shared.storage.mongo import Document
 
 _SECRET_BYTES, _DIGITS, _STEP_SECONDS = 20, 6, 30
@@ -29,17 +29,17 @@ class SecondFactors:
     def __init__(self, people: People, vault: Vault) -> None:
         self._rows, self._vault = people.collection, vault
 
-    def offer(self, person: Document) -> str:
+    def create_pending(self, person: Document) -> str:
         """Store a pending secret and return it in base32. Any active secret stays valid for now."""
         secret = secrets.token_bytes(_SECRET_BYTES)
-        factor = {**self._sealed(secret, person["_id"]), "since": None, "last": 0}
+        factor = {**self._encrypt(secret, person["_id"]), "since": None, "last": 0}
         self._rows.update_one({"_id": person["_id"]}, {"$set": {"second_factor_offered": factor}})
         return b32encode(secret).decode()
 
     def confirm(self, person: Document, code: str, at: datetime, session: ClientSession) -> bool:
         """Activate the pending secret if ``code`` matches it, and return whether it did."""
         pending: Document = person.get("second_factor_offered") or {}
-        step = self._step_of(pending, person["_id"], code, at) if pending else None
+        step = self._find_time_step(pending, person["_id"], code, at) if pending else None
         if step is None:
             return False
         change: Document = {
@@ -49,9 +49,9 @@ class SecondFactors:
         unchanged = {"_id": person["_id"], "second_factor_offered.sealed": pending["sealed"]}
         return bool(self._rows.update_one(unchanged, change, session=session).matched_count)
 
-    def take(self, person: Document, code: str, at: datetime) -> bool:
+    def consume_code(self, person: Document, code: str, at: datetime) -> bool:
         """Consume a code and return whether it was valid and unused."""
-        step = self._step_of(person["second_factor"], person["_id"], code, at)
+        step = self._find_time_step(person["second_factor"], person["_id"], code, at)
         if step is None:
             return False
         unused = {"_id": person["_id"], "second_factor.last": {"$lt": step}}
@@ -65,22 +65,26 @@ class SecondFactors:
         for name in ("second_factor", "second_factor_offered"):
             outdated = {f"{name}.key_version": {"$exists": True, "$ne": version}}
             for person in self._rows.find(outdated, {name: 1}):
-                secret = self._vault.open_file(person[name]["sealed"], _name(person["_id"]))
+                secret = self._vault.decrypt_file(
+                    person[name]["sealed"], _encryption_label(person["_id"])
+                )
                 updates = {
                     f"{name}.{key}": value
-                    for key, value in self._sealed(secret, person["_id"]).items()
+                    for key, value in self._encrypt(secret, person["_id"]).items()
                 }
                 unchanged = {"_id": person["_id"], f"{name}.sealed": person[name]["sealed"]}
                 count += self._rows.update_one(unchanged, {"$set": updates}).modified_count
         return count
 
-    def _sealed(self, secret: bytes, person_id: str) -> dict[str, Any]:
-        sealed = self._vault.seal_file(secret, _name(person_id))
+    def _encrypt(self, secret: bytes, person_id: str) -> dict[str, Any]:
+        sealed = self._vault.encrypt_file(secret, _encryption_label(person_id))
         return {"sealed": sealed, "key_version": self._vault.version}
 
-    def _step_of(self, factor: Document, person_id: str, code: str, at: datetime) -> int | None:
+    def _find_time_step(
+        self, factor: Document, person_id: str, code: str, at: datetime
+    ) -> int | None:
         """Return the time step that matches the code, allowing one step of clock drift."""
-        secret = self._vault.open_file(factor["sealed"], _name(person_id))
+        secret = self._vault.decrypt_file(factor["sealed"], _encryption_label(person_id))
         totp = TOTP(secret, _DIGITS, SHA1(), _STEP_SECONDS)  # noqa: S303 (apps expect SHA-1)
         now = int(at.timestamp()) // _STEP_SECONDS
         for step in (now, now - 1, now + 1):
@@ -89,11 +93,11 @@ class SecondFactors:
         return None
 
 
-def address_of(secret: str, number: str) -> str:
+def provisioning_uri(secret: str, number: str) -> str:
     """Build the otpauth URI that an authenticator app reads from the QR code."""
     label = quote(f"爱心计时 Kindhours:{number}")
     return f"otpauth://totp/{label}?secret={secret}&issuer=Kindhours"
 
 
-def _name(person_id: str) -> str:
+def _encryption_label(person_id: str) -> str:
     return f"second factor/{person_id}"

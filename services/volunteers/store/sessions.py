@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.volunteers.store.endings import Endings
+from services.volunteers.store.token_revocations import TokenRevocations
 from shared.context import command_key
 from shared.ids import new_id
 from shared.storage.mongo import Db, Document
@@ -19,8 +19,8 @@ INDEXES = [
     IndexModel([("volunteer_id", ASCENDING)], name="volunteer"),
     IndexModel([("expires_at", ASCENDING)], name="over", expireAfterSeconds=0),
 ]
-_ANSWER_LOST = timedelta(seconds=30)
-_HALF = 16  # bytes
+_RETRY_WINDOW = timedelta(seconds=30)
+_PART_BYTES = 16  # bytes
 
 
 class Sessions:
@@ -31,7 +31,7 @@ class Sessions:
     storing it.
     """
 
-    def __init__(self, database: Db, days: int, key: str, endings: Endings) -> None:
+    def __init__(self, database: Db, days: int, key: str, endings: TokenRevocations) -> None:
         self.collection = database[COLLECTION]
         self._days = timedelta(days=days)
         self._key = key.encode()
@@ -40,7 +40,7 @@ class Sessions:
     def begin(self, volunteer_id: str, device: str, at: datetime) -> str:
         """Create a session and return its first refresh token."""
         session_id = new_id()
-        secret = self._secret(session_id, secrets.token_bytes(_HALF))
+        secret = self._build_secret(session_id, secrets.token_bytes(_PART_BYTES))
         self.collection.insert_one(
             {
                 "_id": session_id,
@@ -60,32 +60,32 @@ class Sessions:
         An idempotent retry within 30 seconds gets the same next token.
         """
         session_id, _, secret = token.partition(".")
-        next_secret = self._following(session_id, secret)
+        next_secret = self._next_secret(session_id, secret)
         active: Document = {"_id": session_id, "expires_at": {"$gt": at}}
         change: Document = {"$set": {"secret": _hash(next_secret), "rotated_at": at}}
-        if not self._is_own(session_id, secret):  # first-release tokens have no HMAC
+        if not self._was_issued_for(session_id, secret):  # first-release tokens have no HMAC
             change["$push"] = {"spent": _hash(secret)}
         record = self.collection.find_one_and_update(
             {**active, "secret": _hash(secret)}, change
         ) or self.collection.find_one(
-            {**active, "secret": _hash(next_secret), "rotated_at": {"$gte": at - _ANSWER_LOST}}
+            {**active, "secret": _hash(next_secret), "rotated_at": {"$gte": at - _RETRY_WINDOW}}
         )
         return (record, f"{session_id}.{next_secret}") if record else None
 
-    def of(self, token: str) -> Document | None:
+    def find_by_token(self, token: str) -> Document | None:
         """Return the session that issued this token, even if it has since been rotated."""
         session_id, _, secret = token.partition(".")
         hash_filter = {"$or": [{"secret": _hash(secret)}, {"spent": _hash(secret)}]}
         return self.collection.find_one(
-            {"_id": session_id, **({} if self._is_own(session_id, secret) else hash_filter)}
+            {"_id": session_id, **({} if self._was_issued_for(session_id, secret) else hash_filter)}
         )
 
-    def began(self, session_id: str) -> datetime | None:
+    def get_start_time(self, session_id: str) -> datetime | None:
         """Return the session's sign-in time, or None if it has ended."""
         record = self.collection.find_one({"_id": session_id}, {"began_at": 1})
         return record["began_at"] if record else None
 
-    def of_person(self, volunteer_id: str, at: datetime) -> list[Document]:
+    def list_for_volunteer(self, volunteer_id: str, at: datetime) -> list[Document]:
         """List a volunteer's active sessions, most recently used first."""
         active = {"volunteer_id": volunteer_id, "expires_at": {"$gt": at}}
         return list(self.collection.find(active, {"secret": 0, "spent": 0}).sort("rotated_at", -1))
@@ -93,14 +93,14 @@ class Sessions:
     def end(self, user_session: Document, at: datetime, session: ClientSession) -> None:
         """End a session and its access tokens."""
         self.collection.delete_one({"_id": user_session["_id"]}, session=session)
-        self._endings.note(
+        self._endings.revoke(
             user_session["volunteer_id"], at, session, session_id=user_session["_id"]
         )
 
     def end_all(self, volunteer_id: str, at: datetime, session: ClientSession) -> None:
         """End all of a volunteer's sessions and revoke their access tokens."""
         self.collection.delete_many({"volunteer_id": volunteer_id}, session=session)
-        self._endings.note(volunteer_id, at, session)
+        self._endings.revoke(volunteer_id, at, session)
 
     def end_others(
         self, volunteer_id: str, kept_id: str, at: datetime, session: ClientSession
@@ -110,27 +110,27 @@ class Sessions:
         for other in list(self.collection.find(query, {"volunteer_id": 1}, session=session)):
             self.end(other, at, session)
 
-    def _following(self, session_id: str, secret: str) -> str:
+    def _next_secret(self, session_id: str, secret: str) -> str:
         """Generate the next secret, deterministically if there is an idempotency key."""
-        nonce = secrets.token_bytes(_HALF)
+        nonce = secrets.token_bytes(_PART_BYTES)
         if command := command_key.get():
-            nonce = self._proof(f"refresh\x1f{secret}\x1f{command}".encode())
-        return self._secret(session_id, nonce)
+            nonce = self._mac(f"refresh\x1f{secret}\x1f{command}".encode())
+        return self._build_secret(session_id, nonce)
 
-    def _secret(self, session_id: str, nonce: bytes) -> str:
-        mac = self._proof(f"session\x1f{session_id}\x1f".encode() + nonce)
+    def _build_secret(self, session_id: str, nonce: bytes) -> str:
+        mac = self._mac(f"session\x1f{session_id}\x1f".encode() + nonce)
         return base64.urlsafe_b64encode(nonce + mac).decode().rstrip("=")
 
-    def _is_own(self, session_id: str, secret: str) -> bool:
+    def _was_issued_for(self, session_id: str, secret: str) -> bool:
         """Return whether the secret's HMAC shows that it was issued for this session."""
         try:
-            nonce = base64.urlsafe_b64decode(secret + "=")[:_HALF]
+            nonce = base64.urlsafe_b64decode(secret + "=")[:_PART_BYTES]
         except ValueError:
             return False
-        return hmac.compare_digest(self._secret(session_id, nonce).encode(), secret.encode())
+        return hmac.compare_digest(self._build_secret(session_id, nonce).encode(), secret.encode())
 
-    def _proof(self, message: bytes) -> bytes:
-        return hmac.digest(self._key, message, "sha256")[:_HALF]
+    def _mac(self, message: bytes) -> bytes:
+        return hmac.digest(self._key, message, "sha256")[:_PART_BYTES]
 
 
 def _hash(secret: str) -> str:

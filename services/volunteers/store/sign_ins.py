@@ -13,11 +13,11 @@ from shared.ids import new_id
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "sign_ins"
-_KEPT_SECONDS = 183 * 24 * 3600
+_RETENTION_SECONDS = 183 * 24 * 3600
 INDEXES = [
     IndexModel([("volunteer_id", ASCENDING), ("_id", DESCENDING)], name="volunteer"),
     IndexModel([("volunteer_id", ASCENDING), ("place", ASCENDING)], name="place"),
-    IndexModel([("at", ASCENDING)], name="kept", expireAfterSeconds=_KEPT_SECONDS),
+    IndexModel([("at", ASCENDING)], name="kept", expireAfterSeconds=_RETENTION_SECONDS),
 ]
 
 
@@ -27,7 +27,7 @@ class SignIns:
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
-    def note(
+    def record(
         self,
         volunteer_ids: Iterable[str],
         ip_hash: str,
@@ -50,7 +50,7 @@ class SignIns:
         cursor = self.collection.find({"volunteer_id": volunteer_id})
         return list(cursor.sort("_id", -1).limit(limit))
 
-    def was_there(self, volunteer_ids: Iterable[str], ip_hash: str) -> bool:
+    def has_signed_in_from(self, volunteer_ids: Iterable[str], ip_hash: str) -> bool:
         """Return whether any of these volunteers has signed in from this IP address before."""
         query = {"volunteer_id": {"$in": list(volunteer_ids)}, "place": ip_hash, "went_well": True}
         return self.collection.find_one(query, {"_id": 1}) is not None

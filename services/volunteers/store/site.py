@@ -13,18 +13,18 @@ from typing import Any
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from services.volunteers.store.records import HIDDEN, save
+from services.volunteers.store.records import WITHOUT_OUTBOX, save
 from shared.contracts.volunteers import SiteChanged
 from shared.refusal import Changed
 from shared.site import COLLECTION as COLLECTION
-from shared.site import ID, TOLD
+from shared.site import ID, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import Fact, fact, outbox_index
+from shared.storage.outbox import OutboxEntry, fact, outbox_index
 
 INDEXES = [outbox_index()]
-NEW: Document = {
+DEFAULTS: Document = {
     "_id": ID,
-    **dict.fromkeys(TOLD, ""),
+    **dict.fromkeys(TEXT_FIELDS, ""),
     "colour": "red",
     "privacy": "",
     "logo": None,
@@ -33,14 +33,14 @@ NEW: Document = {
 }
 
 
-class Sites:
+class SiteSettings:
     """The site settings repository, which returns defaults until settings are saved."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
     def get(self, session: ClientSession | None = None) -> Document:
-        return self._rows.find_one({"_id": ID}, HIDDEN, session=session) or dict(NEW)
+        return self._rows.find_one({"_id": ID}, WITHOUT_OUTBOX, session=session) or dict(DEFAULTS)
 
     def change(
         self,
@@ -51,7 +51,7 @@ class Sites:
     ) -> None:
         """Save with site_changed in one write. Raises Changed on a write conflict."""
         after = {**before, **changes, "revision": before["revision"] + 1}
-        event = _event(after, at)
+        event = _build_event(after, at)
         if before["revision"]:
             save(self._rows, before, changes, [event], session)
             return
@@ -61,6 +61,6 @@ class Sites:
             raise Changed from None
 
 
-def _event(site: Document, at: datetime) -> Fact:
-    payload = {name: site[name] for name in (*TOLD, "logo", "logo_version", "revision")}
+def _build_event(site: Document, at: datetime) -> OutboxEntry:
+    payload = {name: site[name] for name in (*TEXT_FIELDS, "logo", "logo_version", "revision")}
     return fact(SiteChanged, ID, {"site_id": ID, **payload}, at=at)

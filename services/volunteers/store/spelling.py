@@ -7,10 +7,10 @@ from functools import cache
 from itertools import islice, product
 from typing import Any
 
-from services.volunteers.domain.names import pieces
+from services.volunteers.domain.names import name_suffixes
 from shared.storage.names import letters
 
-_MOST_READINGS = 24
+_MAX_READINGS = 24
 # Characters with a special reading as surnames, which determines the sort order.
 _SURNAMES = {
     "单": "shan", "仇": "qiu", "解": "xie", "曾": "zeng", "区": "ou", "查": "zha", "朴": "piao",
@@ -34,22 +34,24 @@ def readings(name: str) -> list[str]:
 
 def spellings(name: str) -> list[tuple[str, ...]]:
     """Return the name as written and in each reading, split into characters, syllables or words."""
-    return [tuple(_pieces(name)), *_syllables(name)]
+    return [tuple(_split_name(name)), *_syllables(name)]
 
 
 def _syllables(name: str) -> list[tuple[str, ...]]:
-    choices = [_readings_of(piece, first=index == 0) for index, piece in enumerate(_pieces(name))]
-    return list(islice(product(*choices), _MOST_READINGS))
+    choices = [
+        _readings_of(piece, first=index == 0) for index, piece in enumerate(_split_name(name))
+    ]
+    return list(islice(product(*choices), _MAX_READINGS))
 
 
-def name_found_by(name: str) -> dict[str, Any]:
+def name_search_fields(name: str) -> dict[str, Any]:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
-    variants, suffixes = readings(name), pieces(name)
+    variants, suffixes = readings(name), name_suffixes(name)
     terms = list(dict.fromkeys([*suffixes, *map(letters, suffixes)]))
     return {"pinyin": variants, "sort_name": variants[0], "name_pieces": terms}
 
 
-def _pieces(name: str) -> list[str]:
+def _split_name(name: str) -> list[str]:
     """Split a name into Chinese characters and non-Chinese words."""
     return re.findall(r"[㐀-鿿\U00020000-\U0003ffff]|[^\s·\-.㐀-鿿]+", name)
 

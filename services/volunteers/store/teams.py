@@ -8,9 +8,9 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from services.volunteers.domain.organisations import ids_of
-from services.volunteers.domain.teams import TeamExists, state_of
-from services.volunteers.store.records import HIDDEN, beginning, save
+from services.volunteers.domain.organisations import split_path
+from services.volunteers.domain.teams import TeamExists, event_payload
+from services.volunteers.store.records import WITHOUT_OUTBOX, save, starts_with
 from shared.contracts.volunteers import TeamChanged
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
@@ -53,25 +53,27 @@ class Teams:
 
     def find(self, team_id: str, session: ClientSession | None = None) -> Document | None:
         """Return the team without its outbox, or None."""
-        return self.collection.find_one({"_id": team_id}, HIDDEN, session=session)
+        return self.collection.find_one({"_id": team_id}, WITHOUT_OUTBOX, session=session)
 
     def led_by(self, volunteer_id: str, session: ClientSession | None = None) -> list[Document]:
         """Return the teams that a volunteer leads."""
-        return list(self.collection.find({"leader_ids": volunteer_id}, HIDDEN, session=session))
+        return list(
+            self.collection.find({"leader_ids": volunteer_id}, WITHOUT_OUTBOX, session=session)
+        )
 
-    def called(self, name: str, scope: str) -> list[Document]:
+    def find_by_name(self, name: str, scope: str) -> list[Document]:
         """Return the active teams with this name under ``scope``."""
-        query = {"organisation_path": beginning(scope), "name": name, "status": "active"}
-        return list(self.collection.find(query, HIDDEN))
+        query = {"organisation_path": starts_with(scope), "name": name, "status": "active"}
+        return list(self.collection.find(query, WITHOUT_OUTBOX))
 
-    def below(self, path: str) -> Iterator[Document]:
+    def iter_in_subtree(self, path: str) -> Iterator[Document]:
         """Yield the teams whose stored path is at or below ``path``."""
-        yield from self.collection.find({"organisation_path": beginning(path)}, HIDDEN)
+        yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
 
     def insert(self, team: Document, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""
-        record = {**team, "ancestors": ids_of(team["organisation_path"])}
-        event = fact(TeamChanged, team["_id"], state_of(team), at=at)
+        record = {**team, "ancestors": split_path(team["organisation_path"])}
+        event = fact(TeamChanged, team["_id"], event_payload(team), at=at)
         try:
             self.collection.insert_one({**record, "outbox": [event]}, session=session)
         except DuplicateKeyError:
@@ -87,9 +89,9 @@ class Teams:
     ) -> Document:
         """Save changes with team_changed in one write. Raises TeamExists, Changed."""
         if "organisation_path" in changes:
-            changes = {**changes, "ancestors": ids_of(changes["organisation_path"])}
+            changes = {**changes, "ancestors": split_path(changes["organisation_path"])}
         after = {**team, **changes, "revision": team["revision"] + 1}
-        event = fact(TeamChanged, team["_id"], state_of(after), at=at)
+        event = fact(TeamChanged, team["_id"], event_payload(after), at=at)
         try:
             return save(self.collection, team, changes, [event], session)
         except DuplicateKeyError:

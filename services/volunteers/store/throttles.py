@@ -6,18 +6,18 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING, IndexModel, ReturnDocument
 from pymongo.errors import DuplicateKeyError
 
-from services.volunteers.domain.patience import (
-    FORGET_SECONDS,
-    FREE_TRIES,
-    LONGEST_SECONDS,
-    wait_after,
+from services.volunteers.domain.backoff import (
+    COUNTER_TTL_SECONDS,
+    FREE_ATTEMPTS,
+    MAX_DELAY_SECONDS,
+    delay_after,
 )
 from shared.refusal import TooMany
 from shared.storage.mongo import Db
 
 COLLECTION = "throttles"
 INDEXES = [IndexModel([("expires_at", ASCENDING)], name="forgotten", expireAfterSeconds=0)]
-_RACES = 5
+_MAX_CONFLICT_RETRIES = 5
 
 
 class TooManyTries(TooMany):
@@ -34,26 +34,26 @@ class Throttles:
         self.collection = database[COLLECTION]
 
     def count(
-        self, *key: str, at: datetime, free: int = FREE_TRIES, longest: int = LONGEST_SECONDS
+        self, *key: str, at: datetime, free: int = FREE_ATTEMPTS, longest: int = MAX_DELAY_SECONDS
     ) -> None:
         """Count an attempt before the password is verified, so that parallel guesses count too.
 
         Raises TooManyTries during the backoff delay.
         """
-        key_hash = _name(key)
-        for _ in range(_RACES):
-            tries = self._allowed(key_hash, at)
-            if self._add(key_hash, tries, _times(tries + 1, at, free, longest)):
+        key_hash = _hash_key(key)
+        for _ in range(_MAX_CONFLICT_RETRIES):
+            tries = self._check_and_get_count(key_hash, at)
+            if self._increment(key_hash, tries, _deadlines(tries + 1, at, free, longest)):
                 return
         raise TooManyTries(seconds=1)
 
     def check(self, *key: str, at: datetime) -> None:
         """Raise TooManyTries during the backoff delay, without counting an attempt."""
-        self._allowed(_name(key), at)
+        self._check_and_get_count(_hash_key(key), at)
 
-    def failed(self, *key: str, at: datetime, free: int) -> None:
+    def count_failure(self, *key: str, at: datetime, free: int) -> None:
         """Count a failure after the fact, for shared keys where parallel attempts are normal."""
-        key_hash = _name(key)
+        key_hash = _hash_key(key)
         counter = self.collection.find_one_and_update(
             {"_id": key_hash},
             {"$inc": {"tries": 1}, "$setOnInsert": {"next_at": at}},
@@ -61,20 +61,20 @@ class Throttles:
             return_document=ReturnDocument.AFTER,
         )
         tries = int(counter["tries"]) if counter else 1
-        self.collection.update_one({"_id": key_hash}, {"$set": _times(tries, at, free)})
+        self.collection.update_one({"_id": key_hash}, {"$set": _deadlines(tries, at, free)})
 
-    def succeeded(self, *key: str) -> None:
+    def reset(self, *key: str) -> None:
         """Reset the counter after a successful attempt."""
-        self.collection.delete_one({"_id": _name(key)})
+        self.collection.delete_one({"_id": _hash_key(key)})
 
-    def take_back(self, *key: str, at: datetime) -> None:
+    def refund_attempt(self, *key: str, at: datetime) -> None:
         """Deduct one successful attempt, leaving earlier failures counted."""
         self.collection.update_one(
-            {"_id": _name(key), "tries": {"$gt": 0}},
+            {"_id": _hash_key(key), "tries": {"$gt": 0}},
             {"$inc": {"tries": -1}, "$set": {"next_at": at}},
         )
 
-    def _allowed(self, key_hash: str, at: datetime) -> int:
+    def _check_and_get_count(self, key_hash: str, at: datetime) -> int:
         """Return the attempt count, which expires after an idle day. Raises TooManyTries."""
         counter = self.collection.find_one({"_id": key_hash})
         if counter is None:
@@ -84,7 +84,7 @@ class Throttles:
             raise TooManyTries(seconds=int(remaining) + 1)
         return int(counter["tries"])
 
-    def _add(self, key_hash: str, before: int, times: dict[str, datetime]) -> bool:
+    def _increment(self, key_hash: str, before: int, times: dict[str, datetime]) -> bool:
         """Increment the counter if it still equals ``before``; return whether it did."""
         fields = {"tries": before + 1, **times}
         try:
@@ -96,15 +96,15 @@ class Throttles:
         return bool(result.matched_count or result.upserted_id)
 
 
-def _times(
-    tries: int, at: datetime, free: int, longest: int = LONGEST_SECONDS
+def _deadlines(
+    tries: int, at: datetime, free: int, longest: int = MAX_DELAY_SECONDS
 ) -> dict[str, datetime]:
     return {
-        "next_at": at + timedelta(seconds=wait_after(tries, free, longest)),
-        "expires_at": at + timedelta(seconds=FORGET_SECONDS),
+        "next_at": at + timedelta(seconds=delay_after(tries, free, longest)),
+        "expires_at": at + timedelta(seconds=COUNTER_TTL_SECONDS),
     }
 
 
-def _name(key: tuple[str, ...]) -> str:
+def _hash_key(key: tuple[str, ...]) -> str:
     """Hash a key, so that phone numbers and IP addresses are not stored in plain text."""
     return hashlib.sha256("\x1f".join(key).encode()).hexdigest()

@@ -9,20 +9,22 @@ from shared import paging
 from shared.storage.mongo import Document
 
 
-def accesses(volunteer_id: str, store: Store, *, cursor: str | None, limit: int) -> dict[str, Any]:
+def list_by_subject(
+    volunteer_id: str, store: Store, *, cursor: str | None, limit: int
+) -> dict[str, Any]:
     """Return a page of accesses to a volunteer's data, newest first. Raises CursorInvalid."""
-    rows, next_cursor = _latest({"about": volunteer_id}, store, cursor, limit)
-    return {"items": _told(rows, store), "next_cursor": next_cursor}
+    rows, next_cursor = _load_page({"about": volunteer_id}, store, cursor, limit)
+    return {"items": _serialise_entries(rows, store), "next_cursor": next_cursor}
 
 
-def uses(
+def list_by_actor(
     volunteer_id: str, store: Store, *, paths: Sequence[str], cursor: str | None, limit: int
 ) -> dict[str, Any]:
     """Return a page of accesses made by a user, newest first.
 
     Only volunteers within ``paths`` are named. Raises CursorInvalid.
     """
-    rows, next_cursor = _latest({"by": volunteer_id}, store, cursor, limit)
+    rows, next_cursor = _load_page({"by": volunteer_id}, store, cursor, limit)
     subject_ids = {subject_id for row in rows for subject_id in row["about"]}
     fields = {"name": 1, "organisation_path": 1}
     names = {
@@ -40,7 +42,7 @@ def uses(
     return {"items": items, "next_cursor": next_cursor}
 
 
-def _latest(
+def _load_page(
     query: dict[str, Any], store: Store, cursor: str | None, limit: int
 ) -> tuple[list[Document], str | None]:
     """Return a page of log entries and the next cursor."""
@@ -62,10 +64,10 @@ def codes(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str,
         "at": {"$gte": after},
     }
     entries = store.accesses.collection.find(query, {"about": 0}).sort("_id", -1)
-    return _told(list(entries.limit(5)), store)
+    return _serialise_entries(list(entries.limit(5)), store)
 
 
-def _told(rows: Sequence[Document], store: Store) -> list[dict[str, Any]]:
+def _serialise_entries(rows: Sequence[Document], store: Store) -> list[dict[str, Any]]:
     """Serialise log entries with each actor's name and organisation."""
     people = {
         person["_id"]: person

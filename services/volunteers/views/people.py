@@ -6,16 +6,16 @@ from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.volunteers.domain.ages import Ages, must_be_accompanied
-from services.volunteers.domain.names import is_han, read_search
-from services.volunteers.domain.organisations import ids_of
+from services.volunteers.domain.ages import AgeLimits, must_be_accompanied
+from services.volunteers.domain.names import is_han, normalise_query
+from services.volunteers.domain.organisations import split_path
 from services.volunteers.domain.roles import history
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.store.people_indexes import PROVISIONAL
-from services.volunteers.store.phones import masked
-from services.volunteers.store.records import beginning
+from services.volunteers.store.phones import mask_phone
+from services.volunteers.store.records import starts_with
 from shared import paging
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import said
@@ -24,9 +24,17 @@ from shared.storage.names import letters
 
 Answer = dict[str, Any]
 
-_BRIEF = ("number", "name", "sex", "status", "organisation_id", "organisation_path", "team_ids")
-_FULL = (
-    *_BRIEF, "birth_date", "residence_code", "phone", "email", "wants_email", "language",
+_SUMMARY_FIELDS = (
+    "number",
+    "name",
+    "sex",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+)
+_PROFILE_FIELDS = (
+    *_SUMMARY_FIELDS, "birth_date", "residence_code", "phone", "email", "wants_email", "language",
     "qualifications", "guardian", "consents", "standings", "created_at", "revision",
 )  # fmt: skip
 _SORTS = {"name": ("sort_name", 1), "newest": ("created_at", -1)}
@@ -50,18 +58,18 @@ class Search:
     limit: int = 50
 
 
-def details(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
+def serialise_profile(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
     """Serialise a full profile for the volunteer or their coordinator."""
     today = at.astimezone(ZoneInfo(own.timezone)).date()
-    ages = Ages(own.minimum_age, own.accompanied_age, own.guardian_age)
+    ages = AgeLimits(own.minimum_age, own.accompanied_age, own.guardian_age)
     born = date.fromisoformat(person["birth_date"])
     return {
         "volunteer_id": person["_id"],
-        **{key: person[key] for key in _FULL},
+        **{key: person[key] for key in _PROFILE_FIELDS},
         **said(FIELDS, person),
         "identity_kind": person["identity"]["kind"],
         "must_be_accompanied": must_be_accompanied(born, today, ages),
-        "roles": [shown_grant(grant) for grant in person["grants"]],
+        "roles": [serialise_grant(grant) for grant in person["grants"]],
         "role_history": history(person),
         "can_sign_in": person["password_hash"] is not None,
         "second_factor": bool(person.get("second_factor")),
@@ -69,16 +77,16 @@ def details(person: Document, own: VolunteerSettings, at: datetime) -> Answer:
     }
 
 
-def brief(person: Document) -> Answer:
+def serialise_summary(person: Document) -> Answer:
     """Serialise a volunteer for a list, with the phone number masked."""
     return {
         "volunteer_id": person["_id"],
-        **{key: person[key] for key in _BRIEF},
-        "phone": masked(person["phone"]),
+        **{key: person[key] for key in _SUMMARY_FIELDS},
+        "phone": mask_phone(person["phone"]),
     }
 
 
-def shown_grant(grant: Mapping[str, Any]) -> Answer:
+def serialise_grant(grant: Mapping[str, Any]) -> Answer:
     return {key: grant[key] for key in ("role", "organisation_id", "organisation_path")}
 
 
@@ -88,11 +96,11 @@ def search(filters: Search, store: Store) -> Answer:
     Matches part of a name, pinyin or its initials, a phone suffix or a volunteer number. Raises
     CursorInvalid.
     """
-    conditions = _conditions(filters)
+    conditions = _build_conditions(filters)
     total = store.people.collection.count_documents({"$and": conditions})
     field, direction = _SORTS[filters.sort]
     if filters.cursor:
-        conditions.append(_after(paging.decode(filters.cursor, 2), field, direction))
+        conditions.append(_cursor_condition(paging.decode(filters.cursor, 2), field, direction))
     rows = list(
         store.people.collection.find({"$and": conditions}, {"outbox": 0})
         .sort([(field, direction), ("_id", direction)])
@@ -101,20 +109,24 @@ def search(filters: Search, store: Store) -> Answer:
     has_more = len(rows) > filters.limit
     rows = rows[: filters.limit]
     next_cursor = paging.encode([rows[-1][field], rows[-1]["_id"]]) if has_more else None
-    return {"items": [brief(row) for row in rows], "next_cursor": next_cursor, "total": total}
+    return {
+        "items": [serialise_summary(row) for row in rows],
+        "next_cursor": next_cursor,
+        "total": total,
+    }
 
 
-def _conditions(filters: Search) -> list[dict[str, Any]]:
+def _build_conditions(filters: Search) -> list[dict[str, Any]]:
     """Build the query conditions, using only exact and prefix matches so that indexes apply."""
     conditions: list[dict[str, Any]] = [{}]
     if "/" not in filters.paths:
-        conditions.append({"ancestors": {"$in": [ids_of(path)[-1] for path in filters.paths]}})
+        conditions.append({"ancestors": {"$in": [split_path(path)[-1] for path in filters.paths]}})
     if filters.organisation_path:
-        conditions.append({"ancestors": ids_of(filters.organisation_path)[-1]})
+        conditions.append({"ancestors": split_path(filters.organisation_path)[-1]})
     if filters.q:
-        conditions.append(_named(filters.q))
+        conditions.append(_name_condition(filters.q))
     if filters.phone_tail:
-        conditions.append({"phone_reversed": beginning(filters.phone_tail[::-1])})
+        conditions.append({"phone_reversed": starts_with(filters.phone_tail[::-1])})
     if filters.unverified:
         conditions.append({"identity.kind": UNVERIFIED})
     if filters.provisional:
@@ -124,18 +136,20 @@ def _conditions(filters: Search) -> list[dict[str, Any]]:
     return conditions
 
 
-def _named(q: str) -> dict[str, Any]:
+def _name_condition(q: str) -> dict[str, Any]:
     """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
-    term = read_search(q)
+    term = normalise_query(q)
     if not term:
         return {"_id": None}
     folded = letters(term) or term
-    alternatives = [{"name_pieces": beginning(prefix)} for prefix in dict.fromkeys((term, folded))]
+    alternatives = [
+        {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
+    ]
     if not any(is_han(letter) for letter in term):
-        alternatives.append({"pinyin": beginning(folded)})
+        alternatives.append({"pinyin": starts_with(folded)})
     return {"$or": alternatives}
 
 
-def _after(last: list[Any], field: str, direction: int) -> dict[str, Any]:
+def _cursor_condition(last: list[Any], field: str, direction: int) -> dict[str, Any]:
     operator = "$gt" if direction == 1 else "$lt"
     return {"$or": [{field: {operator: last[0]}}, {field: last[0], "_id": {operator: last[1]}}]}

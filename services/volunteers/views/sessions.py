@@ -8,7 +8,7 @@ from services.volunteers.store import Store
 from shared.auth import Identity
 
 
-def sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:
+def list_sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]:
     """Return the user's sessions, most recently used first. ``current`` marks the caller's."""
     return [
         {
@@ -18,11 +18,11 @@ def sessions(user: Identity, store: Store, at: datetime) -> list[dict[str, Any]]
             "used_at": session["rotated_at"],
             "current": session["_id"] == user.session_id,
         }
-        for session in store.sessions.of_person(user.volunteer_id, at)
+        for session in store.sessions.list_for_volunteer(user.volunteer_id, at)
     ]
 
 
-def tries(user: Identity, store: Store) -> list[dict[str, Any]]:
+def list_sign_in_attempts(user: Identity, store: Store) -> list[dict[str, Any]]:
     """Return the user's last ten sign-in attempts."""
     return [
         {"at": entry["at"], "device": device_name(entry["device"]), "went_well": entry["went_well"]}

@@ -3,17 +3,24 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from services.volunteers.domain.organisations import ids_of
+from services.volunteers.domain.organisations import split_path
 from services.volunteers.store import Store
-from services.volunteers.store.records import beginning
+from services.volunteers.store.records import starts_with
 from shared import paging
 from shared.storage.mongo import Document
 
-_SHOWN = ("name", "organisation_id", "organisation_path", "leader_ids", "status", "revision")
+_PUBLIC_FIELDS = (
+    "name",
+    "organisation_id",
+    "organisation_path",
+    "leader_ids",
+    "status",
+    "revision",
+)
 
 
-def shown(team: Document) -> dict[str, Any]:
-    return {"team_id": team["_id"], **{key: team[key] for key in _SHOWN}}
+def serialise_team(team: Document) -> dict[str, Any]:
+    return {"team_id": team["_id"], **{key: team[key] for key in _PUBLIC_FIELDS}}
 
 
 def teams(
@@ -31,10 +38,10 @@ def teams(
     """
     conditions: list[dict[str, Any]] = [{}]
     if "/" not in paths:
-        conditions.append({"ancestors": {"$in": [ids_of(path)[-1] for path in paths]}})
+        conditions.append({"ancestors": {"$in": [split_path(path)[-1] for path in paths]}})
     if organisation_id:
         path = store.organisations.get(organisation_id)["path"]
-        conditions.append({"ancestors": ids_of(path)[-1]})
+        conditions.append({"ancestors": split_path(path)[-1]})
     if status:
         conditions.append({"status": status})
     if cursor:
@@ -44,15 +51,17 @@ def teams(
     rows = list(results.sort([("name", 1), ("_id", 1)]).limit(limit + 1))
     has_more, rows = len(rows) > limit, rows[:limit]
     next_cursor = paging.encode([rows[-1]["name"], rows[-1]["_id"]]) if has_more else None
-    return {"items": [shown(row) for row in rows], "next_cursor": next_cursor}
+    return {"items": [serialise_team(row) for row in rows], "next_cursor": next_cursor}
 
 
-def found(store: Store, term: str, paths: Sequence[str], *, most: int) -> list[dict[str, Any]]:
+def search_teams(
+    store: Store, term: str, paths: Sequence[str], *, most: int
+) -> list[dict[str, Any]]:
     """Search the active teams within ``paths`` by name prefix."""
-    within = {"$in": [ids_of(path)[-1] for path in paths]}
-    query = {"ancestors": within, "name": beginning(term), "status": "active"}
+    within = {"$in": [split_path(path)[-1] for path in paths]}
+    query = {"ancestors": within, "name": starts_with(term), "status": "active"}
     rows = store.teams.collection.find(query, {"outbox": 0})
-    return [shown(row) for row in rows.sort("name", 1).limit(most)]
+    return [serialise_team(row) for row in rows.sort("name", 1).limit(most)]
 
 
 def names(store: Store, ids: Iterable[str]) -> dict[str, str]:

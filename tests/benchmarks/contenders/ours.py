@@ -8,8 +8,8 @@ from kombu import Connection
 
 from services.hours.store.format import FORMAT
 from shared import settings
-from shared.contracts.catalogue import exchange_of
-from shared.contracts.envelope import CONTENT_TYPE, EVENTS_A_MESSAGE, Event
+from shared.contracts.catalogue import exchange_name
+from shared.contracts.envelope import CONTENT_TYPE, EVENTS_PER_MESSAGE, Event
 from shared.messaging import topology
 from shared.messaging.publisher import encode
 from shared.storage.format import migrate
@@ -36,11 +36,11 @@ def consume() -> None:
 
 def pour(events: Sequence[Event]) -> None:
     lots = [
-        events[start : start + EVENTS_A_MESSAGE]
-        for start in range(0, len(events), EVENTS_A_MESSAGE)
+        events[start : start + EVENTS_PER_MESSAGE]
+        for start in range(0, len(events), EVENTS_PER_MESSAGE)
     ]
     kind = events[0]["type"]
-    pour_plain(exchange_of(kind), kind, [encode(lot) for lot in lots], CONTENT_TYPE)
+    pour_plain(exchange_name(kind), kind, [encode(lot) for lot in lots], CONTENT_TYPE)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 No rival: it shows what the telling costs, which the peers do not do.
 """
 
-from shared.worker import Parts, run  # isort: skip  (first: it prepares for eventlet)
+from shared.worker import WorkerConfig, run  # isort: skip  (first: it prepares for eventlet)
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ from tests.benchmarks.contenders.ours import get_ready, pour
 from tests.benchmarks.contenders.program import main
 
 
-def _build(settings: Settings) -> Parts:
+def _build(settings: Settings) -> WorkerConfig:
     return replace(build(settings), outboxes=())
 
 

@@ -7,8 +7,8 @@ from typing import Any
 from kombu import Connection
 
 from deploy.local.embedded import temporary_rabbitmq
-from shared.contracts.catalogue import exchange_of
-from shared.contracts.envelope import CONTENT_TYPE, EVENTS_A_MESSAGE
+from shared.contracts.catalogue import exchange_name
+from shared.contracts.envelope import CONTENT_TYPE, EVENTS_PER_MESSAGE
 from shared.ids import new_id
 from shared.messaging import topology
 from shared.messaging.publisher import encode
@@ -66,10 +66,12 @@ def _pour(plan: Plan, amqp_uri: str, first: int, count: int) -> None:
         numbers = range(start, min(start + _PIECE, first + count))
         events = [attendance(number) for number in numbers]
         lots = [
-            encode(events[at : at + EVENTS_A_MESSAGE])
-            for at in range(0, len(events), EVENTS_A_MESSAGE)
+            encode(events[at : at + EVENTS_PER_MESSAGE])
+            for at in range(0, len(events), EVENTS_PER_MESSAGE)
         ]
-        wire.publish(amqp_uri, exchange_of(KIND), KIND, lots, content_type=CONTENT_TYPE, window=100)
+        wire.publish(
+            amqp_uri, exchange_name(KIND), KIND, lots, content_type=CONTENT_TYPE, window=100
+        )
         if count > _PIECE:
             plan.say(f"{numbers[-1] + 1 - first:,} wait")
         plan.screen.step()

@@ -13,7 +13,7 @@ from pymongo import MongoClient
 from deploy.demo.waiting import wait_for
 from deploy.local.stack import Stack
 from deploy.verify import bus
-from deploy.verify.reading import Databases, open_databases
+from deploy.verify.readers import Databases, open_databases
 from tests.benchmarks.load import closed_loop, open_loop
 from tests.benchmarks.people import Keys
 from tests.benchmarks.plan import Plan
@@ -102,7 +102,7 @@ def measure(plan: Plan) -> list[Result]:
 
 def _settled(databases: Databases, amqp_uri: str) -> bool:
     """Whether all services are through with what they were told: none is behind when it begins."""
-    return not bus.published(databases) and not bus.heard(amqp_uri)
+    return not bus.check_outboxes(databases) and not bus.check_queues(amqp_uri)
 
 
 def _capacity(client: MongoClient[dict[str, Any]], keys: Keys, port: int, plan: Plan) -> float:

@@ -109,7 +109,7 @@ def _ours(plan: Plan, count: int) -> Found:
         taken = []
         for _ in range(_TIMES):
             started = time.perf_counter()
-            bank.store.accounts.volunteer(_ACCOUNT.partition(":")[2])
+            bank.store.accounts.find_for_volunteer(_ACCOUNT.partition(":")[2])
             taken.append((time.perf_counter() - started) * 1000)
     return {"rate": rate, "faults": faults, "balance_ms": round(middle(taken), 3)}
 

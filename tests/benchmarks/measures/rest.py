@@ -11,7 +11,7 @@ from pathlib import Path
 import psutil
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.hours.views.certificates.paper import paper_of
+from services.hours.views.certificates.pdf_layout import build_pdf
 from shared.site import Letterhead
 from tests.benchmarks.parts import family
 from tests.benchmarks.plan import Plan
@@ -87,7 +87,7 @@ def _certificate() -> Result:
     taken = []
     for _ in range(_CERTIFICATES):
         started = time.process_time()
-        paper_of(
+        build_pdf(
             paper,
             whose=Letterhead("", None),
             url="https://hours.example",

@@ -57,7 +57,7 @@ def office(
 @pytest.fixture
 def many(office: Office, monkeypatch: pytest.MonkeyPatch) -> Document:
     """An activity with 8 accepted and 2 waiting; batches of 3."""
-    monkeypatch.setattr(rescheduling, "ROWS_AT_ONCE", 3)
+    monkeypatch.setattr(rescheduling, "BATCH_SIZE", 3)
     activity = office.published(shifts=[shift_fields(office, places=8)])
     for person in office.volunteers(10):
         assert office.sign_up(ids(activity)[0], person).status_code == 201

@@ -81,7 +81,7 @@ class Office:
     def deliver(self, contract: type[Contract], *states: Document) -> None:
         """Facts of other services, heard by whoever hears them here."""
         facts = [outbox.fact(contract, new_id(), state, at=self.clock.now) for state in states]
-        self.hand_over(outbox.unseal(facts))
+        self.hand_over(outbox.unpack_events(facts))
 
     def hand_over(self, events: Sequence[Event]) -> None:
         """Give events to all handlers of this service that hear them; all must be done."""
@@ -98,9 +98,11 @@ class Office:
         for collection in OUTBOXES:
             records = outbox.pending(self.store.database, collection, 100_000)
             if records:
-                outbox.remember(self.store.database, outbox.messages(records))
+                outbox.archive_messages(self.store.database, outbox.build_messages(records))
                 outbox.clear(self.store.database, collection, records)
-            found += (event for record in records for event in outbox.unseal(record["outbox"]))
+            found += (
+                event for record in records for event in outbox.unpack_events(record["outbox"])
+            )
         return sorted(found, key=lambda event: event["id"])
 
     def hear(self) -> list[Event]:

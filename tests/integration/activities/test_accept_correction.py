@@ -49,7 +49,7 @@ def correction(site: Site, number: str = "1", **more: Any) -> Event:
         **more,
     }
     sealed = outbox.fact(CorrectionAccepted, new_id(), data, at=site.office.clock.now)
-    return outbox.unseal([sealed])[0]
+    return outbox.unpack_events([sealed])[0]
 
 
 def hear(site: Site, *events: Event) -> list[Outcome]:
@@ -121,7 +121,7 @@ def test_the_hours_follow_by_themselves(site: Site, make_database: Any) -> None:
 
     def minutes() -> int:
         assert settle(name, handler, site.recorded()) == [Done()]
-        account = store.accounts.volunteer(site.people[0])
+        account = store.accounts.find_for_volunteer(site.people[0])
         return int(account["minutes"]) if account else 0
 
     assert minutes() == 30

@@ -110,7 +110,7 @@ def test_a_repeated_draft_with_its_key_is_one_activity(office: Office) -> None:
     key = {"Idempotency-Key": "launch"}
     answers = [office.ask("POST", "/activities", body, by=by, **key) for _ in range(2)]
     assert answers[0].json["activity_id"] == answers[1].json["activity_id"]
-    office.store.database[kernel.ANSWERS].drop()  # as if it had died before it could answer
+    office.store.database[kernel.RESPONSES].drop()  # as if it had died before it could answer
     crashed = office.ask("POST", "/activities", body, by=by, **key)
     assert crashed.json["activity_id"] == answers[0].json["activity_id"]
     assert office.store.activities.rows.count_documents({}) == 1

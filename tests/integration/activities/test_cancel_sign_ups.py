@@ -19,7 +19,7 @@ def test_a_cancelled_activity_frees_everybody_and_says_why(office: Office, many:
     assert {e["data"]["reason"] for e in told} == {"台风"}
     assert {row["status"] for row in office.rows()} == {"cancelled"}
     assert {len(p["busy"]) for p in office.store.people.rows.find()} == {0}
-    counter = office.store.places.of_activities([many["activity_id"]])[0]
+    counter = office.store.places.list_for_activities([many["activity_id"]])[0]
     assert (counter["taken"], counter["waiting"]) == (0, 0)
 
 

@@ -47,7 +47,7 @@ def test_what_people_signed_up_for_cannot_vanish(office: Office) -> None:
     assert problem(office.change(activity, shifts=[kept(later)])) == "shift-in-use"
     fewer = office.change(activity, shifts=[kept(activity["shifts"][0])])
     assert len(fewer.json["shifts"]) == 1
-    assert len(office.store.places.of_activities([activity["activity_id"]])) == 1
+    assert len(office.store.places.list_for_activities([activity["activity_id"]])) == 1
     assert problem(office.change(fewer.json, mode="organiser_chooses")) == "fixed"
     assert problem(office.change(fewer.json, organisation_id=COUNTY)) == "fixed"
     unknown = kept(later) | {"shift_id": new_id()}

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.activities.domain.attendance import opening
+from services.activities.domain.attendance import new_check_in
 from services.activities.domain.check_in_rules import check_in_refusal
-from services.activities.store.moves import Entry
+from services.activities.store.moves import CheckInUpdate
 from shared.ids import id_from, new_id
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ORGANISER, PATHS, TOWN, shift_fields
@@ -276,6 +276,6 @@ def test_the_write_allows_what_the_rules_allow(office: Office, found: Any, minut
     """The condition of the write and the explanation of its no are the same rule."""
     now = START + timedelta(minutes=minute)
     office.store.sign_ups.rows.replace_one({"_id": found["_id"]}, found, upsert=True)
-    entry = Entry(found["_id"], opening("e" * 24, now, "qr", None), RULES.day(now), 3)
+    entry = CheckInUpdate(found["_id"], new_check_in("e" * 24, now, "qr", None), RULES.day(now), 3)
     allowed = check_in_refusal(found, now, RULES) is None and found["open"] is None
     assert office.store.attendance.enter(entry) is allowed

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.placing import ShiftFull, TimesOverlap
+from services.activities.domain.sign_up_rules import ShiftFull, TimesOverlap
 from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ORGANISER, ids, problem, shift_fields
@@ -34,7 +34,7 @@ def test_applications_wait_and_never_exceed_the_places(
     declined = decide(office, rows[2], "decline", reason="名额有限")
     assert (declined.json["status"], declined.json["reason"]) == ("declined", "名额有限")
     assert problem(office.sign_up(ids(chosen)[0], people[2])) == "was-declined"
-    counter = office.store.places.of_activities([chosen["activity_id"]])[0]
+    counter = office.store.places.list_for_activities([chosen["activity_id"]])[0]
     assert {k: counter[k] for k in ("taken", "applied", "waiting")} == {
         "taken": 1, "applied": 1, "waiting": 0,
     }  # fmt: skip

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.activities.operations.sign_ups.move_up import sweep_waitlists
+from services.activities.operations.sign_ups.waitlist import sweep_waitlists
 from services.notifications.domain.messages import message_of
 from shared.contracts import hours_rewards
 from shared.ids import id_from

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import AccessEnded
 from shared.storage import endings as kept
-from shared.web import endings
+from shared.web import revocation_cache
 from tests.integration.activities.office import Office
 from tests.integration.activities.site import Site
 
@@ -19,8 +19,8 @@ def end(office: Office, volunteer_id: str, **earlier: float) -> None:
     told = {
         "volunteer_id": volunteer_id,
         "session_id": None,
-        "before": instant(before),
-        "until": instant(before + timedelta(minutes=15)),
+        "before": format_instant(before),
+        "until": format_instant(before + timedelta(minutes=15)),
     }
     office.deliver(AccessEnded, told)
 
@@ -57,9 +57,9 @@ def test_a_check_in_costs_no_read_of_its_own(
 ) -> None:
     site = Site(office, 20)
     looks: list[Any] = []
-    read: Callable[..., Any] = kept.at_work
-    monkeypatch.setattr(kept, "at_work", lambda *given: looks.append(1) or read(*given))
-    monkeypatch.setattr(endings, "LOOK_SECONDS", 3600.0)
+    read: Callable[..., Any] = kept.load_active
+    monkeypatch.setattr(kept, "load_active", lambda *given: looks.append(1) or read(*given))
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600.0)
     for her in site.people:
         site.come(her)
     assert len(looks) <= 1

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from deploy.refill import without_past
+from deploy.refill import handlers_needing_replay
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import volunteer_state
@@ -152,7 +152,9 @@ def test_an_upgrade_replays_the_sex_into_older_replicas(site: Site) -> None:
     office = site.office
     person_id = office.volunteer(name="孙兰")
     office.store.people.rows.update_one({"_id": person_id}, {"$unset": {"sex": ""}})
-    assert "activities.keep_volunteer" in without_past(lambda _: office.store.database)
+    assert "activities.keep_volunteer" in handlers_needing_replay(lambda _: office.store.database)
     office.deliver(VolunteerRegistered, volunteer_state(person_id, name="孙兰"))
-    assert "activities.keep_volunteer" not in without_past(lambda _: office.store.database)
+    assert "activities.keep_volunteer" not in handlers_needing_replay(
+        lambda _: office.store.database
+    )
     assert outcomes(enter(site, "孙兰 女")) == ["done"]

@@ -88,13 +88,13 @@ def test_nobody_is_sent_to_the_phone_of_somebody_who_has_left(office: Office) ->
     contact = office.ask("GET", f"/sign-ups/{rows[0]}", by=her).json["contact"]
     assert "13800138000" not in str(contact)
     path = f"/{mine['organisation_id']}/"
-    assert office.store.overview.without_charge([path]) == 0
+    assert office.store.overview.count_without_person_in_charge([path]) == 0
     above = office.store.activities.require(mine["activity_id"])["organisation_path"]
-    assert office.store.overview.without_charge([above]) == 2
+    assert office.store.overview.count_without_person_in_charge([above]) == 2
     new = office.volunteer(name="李接手")
     now = office.ask("GET", f"/activities/{mine['activity_id']}").json
     assert office.change(now, person_in_charge_id=new).status_code == 200
-    assert office.store.overview.without_charge([above]) == 1
+    assert office.store.overview.count_without_person_in_charge([above]) == 1
 
 
 def test_at_one_in_the_morning_the_night_shift_is_on_duty(office: Office) -> None:

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.courses import USUAL, later, needed
-from services.activities.operations.courses.remind_of_end import remind_of_end
+from services.activities.domain.courses import DEFAULT_TERMS, later, required_lesson_count
+from services.activities.operations.courses.expiry_reminders import remind_of_end
 from services.activities.operations.publishing.end_activities import end_activities
 from services.notifications.domain.messages import message_of
 from shared.contracts.envelope import Event
@@ -90,7 +90,7 @@ def test_a_correction_takes_it_back_and_gives_it(school: Course) -> None:
     school.correct(second, void=True)
     [gone] = school.passes()
     assert (gone["data"]["void"], gone["data"]["revision"]) == (True, 2)
-    row = school.office.store.attendance.of_attendance(second)
+    row = school.office.store.attendance.get_by_attendance_id(second)
     left = row["end"] if row else None
     school.correct(second, check_out_at=left.isoformat() if left else None)
     [again] = school.passes()
@@ -183,7 +183,7 @@ def test_what_the_office_has_attested_does_not_end(school: Course) -> None:
 )
 def test_so_many_lessons_are_the_usual_share(lessons: int, least: int) -> None:
     """She reads the number: of three, 80 % are all three."""
-    assert needed(USUAL, lessons) == least
+    assert required_lesson_count(DEFAULT_TERMS, lessons) == least
 
 
 def test_months_end_where_a_month_is_shorter() -> None:

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.domain.reminding import remind_at
+from services.activities.domain.reminder_times import remind_at
 from services.activities.operations.sign_ups.remind import remind
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ids, kept, kinds, shift_fields
@@ -83,7 +83,7 @@ def test_words_to_one_role_stand_there_for_those_who_come_later(office: Office) 
     assert (sent.status_code, sent.json["people"], sent.json["role"]) == (201, 1, "引导")
     rows = [office.sign_up(site.shift_id, later, guide).json["sign_up_id"]]
     rows.append(next(row["_id"] for row in office.rows() if row["volunteer_id"] == second))
-    shown = [office.store.messages.to_those_with(office.row(row), 9) for row in rows]
+    shown = [office.store.messages.list_for_sign_up(office.row(row), 9) for row in rows]
     assert [[one["text"] for one in texts] for texts in shown] == [["请穿红马甲"], []]
 
 

@@ -205,7 +205,7 @@ def test_a_first_try_that_lives_after_all_meets_its_repeats(
     office: Office, make: Callable[[Office], Call], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each thinks that those before it have died."""
-    monkeypatch.setattr(idempotency, "_GIVEN_UP_AFTER", timedelta(seconds=-1))
+    monkeypatch.setattr(idempotency, "_CLAIM_TIMEOUT", timedelta(seconds=-1))
     call = make(office)
     office.publish_events()
     who = (office.bearer(call.by) if isinstance(call.by, str) else call.by) | KEY

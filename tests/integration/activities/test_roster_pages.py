@@ -10,7 +10,7 @@ import pytest
 from pymongo import monitoring
 
 from services.activities.store import Store
-from services.activities.store.rosters import MOST_COUNTED, SORTS, RosterQuery, sort_of
+from services.activities.store.rosters import MAX_COUNTED, SORTS, RosterQuery, parse_sort
 from shared.ids import id_from
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -119,7 +119,7 @@ def test_each_page_reads_its_own_rows_only(
         if after is None:
             break
     assert (pages, len({row["_id"] for row in seen})) == (ROWS // LIMIT, ROWS)
-    fields, direction = sort_of(sort)
+    fields, direction = parse_sort(sort)
 
     def key(row: dict[str, Any]) -> list[tuple[bool, Any]]:
         return [(field in row, row.get(field)) for field in fields]
@@ -159,7 +159,7 @@ def test_teams_and_subtrees_by_start_too(launch: tuple[Store, Finds], query: Ros
 def test_counting_reads_the_index_alone(launch: tuple[Store, Finds], scope: str) -> None:
     store, finds = launch
     finds.sent.clear()
-    counts, counted_all = store.rosters.counts(PAGES[scope])
+    counts, counted_all = store.rosters.count_by_status(PAGES[scope])
     assert (sum(counts.values()), counted_all) == (ROWS, True)
     keys, documents, stages = explained(store, finds)
     assert documents == 0
@@ -169,8 +169,8 @@ def test_counting_reads_the_index_alone(launch: tuple[Store, Finds], scope: str)
 
 def test_a_count_of_very_many_says_that_there_are_more(launch: tuple[Store, Finds]) -> None:
     store, _ = launch
-    counts, counted_all = store.rosters.counts(RosterQuery(organisation_ids=(COUNTY,)))
-    assert (sum(counts.values()), counted_all) == (MOST_COUNTED + 1, False)
+    counts, counted_all = store.rosters.count_by_status(RosterQuery(organisation_ids=(COUNTY,)))
+    assert (sum(counts.values()), counted_all) == (MAX_COUNTED + 1, False)
 
 
 def test_the_chores_read_by_their_indexes(launch: tuple[Store, Finds]) -> None:
@@ -179,8 +179,8 @@ def test_the_chores_read_by_their_indexes(launch: tuple[Store, Finds]) -> None:
     change = {"$set": {"closes_at": START}}
     store.sign_ups.rows.update_many({"volunteer_id": {"$lt": f"{50:024x}"}}, change)
     finds.sent.clear()
-    assert store.attendance.forgotten(late, 20) == []
-    assert 0 < len(store.attendance.never_came(late, 20)) <= 20
+    assert store.attendance.list_forgotten_check_outs(late, 20) == []
+    assert 0 < len(store.attendance.list_no_shows(late, 20)) <= 20
     keys, documents, stages = explained(store, finds)
     assert documents <= 20
     assert keys <= 60
@@ -199,7 +199,7 @@ def test_an_office_in_the_order_of_names_is_paged_and_counted_by_one_index(
     assert documents <= LIMIT + 1
     assert keys <= 2 * LIMIT, "others than the asked for stand between them"
     assert "SORT" not in stages
-    store.rosters.counts(office)
+    store.rosters.count_by_status(office)
     keys, documents, _ = explained(store, finds)
     assert keys > ROWS / 2
     assert documents == 0, "counted by reading rows"

@@ -40,7 +40,7 @@ def test_overlapping_shifts_are_refused_and_back_to_back_is_fine(office: Office)
     assert "重阳节敬老" in refused.json["detail"]
     assert office.sign_up(ids(after)[0], person).status_code == 201
     assert office.sign_up(ids(before)[0], person).status_code == 201
-    counters = office.store.places.of_activities([overlapping["activity_id"]])
+    counters = office.store.places.list_for_activities([overlapping["activity_id"]])
     assert [c["taken"] for c in counters] == [0]
 
 

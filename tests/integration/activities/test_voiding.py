@@ -8,8 +8,8 @@ from services.activities.operations.presence.mark_no_shows import mark_no_shows
 from services.activities.operations.publishing.end_activities import end_activities
 from services.activities.operations.sign_ups import apply_voiding
 from services.activities.store.sign_ups import Change
-from services.notifications.domain.group_words import group_message_of
-from services.registers.domain.lines.activities import lines_of
+from services.notifications.domain.group_messages import build_group_message
+from services.registers.domain.lines.activities import activity_rows
 from tests.integration.activities.pages.organising import organiser
 from tests.integration.activities.samples import COUNTY, PATHS, problem, shift_fields
 from tests.integration.activities.site import Site
@@ -34,7 +34,7 @@ def void_flags(events):
 
 
 def sessions(event):
-    return len(lines_of(event["data"], event["time"], ZONE))
+    return len(activity_rows(event["data"], event["time"], ZONE))
 
 
 @pytest.fixture
@@ -92,7 +92,7 @@ def test_an_interrupted_voiding_resumes(office, site, monkeypatch):
         save(updates, session)
 
     with monkeypatch.context() as patch:
-        patch.setattr(apply_voiding, "ROWS_AT_ONCE", 2)
+        patch.setattr(apply_voiding, "BATCH_SIZE", 2)
         patch.setattr(office.store.voiding, "save", save_once)
         with pytest.raises(KeyboardInterrupt):
             apply_voiding.apply_voiding(events, context=office.context)
@@ -144,7 +144,7 @@ def test_a_half_held_activity_is_restored_as_it_was_cancelled(office):
     office.hear()
     before = [(row["status"], row["reason"]) for row in office.rows()]
     step(site, "void")
-    assert group_message_of(office.hear()[0], ZONE, "") is None
+    assert build_group_message(office.hear()[0], ZONE, "") is None
     assert problem(office.step(site.activity, "take-back")) == "nothing-to-take-back"
     site.later(days=5)
     assert step(site, "restore").json["reason"] == "台风"

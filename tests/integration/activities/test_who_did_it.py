@@ -46,7 +46,7 @@ def test_a_refusal_can_be_taken_back(office: Office) -> None:
     assert office.ask("POST", f"{path}/accept", by=office.organiser()).json["status"] == "accepted"
     [event] = office.publish_events()
     assert (event["type"], event["data"]["restored"]) == ("activities.sign_up_accepted", True)
-    counter = office.store.places.of_activities([activity["activity_id"]])[0]
+    counter = office.store.places.list_for_activities([activity["activity_id"]])[0]
     assert (counter["taken"], counter["applied"]) == (1, 0)
 
 

@@ -1,6 +1,6 @@
 """Giving a place back, and who has it then."""
 
-from services.activities.operations.sign_ups.move_up import move_up, sweep_waitlists
+from services.activities.operations.sign_ups.waitlist import promote_waitlisted, sweep_waitlists
 from services.activities.store import Store
 from tests.commands import counted
 from tests.contexts import context_of
@@ -87,7 +87,7 @@ def test_a_long_waitlist_of_busy_people_is_read_in_few_steps(
     with counted(mongo_uri, office.store.database.name) as (database, commands):
         place_id = f"{place['shift_id']}:{place['role_id']}"
         assert (
-            move_up(
+            promote_waitlisted(
                 place_id,
                 context=context_of(store=Store(database), clock=office.clock, settings=office.own),
             )

@@ -8,7 +8,7 @@ from gridfs import GridFSBucket
 from pymongo import ASCENDING, MongoClient
 
 from deploy.backup.contents import Document
-from deploy.backup.writing import DATABASES
+from deploy.backup.writer import DATABASES
 
 Client = MongoClient[Document]
 

@@ -11,12 +11,12 @@ from typing import Any, BinaryIO
 import pytest
 from pymongo import MongoClient
 
-from deploy.backup import loading, moment
-from deploy.backup.contents import Document, Part, read
-from deploy.backup.loading import NotEmpty, load, must_be_empty
-from deploy.backup.moment import MomentLost, at_one_moment
-from deploy.backup.sealing import Unreadable, unsealed
-from deploy.backup.writing import DATABASES, appearing, write
+from deploy.backup import loader, snapshot
+from deploy.backup.contents import Document, DocumentBatch, read
+from deploy.backup.encryption import Unreadable, decrypt_blocks
+from deploy.backup.loader import NotEmpty, load, require_empty
+from deploy.backup.snapshot import MomentLost, open_snapshot
+from deploy.backup.writer import DATABASES, open_atomic, write
 from shared.clock import system_clock
 from shared.storage import kernel
 from tests.integration.backup.conftest import clear
@@ -37,8 +37,8 @@ def backup(client: Client) -> bytes:
 
 
 def restore(client: Client, data: bytes) -> None:
-    must_be_empty(client)
-    load(client, *read(unsealed(io.BytesIO(data), KEYS)), ignore)
+    require_empty(client)
+    load(client, *read(decrypt_blocks(io.BytesIO(data), KEYS)), ignore)
 
 
 def everything(client: Client) -> dict[str, Any]:
@@ -110,9 +110,9 @@ def test_a_moment_that_is_lost_is_told_with_what_to_do(
     office: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def may_not(*_: object) -> None:
-        raise moment.OperationFailure("not authorized", 13)
+        raise snapshot.OperationFailure("not authorized", 13)
 
-    monkeypatch.setattr(moment._Past, "_set", may_not)
+    monkeypatch.setattr(snapshot._HistoryWindow, "_set", may_not)
     with (
         short_past(office),
         moving_minutes(office),
@@ -121,9 +121,9 @@ def test_a_moment_that_is_lost_is_told_with_what_to_do(
         list(slowly(office))
 
 
-def slowly(client: Client) -> Iterator[Part]:
+def slowly(client: Client) -> Iterator[DocumentBatch]:
     """The parts of a copy that takes some seconds."""
-    with at_one_moment(client, DATABASES) as found:
+    with open_snapshot(client, DATABASES) as found:
         for part in found.parts():
             yield part
             time.sleep(1.2)
@@ -150,13 +150,13 @@ def test_nothing_that_stands_there_is_lost(office: Client) -> None:
 
 
 def test_services_at_work_are_in_the_way(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(loading, "_PATIENCE_SECONDS", 0)
-    kernel.beat(client["kindhours_hours"], "hours.worker", {})
+    monkeypatch.setattr(loader, "_TIMEOUT_SECONDS", 0)
+    kernel.record_heartbeat(client["kindhours_hours"], "hours.worker", {})
     with pytest.raises(NotEmpty, match=r"at work here \(hours.worker\)"):
-        must_be_empty(client)
+        require_empty(client)
     old = {"$set": {"at": system_clock().replace(year=2020)}}
-    client["kindhours_hours"][kernel.BEATS].update_one({"_id": "hours.worker"}, old)
-    must_be_empty(client)
+    client["kindhours_hours"][kernel.HEARTBEATS].update_one({"_id": "hours.worker"}, old)
+    require_empty(client)
 
 
 def test_a_restore_that_was_cut_off_is_begun_again(office: Client) -> None:
@@ -178,13 +178,13 @@ def interrupted(out: BinaryIO) -> None:
 
 def test_a_file_appears_when_it_is_whole(tmp_path: Path) -> None:
     wanted = tmp_path / "night.kindhours"
-    with pytest.raises(KeyboardInterrupt), appearing(wanted) as out:
+    with pytest.raises(KeyboardInterrupt), open_atomic(wanted) as out:
         interrupted(out)
     assert list(tmp_path.iterdir()) == []
-    with appearing(wanted) as out:
+    with open_atomic(wanted) as out:
         out.write(b"whole")
         assert not wanted.exists()
     assert [one.name for one in tmp_path.iterdir()] == ["night.kindhours"]
-    with pytest.raises(FileExistsError, match="there already"), appearing(wanted):
+    with pytest.raises(FileExistsError, match="there already"), open_atomic(wanted):
         pass
     assert wanted.read_bytes() == b"whole"

@@ -5,11 +5,11 @@ from typing import Any
 
 from pymongo import MongoClient
 
-from deploy.refill import behind
-from deploy.verify.reading import open_databases
+from deploy.refill import lagging_handlers
+from deploy.verify.readers import open_databases
 from shared.contracts.catalogue import HEARS, SERVICES
 from shared.storage import kernel
-from shared.watch import notes
+from shared.watch import store
 
 Client = MongoClient[dict[str, Any]]
 AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
@@ -21,11 +21,11 @@ def look(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> Non
     queues = {one: empty for one in HEARS if one.startswith(f"{service}.")} | seen.get("queues", {})
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
     found = {"trouble": seen.get("trouble"), "queues": rows}
-    notes.write_seen(client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago))
+    store.save_snapshot(client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago))
 
 
 def late(client: Client, mongo_uri: str) -> set[str]:
-    return behind(open_databases(mongo_uri).of, AT)
+    return lagging_handlers(open_databases(mongo_uri).of, AT)
 
 
 def test_nobody_where_all_went_well(client: Client, mongo_uri: str) -> None:
@@ -49,7 +49,7 @@ def test_who_had_dead_letters_a_long_queue_or_stood_still(client: Client, mongo_
     look(client, "volunteers")
     look(client, "registers")
     beat = {"broker": True, "stopped": [], "held": ["notifications.tell_volunteer"]}
-    kernel.beat(client["kindhours_notifications"], "worker", beat)
+    kernel.record_heartbeat(client["kindhours_notifications"], "worker", beat)
     found = {"hours.keep_team", "hours.keep_activity", "notifications.tell_volunteer"}
     assert late(client, mongo_uri) == found
 

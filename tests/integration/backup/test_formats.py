@@ -7,12 +7,12 @@ import pytest
 from click.testing import CliRunner, Result
 from pymongo import MongoClient
 
-from deploy.backup.writing import DATABASES
+from deploy.backup.writer import DATABASES
 from deploy.cli import main
-from deploy.keys import kept
+from deploy.keys import secret_store
 from deploy.local import keys
 from services.hours.store.format import FORMAT
-from shared.storage.format import COLLECTION, Format, Step, fault, migrate
+from shared.storage.format import COLLECTION, Format, Step, find_incompatibility, migrate
 from tests.integration.backup.conftest import clear
 from tests.integration.backup.test_backup import backup, restore
 
@@ -35,9 +35,9 @@ def typed(mongo_uri: str, *words: str) -> Result:
 
 @pytest.fixture
 def secrets(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kept, "_FILE", tmp_path / "secrets.json")
-    monkeypatch.setattr(kept, "STATE", tmp_path)
-    keys.keys_of(tmp_path)
+    monkeypatch.setattr(secret_store, "_FILE", tmp_path / "secrets.json")
+    monkeypatch.setattr(secret_store, "STATE", tmp_path)
+    keys.load_or_generate(tmp_path)
 
 
 def test_data_of_an_earlier_format_is_migrated(office: Client) -> None:
@@ -47,9 +47,12 @@ def test_data_of_an_earlier_format_is_migrated(office: Client) -> None:
     migrate(hours, LATER)
     clear(office)
     restore(office, data)
-    assert "type `kindhours migrate`" in str(fault(hours, LATER))
+    assert "type `kindhours migrate`" in str(find_incompatibility(hours, LATER))
     migrate(hours, LATER)
-    assert (fault(hours, LATER), hours["words"].find_one()) == (None, {"_id": 1, "length": 7})
+    assert (find_incompatibility(hours, LATER), hours["words"].find_one()) == (
+        None,
+        {"_id": 1, "length": 7},
+    )
 
 
 @pytest.mark.usefixtures("secrets")

@@ -12,7 +12,7 @@ import requests
 from uv import find_uv_bin
 
 from deploy.first_people import ACCOUNTS
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 
 
 def install(folder: Path) -> Path:

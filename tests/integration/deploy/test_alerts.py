@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 
 RULES = ROOT / "deploy/prometheus/kindhours.rules.yml"
 HANDLER = 'handler="hours.credit_attendance"'

@@ -16,8 +16,8 @@ from zoneinfo import ZoneInfo
 import pytest
 import requests
 
-from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.local.surroundings import ROOT
+from deploy.demo.simulated_clock import SimulatedClock
+from deploy.local.service_environment import ROOT
 from tests.integration.deploy.installed import Installed, install
 
 BEGIN = "get() {"
@@ -100,7 +100,7 @@ def plain(output: str) -> list[str]:
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
     """`kindhours run`, with its data in ``var`` of the folder the road is walked in."""
     folder = tmp_path_factory.mktemp("api")
-    clock = RehearsalClock(folder / "clock.json")
+    clock = SimulatedClock(folder / "clock.json")
     (folder / "look.py").write_text(LOOK)
     programs = install(tmp_path_factory.mktemp("installed"))
     with Installed(programs, folder, KINDHOURS_CLOCK_FILE=str(clock.path)) as running:

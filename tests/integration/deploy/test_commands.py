@@ -16,8 +16,8 @@ from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import OrganisationChanged
 from shared.messaging import dead_letters
-from shared.storage.outbox import fact, messages, remember
-from shared.watch import notes
+from shared.storage.outbox import archive_messages, build_messages, fact
+from shared.watch import store
 
 HANDLER = "hours.keep_organisation"
 Run = Callable[..., Result]
@@ -55,7 +55,7 @@ def waiting(amqp_uri: str, queue: str) -> int:
 
 def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) -> None:
     with kombu.Connection(amqp_uri) as connection:
-        dead_letters.bury(connection, HANDLER, [('{"id": "e1"}', "no such level")])
+        dead_letters.publish_dead_letters(connection, HANDLER, [('{"id": "e1"}', "no such level")])
     assert f"1  {HANDLER}" in run(["dead-letters", "list"]).output
     read = run(["dead-letters", "read", HANDLER]).output
     assert "no such level" in read
@@ -69,7 +69,7 @@ def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) ->
 def test_a_queue_is_filled_again_from_the_history(run: Run, mongo_uri: str, amqp_uri: str) -> None:
     told = fact(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
-        remember(client.kindhours_volunteers, messages([{"outbox": [told]}]))
+        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
     assert "sent 1 events" in run(["refill", HANDLER]).output
     assert waiting(amqp_uri, HANDLER) == 1
 
@@ -79,9 +79,9 @@ def test_what_a_broker_lost_is_sent_again_though_the_first_try_is_cut_off(
 ) -> None:
     told = fact(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
-        remember(client.kindhours_volunteers, messages([{"outbox": [told]}]))
+        archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
         queues = [{"handler": HANDLER, "waiting": 1, "dead": 0}]
-        notes.write_seen(
+        store.save_snapshot(
             client.kindhours_hours, {"trouble": None, "queues": queues}, system_clock()
         )
     with kombu.Connection(amqp_uri) as connection:

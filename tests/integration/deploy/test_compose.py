@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from deploy.local import users
-from deploy.local.surroundings import EXAMPLE, ROOT
+from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from shared.contracts.catalogue import SERVICES
 
 FILE = ROOT / "docker-compose.yml"
@@ -99,7 +99,7 @@ def test_new_servers_are_for_new_installations(compose: dict[str, Any]) -> None:
         "mongo": "mongo:${MONGO_TAG:-7}",
         "rabbitmq": "rabbitmq:${RABBITMQ_TAG:-3.13}",
     }
-    chosen = dict(re.findall(r"^(\w+_TAG)=(.+)$", EXAMPLE.read_text(), re.MULTILINE))
+    chosen = dict(re.findall(r"^(\w+_TAG)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE))
     assert chosen == {"MONGO_TAG": "8.0", "RABBITMQ_TAG": "4.2"}
 
 

@@ -16,9 +16,9 @@ import yaml
 from click.testing import CliRunner
 
 from deploy.commands.deploy import command
-from deploy.elsewhere import KINDS
 from deploy.local import programs
-from deploy.local.surroundings import EXAMPLE, ROOT
+from deploy.local.service_environment import ENV_EXAMPLE, ROOT
+from deploy.manifests import KINDS
 from shared.contracts.catalogue import SERVICES
 
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())
@@ -167,4 +167,6 @@ def test_what_is_missing_or_cannot_be_written_is_named(
 
 
 def test_the_example_names_the_addresses() -> None:
-    assert ADDRESSES.keys() <= set(re.findall(r"^# ([A-Z_]+)=", EXAMPLE.read_text(), re.MULTILINE))
+    assert ADDRESSES.keys() <= set(
+        re.findall(r"^# ([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE)
+    )

@@ -20,13 +20,13 @@ from pymongo import MongoClient
 
 from deploy.demo.client import Client
 from deploy.demo.people import identity_number
-from deploy.example import county, note, programme
-from deploy.example.beginning import Beginning
-from deploy.example.staying import people_with_hours
+from deploy.example import county, manifest_file, programme
+from deploy.example.lifecycle import ExampleLifecycle
+from deploy.example.user_records import people_with_hours
 from deploy.first_people import ACCOUNTS
-from deploy.local.surroundings import ROOT
-from deploy.verify.reading import open_databases
-from deploy.verify.rest import verify_at_rest
+from deploy.local.service_environment import ROOT
+from deploy.verify.idle import verify_when_idle
+from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from tests.integration.deploy.tour import offers_tour, take_tour
@@ -83,13 +83,13 @@ def add_ours(folder: Path) -> None:
     """By the sign-ins that were printed."""
     client = Client(json.loads((folder / "run.json").read_text())["url"], connections=1)
     password = json.loads((folder / "secrets.json").read_text())["FIRST_administrator"]
-    token = client.must(
+    token = client.send_ok(
         "POST", "/api/v1/sessions", {"phone": ACCOUNTS[0].phone, "password": password}
     )["access_token"]
     rows = client.get("/api/v1/organisations?limit=100", token)["items"]
     [town] = [one["organisation_id"] for one in rows if one["name"] == county.STONE]
     body: Plain = {"name": OURS[0], "level": "village", "parent_id": town}
-    village = client.must("POST", "/api/v1/organisations", body, token=token)["organisation_id"]
+    village = client.send_ok("POST", "/api/v1/organisations", body, token=token)["organisation_id"]
     born = date(1980, 2, 2)
     number = identity_number(county.DISTRICT, born, "female", Random(7))
     body = {
@@ -103,7 +103,7 @@ def add_ours(folder: Path) -> None:
         "organisation_id": village,
         "consent_version": client.get("/api/v1/volunteers/terms")["consent_version"],
     }
-    client.must("POST", "/api/v1/volunteers", body)
+    client.send_ok("POST", "/api/v1/volunteers", body)
 
 
 def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: Path) -> None:
@@ -115,7 +115,7 @@ def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: 
         assert len(everybody) > 12
         run.kill()
         until(lambda: not any(one.is_running() and one.status() != "zombie" for one in everybody))
-    assert note.read(folder) == note.Note()
+    assert manifest_file.read(folder) == manifest_file.ExampleManifest()
 
 
 def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
@@ -128,7 +128,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
                     one.kill()
             reached(run, "Start the tour")
             activities = [one["title"] for one in client.kindhours_activities.activities.find()]
-            assert len(activities) == len(programme.PAST) + len(programme.AHEAD) + 6
+            assert len(activities) == len(programme.PAST) + len(programme.UPCOMING) + 6
             for activity in client.kindhours_activities.activities.find():
                 texts = [activity[name] for name in ("title", "kind", "description", "address")]
                 assert not re.search("[一-鿿]", str(texts))
@@ -142,7 +142,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
             assert not offers_tour(found["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})
         databases = open_databases(found["mongo_uri"])
         with databases.hours.client:
-            verdict, _ = verify_at_rest(databases, found["amqp_uri"], Evidence())
+            verdict, _ = verify_when_idle(databases, found["amqp_uri"], Evidence())
         assert verdict.exact, verdict
         add_ours(folder)
         assert "end it first" in said(folder, "example", "remove")
@@ -168,23 +168,23 @@ def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
 def test_an_installation_with_data_is_left_as_it_is(tmp_path: Path) -> None:
     hers = tmp_path / "mongo" / "data"
     hers.mkdir(parents=True)
-    assert Beginning(tmp_path, wanted=True).prepare() == {}
+    assert ExampleLifecycle(tmp_path, wanted=True).prepare() == {}
     assert [*tmp_path.iterdir()] == [hers.parent]
 
 
 @pytest.mark.parametrize("setting", ["PUBLIC_URL", "TRUSTED_PROXIES", "MONGO_URI"])
 def test_an_example_configured_for_real_use_has_no_tour(tmp_path, monkeypatch, setting):
-    assert "KINDHOURS_TOUR_FILE" in Beginning(tmp_path, wanted=True).prepare()
+    assert "KINDHOURS_TOUR_FILE" in ExampleLifecycle(tmp_path, wanted=True).prepare()
     monkeypatch.setenv(setting, "set")
-    assert "KINDHOURS_TOUR_FILE" not in Beginning(tmp_path, wanted=True).prepare()
+    assert "KINDHOURS_TOUR_FILE" not in ExampleLifecycle(tmp_path, wanted=True).prepare()
 
 
 def test_who_wants_none_after_a_cut_off_example_begins_empty(tmp_path: Path) -> None:
-    assert Beginning(tmp_path, wanted=True).prepare()
+    assert ExampleLifecycle(tmp_path, wanted=True).prepare()
     (tmp_path / "mongo" / "half of it").mkdir(parents=True)
-    assert Beginning(tmp_path, wanted=False).prepare() == {}
+    assert ExampleLifecycle(tmp_path, wanted=False).prepare() == {}
     assert not (tmp_path / "mongo").exists()
-    assert note.read(tmp_path) is None
+    assert manifest_file.read(tmp_path) is None
 
 
 def test_whoever_served_counts_and_the_made_up_do_not(mongo_uri: str) -> None:

@@ -3,12 +3,12 @@
 from pathlib import Path
 
 from deploy.local import keys, mongo, ports
-from deploy.local.alone import standing_mongo
+from deploy.local.mongo_only import run_mongo_only
 
 
 def written_by_an_older_one(folder: Path) -> None:
     """As an installation of the first release has it: MongoDB 6.0, and no word of its version."""
-    secrets, port = keys.keys_of(folder), ports.free_port()
+    secrets, port = keys.load_or_generate(folder), ports.free_port()
     key_file = keys.key_file(folder / "mongo", secrets["MONGO_KEY"])
     log = folder / "mongod.log"
     server = mongo.process(folder / "mongo", log, port, key_file=key_file, version="6.0")
@@ -16,7 +16,7 @@ def written_by_an_older_one(folder: Path) -> None:
     try:
         root = ("root", secrets["MONGO_ROOT"])
         mongo.make_ready(server, port, root=root)
-        with mongo.direct(port, root) as client:
+        with mongo.connect_direct(port, root) as client:
             client.test.people.insert_one({"_id": "陈晓兰"})
             client.admin.command("setFeatureCompatibilityVersion", "6.0")
     finally:
@@ -27,7 +27,7 @@ def written_by_an_older_one(folder: Path) -> None:
 def test_data_of_an_older_mongodb_opens(tmp_path: Path) -> None:
     written_by_an_older_one(tmp_path)
     for _ in range(2):  # and again, with nothing left to do
-        with standing_mongo(tmp_path) as uri, mongo.MongoClient(uri) as client:
+        with run_mongo_only(tmp_path) as uri, mongo.MongoClient(uri) as client:
             assert client.test.people.distinct("_id") == ["陈晓兰"]
             [said] = client.admin.command("getParameter", featureCompatibilityVersion=1)[
                 "featureCompatibilityVersion"

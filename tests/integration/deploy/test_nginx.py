@@ -17,7 +17,7 @@ import requests
 
 from deploy.local import keys, nginx, ports
 from deploy.local.processes import wait_until
-from deploy.local.surroundings import Surroundings
+from deploy.local.service_environment import ServiceEnvironments
 from shared.contracts.catalogue import SERVICES
 from shared.settings import Settings
 
@@ -45,8 +45,8 @@ def test_the_table_sends_every_route_to_its_service(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     nobody = dict.fromkeys(SERVICES, "")
-    around = Surroundings(keys.keys_of(tmp_path), nobody, nobody, "http://here", {})
-    for name, value in around.of(service).items():
+    around = ServiceEnvironments(keys.load_or_generate(tmp_path), nobody, nobody, "http://here", {})
+    for name, value in around.for_service(service).items():
         monkeypatch.setenv(name, value)
     app = import_module(f"services.{service}.wsgi").create(make_settings(service))
     paths = [re.sub(r"<[^>]+>", "x", rule.rule) for rule in app.url_map.iter_rules()]

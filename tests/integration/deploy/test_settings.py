@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from deploy.local import keys, nginx
-from deploy.local.surroundings import EXAMPLE, ROOT
+from deploy.local.service_environment import ENV_EXAMPLE, ROOT
 from shared import settings
 from shared.contracts.catalogue import SERVICES
 
@@ -32,12 +32,12 @@ def read_in(*files: str) -> set[str]:
 
 
 def defaults() -> dict[str, str]:
-    pairs = re.findall(r"^#? ?([A-Z_]+)=(.+)$", EXAMPLE.read_text(), re.MULTILINE)
+    pairs = re.findall(r"^#? ?([A-Z_]+)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE)
     return {name: value for name, value in pairs if name != "MONGO_URI"}
 
 
 def test_the_example_names_every_setting_that_is_read() -> None:
-    named = set(re.findall(r"^#? ?([A-Z_]+)=", EXAMPLE.read_text(), re.MULTILINE))
+    named = set(re.findall(r"^#? ?([A-Z_]+)=", ENV_EXAMPLE.read_text(), re.MULTILINE))
     read = read_in("shared/**/*.py", "services/**/*.py", "deploy/gunicorn.conf.py")
     internal = {"BIND", "KINDHOURS_TOUR_FILE", "WORKER_NAME", "PROMETHEUS_MULTIPROC_DIR"}
     assert read - internal <= named
@@ -74,7 +74,7 @@ def test_nginx_has_the_same_defaults_everywhere() -> None:
 def test_the_defaults_of_the_example_are_the_true_ones(
     service: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for name, value in keys.keys_of(tmp_path).items():
+    for name, value in keys.load_or_generate(tmp_path).items():
         monkeypatch.setenv(name, value)
     monkeypatch.setenv("MONGO_URI", "mongodb://127.0.0.1")
     own = import_module(f"services.{service}.settings").read

@@ -18,11 +18,11 @@ from pymongo import MongoClient
 from pymongo.errors import OperationFailure
 
 from deploy.local import keys, mongo
-from deploy.local.first_people import found_first_people
+from deploy.local.banner import SignIn
+from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.processes import StartFailed
-from deploy.local.readiness import unheard
+from deploy.local.readiness import queues_without_consumer
 from deploy.local.run_file import AlreadyRunning
-from deploy.local.show import SignIn
 from deploy.local.stack import Stack
 from shared.contracts.catalogue import SERVICES, handlers_of
 
@@ -80,8 +80,8 @@ def test_everything_is_green_under_one_address(stack: Stack) -> None:
 
 
 def test_the_first_people_sign_in_and_are_founded_once(stack: Stack) -> None:
-    first = found_first_people(stack)
-    assert found_first_people(stack) == first
+    first = ensure_initial_accounts(stack)
+    assert ensure_initial_accounts(stack) == first
     assert {one.role for one in first} == {"administrator", "coordinator", "organiser", "volunteer"}
     for one in first:
         sign_in(stack, one)
@@ -93,7 +93,7 @@ def test_it_fits_a_small_machine(stack: Stack) -> None:
 
 
 def test_a_service_reaches_neither_database_nor_voice_of_another(stack: Stack) -> None:
-    secrets, ports = keys.keys_of(stack.folder), stack.run.ports
+    secrets, ports = keys.load_or_generate(stack.folder), stack.run.ports
     uri = mongo.uri(ports["mongod"], user="hours", password=secrets["MONGO_hours"])
     with MongoClient(uri) as client:
         client.kindhours_hours.test.find_one()
@@ -122,7 +122,12 @@ def test_what_is_killed_comes_back_by_itself(stack: Stack, name: str) -> None:
     os.kill(before, signal.SIGKILL)
     until(lambda: stack.restarts(name) > 0 and stack.process(name).alive)
     assert stack.process(name).pid != before
-    until(lambda: green(stack) and not any(unheard(stack.run.amqp_uri, s) for s in SERVICES))
+    until(
+        lambda: (
+            green(stack)
+            and not any(queues_without_consumer(stack.run.amqp_uri, s) for s in SERVICES)
+        )
+    )
 
 
 def test_a_folder_has_one_stack_at_a_time(stack: Stack) -> None:
@@ -136,7 +141,7 @@ def test_after_a_stop_nothing_is_left_and_a_new_start_has_the_data(
 ) -> None:
     """The new start also follows a setting that changed, and gives a service that is new, as far
     as this installation knows, its users, secrets and queues."""
-    (first, *_) = found_first_people(stack)
+    (first, *_) = ensure_initial_accounts(stack)
     url, everybody = stack.url, family(stack)
     _forget(stack, "notifications")
     stack.stop()

@@ -14,7 +14,7 @@ from pymongo import MongoClient
 from deploy.local import mongo, ports, rabbitmq, users
 from deploy.local.keys import new_key
 from deploy.local.processes import Process, wait_until
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 from shared.storage import kernel
 from tests.integration.deploy.certificates import Authority
 from tests.integration.volunteers.test_worker import until
@@ -75,7 +75,7 @@ def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
         with MongoClient(uri, serverSelectionTimeoutMS=60_000) as client:
             client.admin.command("replSetInitiate", found_set)
             until(lambda: client.admin.command("hello")["isWritablePrimary"])
-        wait_until(lambda: rabbitmq.answers(numbers["amqp"], "operator", "secret"), broker)
+        wait_until(lambda: rabbitmq.can_connect(numbers["amqp"], "operator", "secret"), broker)
         yield found
 
 
@@ -122,7 +122,7 @@ def test_a_worker_lives_on_servers_elsewhere(
     try:
         with MongoClient(settings["MONGO_URI"], tz_aware=True) as client:
             database = client["kindhours_notifications"]
-            until(lambda: any(one["broker"] for one in kernel.beats(database)))
+            until(lambda: any(one["broker"] for one in kernel.live_workers(database)))
     finally:
         worker.end()
 

@@ -17,7 +17,7 @@ from deploy.local import ports, rabbitmq
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import FIRST_ROLES
 from deploy.local.processes import Process, wait_until
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 from tests.integration.volunteers.test_worker import until
 
 PASSWORD = "plum blossom 7"
@@ -81,7 +81,7 @@ def units(tmp_path: Path) -> Iterator[Units]:
             process.start()
             ending.callback(process.end)
         password = settings["BUS_OPERATOR"]
-        wait_until(lambda: rabbitmq.answers(numbers["amqp"], "operator", password), broker)
+        wait_until(lambda: rabbitmq.can_connect(numbers["amqp"], "operator", password), broker)
         yield Units(tmp_path, numbers, ending)
 
 

@@ -26,7 +26,7 @@ from shared.messaging.outcomes import Done, Outcome
 from shared.settings import Settings
 from shared.storage import mongo
 from shared.storage.mongo import Db
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.standing import Standing, emptied
@@ -86,7 +86,7 @@ class Bank:
     def events(self, kind: str = "") -> list[Event]:
         """What waits to be published, each checked against its contract, as it was written."""
         rows = self.database["journals"].find({"outbox": {"$exists": True}}).sort("at", 1)
-        found = [event for row in rows for event in unseal(row["outbox"])]
+        found = [event for row in rows for event in unpack_events(row["outbox"])]
         for event in found:
             assert CONTRACTS[event["type"]].validate(event["data"]) == {}
         return [event for event in found if event["type"].endswith(kind)]
@@ -118,7 +118,7 @@ def bank(hours_database: Db, clock: SettableClock) -> Bank:
 @pytest.fixture
 def fresh_rules(monkeypatch: pytest.MonkeyPatch) -> None:
     """Rules hold as soon as they are written, instead of seconds later."""
-    monkeypatch.setattr(rows, "KEPT_SECONDS", 0.0)
+    monkeypatch.setattr(rows, "CACHE_SECONDS", 0.0)
 
 
 @pytest.fixture(scope="session")

@@ -23,7 +23,7 @@ from services.hours.store.reads import COLLECTION as ACCESS_LOG
 from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.standing import emptied
 
 Plain = dict[str, Any]
@@ -109,7 +109,7 @@ def kept(known: Any, found: Any) -> bool:
 def _events(database: Db) -> Iterator[Any]:
     for name in database.list_collection_names():
         for row in database[name].find({"outbox.id": {"$exists": True}}):
-            for event in unseal(row["outbox"]):
+            for event in unpack_events(row["outbox"]):
                 yield [event["type"], event["subject"], event["data"]]
 
 

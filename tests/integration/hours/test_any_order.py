@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import claim_of
+from services.hours.domain.claims import build_claim
 from services.hours.domain.counting import count_all
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
 from services.hours.operations.reverse_journal import reverse_journal
 from services.hours.store import accounts, journals
 from shared.auth import Grant, Identity
@@ -46,7 +46,7 @@ def season(draw: st.DrawFn) -> list[Data]:
 
 
 def standing_minutes(bank: Bank) -> dict[str, int]:
-    found = standing(bank.journals())
+    found = unreversed_claims(bank.journals())
     return {one.attendance_id: one.count.minutes for one in found}
 
 
@@ -61,7 +61,7 @@ def expected_minutes(bank: Bank, told: list[Data]) -> dict[str, int]:
         key: count.minutes
         for of_one in people.values()
         for key, count in count_all(
-            [claim_of(one, rules, ZONE) for one in of_one], Days(rules, ZONE)
+            [build_claim(one, rules, ZONE) for one in of_one], DailyLimits(rules, ZONE)
         ).items()
     }
 
@@ -119,7 +119,9 @@ def test_reversals_between_deliveries_stay(
     open_credits = [one["attendance_id"] for one in latest if not one["void"]]
     gone = data.draw(st.lists(st.sampled_from(open_credits), unique=True)) if open_credits else []
     for attendance_id in gone:
-        [claim] = [one for one in standing(bank.journals()) if one.attendance_id == attendance_id]
+        [claim] = [
+            one for one in unreversed_claims(bank.journals()) if one.attendance_id == attendance_id
+        ]
         reverse_journal(
             f"{attendance_id}-{claim.entry:03d}", "不在现场", by=ROOT, context=bank.context
         )

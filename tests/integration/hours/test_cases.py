@@ -7,14 +7,14 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.pages.office.desk import Desk
+from services.hours.pages.office.common import Desk
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.contracts.hours_people import TransferDecided
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.pages import put_up
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from shared.web import create_app
 from tests.integration.hours.conftest import Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, HER, OTHER, PATH, TOWN
@@ -113,7 +113,7 @@ def test_it_is_filed_decided_by_another_and_brought_back(ask: Ask, bank: Bank) -
     assert (lent.json["status"], lent.json["lent"]["at"]) == ("lent", lent.json["at"])
     [row] = bank.database["loans"].find()
     assert row["lent_on"] == row["at"]
-    assert [one["data"]["organisation"] for one in unseal(row["outbox"])] == ["帐篷"]
+    assert [one["data"]["organisation"] for one in unpack_events(row["outbox"])] == ["帐篷"]
     assert ask(f"/{key}/return", {}).json["status"] == "back"
     assert [one["loan_id"] for one in ask("?status=back").json["items"]] == [key]
     assert ask("").json["items"] == []

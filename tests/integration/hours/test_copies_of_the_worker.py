@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 from kombu import Connection
 
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 from deploy.verify import chain, ledger
-from deploy.verify.reading import Databases
+from deploy.verify.readers import Databases
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.messaging import topology
@@ -105,7 +105,7 @@ def test_each_copy_writes_on_its_own_shelf_and_a_dead_one_frees_it(
     until(lambda: len(bank.journals()) >= 2 * MESSAGES * EACH)
     assert len(bank.journals()) == 2 * MESSAGES * EACH
     databases = Databases(*[bank.database] * 5)
-    assert [*chain.chained(databases), *ledger.counted_once(databases)] == []
+    assert [*chain.check_hash_chains(databases), *ledger.check_no_double_counting(databases)] == []
 
     [freed] = [partition for partition, pid in partitions(bank).items() if pid == first.pid]
     lease(bank, freed, until=datetime.now(UTC))  # instead of waiting 15 seconds

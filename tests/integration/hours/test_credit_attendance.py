@@ -1,6 +1,6 @@
 """Attendance becomes hours: exactly once, whatever is delivered how often."""
 
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.messaging.outcomes import Done, Poison
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, at, attendance, recorded
@@ -126,7 +126,7 @@ def test_nothing_counted_is_a_journal_too(bank: Bank) -> None:
 
 def test_poison_does_not_take_its_neighbours(bank: Bank) -> None:
     wrong = attendance("11:00", "09:00", name="wrong")
-    long = attendance("09:00", "09:01", name="long", check_out_at=instant(at("33:01")))
+    long = attendance("09:00", "09:01", name="long", check_out_at=format_instant(at("33:01")))
     good = [attendance(name=f"good {n}", volunteer_id=f"v{n}") for n in range(5)]
     outcomes = bank.settle(*map(recorded, [*good[:2], wrong, *good[2:4], long, good[4]]))
     assert [type(one) for one in outcomes] == [Done, Done, Poison, Done, Done, Poison, Done]

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.claims import claim_of
+from services.hours.domain.claims import build_claim
 from services.hours.domain.rules import Rules
-from services.hours.views.statement import statement_of
+from services.hours.views.statement import read_statement
 from shared.storage.mongo import Document
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, attendance
@@ -32,7 +32,7 @@ def profiled(bank: Bank, collection: str) -> list[Document]:
 def test_a_page_of_a_statement_reads_its_lines_only(ledger: Bank) -> None:
     cursor: Any = None
     for _ in range(5):
-        page = statement_of(VOLUNTEER, cursor, 20, context=ledger.context, language="zh")
+        page = read_statement(VOLUNTEER, cursor, 20, context=ledger.context, language="zh")
         cursor = page["next_cursor"]
     reads = profiled(ledger, "journals")
     assert len(reads) == 5
@@ -42,21 +42,21 @@ def test_a_page_of_a_statement_reads_its_lines_only(ledger: Bank) -> None:
 
 
 def test_a_balance_reads_one_record(ledger: Bank) -> None:
-    ledger.store.accounts.volunteer(VOLUNTEER)
+    ledger.store.accounts.find_for_volunteer(VOLUNTEER)
     [read] = profiled(ledger, "accounts")
     assert (read["planSummary"], read["docsExamined"]) == ("EXPRESS_IXSCAN { _id: 1 }", 1)
 
 
 def test_totals_read_the_accounts_of_the_organisation_only(ledger: Bank) -> None:
-    ledger.store.accounts.issued([ORGANISATION], "2026-06", "2026-07", "month")
+    ledger.store.accounts.issued_totals([ORGANISATION], "2026-06", "2026-07", "month")
     [read] = profiled(ledger, "accounts")
     assert read["docsExamined"] == 2
 
 
 def test_crediting_reads_what_lies_near_only(ledger: Bank) -> None:
-    new = claim_of(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
+    new = build_claim(attendance("13:00", "14:00", ("13:00", "14:00"), day=100), Rules(), ZONE)
     with ledger.database.client.start_session() as session:
-        seen = ledger.store.journals.glance([new], session)
+        seen = ledger.store.journals.nearby_summaries([new], session)
     assert len(seen) == 3  # its own attendance is known; those of the day and the day after
     [read] = profiled(ledger, "journals")
     assert read["docsExamined"] <= 4

@@ -12,9 +12,9 @@ from flask.testing import FlaskClient
 
 from services.hours.cases import FREEZES
 from services.hours.domain.ledger.currency import volunteer_wallet
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.open_notices import list_credits
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
-from services.hours.operations.rules.try_rules import try_rules
+from services.hours.operations.rules.simulate_rules import simulate_rules
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person
@@ -167,7 +167,7 @@ def test_nobody_applies_rules_by_which_she_gains(
 ) -> None:
     rules.prepare(town)
     days = (at("12:00", day=-2).date(), at("12:00").date())
-    trial = try_rules(
+    trial = simulate_rules(
         TOWN, *days, {"day_limit": 700}, by=rules.ROOT, context=town.context)  # fmt: skip
     recount_by_rules(context=town.context)
     url, body = f"/api/v1/rules/trials/{trial['_id']}/apply", {"reason": "放宽"}

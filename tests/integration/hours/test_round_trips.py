@@ -3,7 +3,7 @@
 import pytest
 from pymongo import MongoClient
 
-from services.hours.views.balance import balance_of
+from services.hours.views.balance import get_balance
 from shared.storage.mongo import Document
 from tests.commands import Commands
 from tests.conftest import SettableClock
@@ -54,7 +54,7 @@ def test_a_batch_of_repeats_only_reads(counted_bank: Bank, counter: Commands) ->
 def test_a_balance_takes_one(counted_bank: Bank, counter: Commands, clock: SettableClock) -> None:
     counted_bank.hear(attendance(volunteer_id="v"))
     counter.names.clear()
-    assert balance_of("v", clock().date(), store=counted_bank.store)["attendances"] == 1
+    assert get_balance("v", clock().date(), store=counted_bank.store)["attendances"] == 1
     assert counter.names == ["find"]
 
 

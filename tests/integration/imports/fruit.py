@@ -5,8 +5,8 @@ from collections.abc import Sequence
 
 from pymongo.client_session import ClientSession
 
-from shared.imports.columns import Column, a_code, a_count
-from shared.imports.importer import Entry, Given
+from shared.imports.columns import Column, parse_code, parse_count
+from shared.imports.importer import Entry, ParsedRow
 from shared.refusal import Invalid
 from shared.storage.mongo import Db, Document
 
@@ -24,8 +24,8 @@ class Fruit:
 
     name = "fruit"
     columns = (
-        Column("code", "编号", "Code", "", "", required=True, parse=a_code, secret=True),
-        Column("count", "数量", "Count", "", "", parse=a_count),
+        Column("code", "编号", "Code", "", "", required=True, parse=parse_code, secret=True),
+        Column("count", "数量", "Count", "", "", parse=parse_count),
         Column("basket", "篮子", "Basket", "", ""),
     )
     group_by: str | None = None
@@ -34,10 +34,10 @@ class Fruit:
         self.rows = database["fruit"]
         self.dies = False
 
-    def look_up(self, rows: Sequence[Given]) -> None:
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
         pass
 
-    def entry(self, rows: Sequence[Given], job: Document) -> Entry:
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         if any(row.values["count"] == 13 for row in rows):
             raise Spoiled(field="count")
         codes = [row.values["code"] for row in rows]

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from shared.tables import write_xlsx
 from tests.integration.imports.conftest import Office
 from tests.integration.imports.lists import OTHER, TOWN, VILLAGE, counts
@@ -75,7 +75,7 @@ def test_an_archive_comes_in_closed_and_says_so(activities: Office) -> None:
     assert found is not None
     assert (found["status"], found["kind"], found["shifts"]) == ("closed", "other", [])
     assert (found["imported"]["source"], found["imported"]["id"]) == ("elsewhere", "7")
-    [told] = unseal(found["outbox"])
+    [told] = unpack_events(found["outbox"])
     assert told["type"] == "activities.activity_closed"
     assert told["data"]["held_at"] == "2011-01-21T16:00:00.000+00:00", "registers count it"
 

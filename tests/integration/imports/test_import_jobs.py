@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from pymongo.errors import AutoReconnect
 
-from shared.imports import jobs, working
+from shared.imports import jobs, processing
 from shared.refusal import Conflict, Invalid
 from shared.storage.mongo import Busy, Db, Document
 from tests.integration.imports.fruit import Fruit, outcome
@@ -25,7 +25,7 @@ def bring(database: Db, fruit: Fruit, clock: Any) -> Callable[..., Document]:
             database=database,
             now=clock(),
         )
-        assert working.run_next(fruit, database=database, clock=clock)
+        assert processing.run_next(fruit, database=database, clock=clock)
         return jobs.get(database, "fruit", job["_id"])
 
     return run
@@ -88,7 +88,7 @@ def test_a_file_waits_sealed_and_is_forgotten_at_the_end(
     kept = database[jobs.COLLECTION].find_one({})
     assert kept is not None
     assert b"A-0001" not in kept["file"]
-    working.run_next(fruit, database=database, clock=clock)
+    processing.run_next(fruit, database=database, clock=clock)
     kept = database[jobs.COLLECTION].find_one({})
     assert kept is not None
     assert not {"file", "mapping"} & kept.keys()
@@ -111,10 +111,10 @@ def test_a_job_that_always_fails_is_given_up_and_lets_the_next_through(
 
     with monkeypatch.context() as patch:
         patch.setattr(fruit, "unseal", broken)
-        for _ in range(working.MOST_TRIES):
+        for _ in range(processing.MAX_ATTEMPTS):
             with pytest.raises(RuntimeError):
-                working.run_next(fruit, database=database, clock=clock)
-    working.run_next(fruit, database=database, clock=clock)
+                processing.run_next(fruit, database=database, clock=clock)
+    processing.run_next(fruit, database=database, clock=clock)
     assert jobs.get(database, "fruit", job["_id"])["state"] == "failed"
 
 
@@ -123,7 +123,7 @@ def test_a_database_that_is_busy_or_away_costs_no_try(
 ) -> None:
     facts = {"dry_run": False, "accept_valid": False}
     jobs.start(fruit, ("a.csv", GOOD.encode()), None, facts, database=database, now=clock())
-    troubles = [Busy(), AutoReconnect("away")] * working.MOST_TRIES
+    troubles = [Busy(), AutoReconnect("away")] * processing.MAX_ATTEMPTS
 
     def away(keys: Sequence[str]) -> set[str]:
         raise troubles.pop()
@@ -132,8 +132,8 @@ def test_a_database_that_is_busy_or_away_costs_no_try(
         patch.setattr(fruit, "known", away)
         while troubles:
             with pytest.raises((Busy, AutoReconnect)):
-                working.run_next(fruit, database=database, clock=clock)
-    assert working.run_next(fruit, database=database, clock=clock)
+                processing.run_next(fruit, database=database, clock=clock)
+    assert processing.run_next(fruit, database=database, clock=clock)
     assert fruit.rows.count_documents({}) == 2
 
 

@@ -10,7 +10,7 @@ import pytest
 from bson import json_util
 
 from services.volunteers.domain import numbers
-from services.volunteers.operations.organisations.found_team import NewTeam, found_team
+from services.volunteers.operations.organisations.manage_team import NewTeam, create_team
 from services.volunteers.operations.people.import_columns import COLUMNS
 from services.volunteers.operations.people.register_entered import register_entered
 from services.volunteers.operations.people.register_volunteer import (
@@ -19,7 +19,7 @@ from services.volunteers.operations.people.register_volunteer import (
 )
 from services.volunteers.store import Store
 from shared.auth import Grant, Identity
-from shared.imports.listing import read_list
+from shared.imports.extraction import extract_table
 from shared.storage.mongo import Document
 from shared.tables import NotATable, write_csv, write_xlsx
 from tests.contexts import context_of
@@ -217,7 +217,7 @@ def test_children_come_with_a_guardian(volunteers: Office) -> None:
 
 def test_organisation_and_team_are_found_within_the_scope(volunteers: Office, clock: Any) -> None:
     boss = Identity("c" * 24, "V1", (Grant("coordinator", "/"),))
-    found_team(
+    create_team(
         NewTeam(name="巧手队", organisation_id=VILLAGE),
         actor=boss,
         context=context_of(store=volunteers.store, clock=clock),
@@ -239,7 +239,7 @@ def test_the_template_has_every_listed_column_and_drop_downs(volunteers: Office)
     assert "来源" not in titles
     book = volunteers.get("template").data
     with pytest.raises(NotATable, match="no row"):
-        read_list(COLUMNS, None, ("template", book))
+        extract_table(COLUMNS, None, ("template", book))
     with zipfile.ZipFile(io.BytesIO(book)) as packed:
         sheet = packed.read("xl/worksheets/sheet1.xml").decode()
     assert '"居民身份证,护照,' in sheet

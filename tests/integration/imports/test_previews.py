@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from shared.imports import jobs, working
+from shared.imports import jobs, processing
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import Fruit, outcome
@@ -33,12 +33,12 @@ class Desk:
         return self.work(job["_id"])
 
     def decide(self, job: Document, accept_valid: bool = False) -> Document:
-        return jobs.decide(
+        return jobs.confirm_preview(
             job["_id"], accept_valid, "me", name="fruit", database=self.database, now=self.clock()
         )
 
     def work(self, job_id: str) -> Document:
-        while working.run_next(self.fruit, database=self.database, clock=self.clock):
+        while processing.run_next(self.fruit, database=self.database, clock=self.clock):
             pass
         found = self.database[jobs.COLLECTION].find_one({"_id": job_id})
         assert found
@@ -104,9 +104,9 @@ def test_the_file_of_a_preview_is_forgotten_after_a_day(desk: Desk) -> None:
 
 def test_a_list_of_jobs_is_of_ones_own_subtrees(desk: Desk, database: Db) -> None:
     mine, other = desk.preview(GOOD, "/a/b/"), desk.preview(GOOD, "/ab/")
-    found = jobs.latest(database, "fruit", ["/a/"])
+    found = jobs.list_recent(database, "fruit", ["/a/"])
     assert [job["_id"] for job in found] == [mine["_id"]]
-    assert jobs.latest(database, "fruit", []) == []
-    everything = jobs.latest(database, "fruit", ["/"])
+    assert jobs.list_recent(database, "fruit", []) == []
+    everything = jobs.list_recent(database, "fruit", ["/"])
     assert {job["_id"] for job in everything} == {mine["_id"], other["_id"]}
     assert "file" not in everything[0]

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from shared.imports import jobs, working
+from shared.imports import jobs, processing
 from shared.storage import mongo
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import Died, Fruit, Spoiled, outcome
@@ -22,7 +22,7 @@ def waits(database: Db, fruit: Fruit, clock: Any) -> Document:
 
 @pytest.fixture
 def small_steps(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(working, "STEP", 2)
+    monkeypatch.setattr(processing, "BATCH_SIZE", 2)
 
 
 @pytest.mark.usefixtures("small_steps")
@@ -35,11 +35,11 @@ def test_a_worker_that_dies_before_the_decision_leaves_nothing(
     with monkeypatch.context() as patch:
         patch.setattr(fruit, "known", die)
         with pytest.raises(Died):
-            working.run_next(fruit, database=database, clock=clock)
+            processing.run_next(fruit, database=database, clock=clock)
     assert jobs.get(database, "fruit", waits["_id"])["state"] == "waiting"
-    assert working.run_next(fruit, database=database, clock=clock)
+    assert processing.run_next(fruit, database=database, clock=clock)
     assert fruit.rows.count_documents({}) == 5
-    assert not working.run_next(fruit, database=database, clock=clock)
+    assert not processing.run_next(fruit, database=database, clock=clock)
 
 
 @pytest.mark.usefixtures("small_steps")
@@ -49,12 +49,12 @@ def test_what_is_decided_is_carried_out_by_whoever_comes_next(
     """A death in each step; the file has long been forgotten."""
     fruit.dies = True
     with pytest.raises(Died):
-        working.run_next(fruit, database=database, clock=clock)
+        processing.run_next(fruit, database=database, clock=clock)
     job = jobs.get(database, "fruit", waits["_id"])
     assert (job["state"], job["accepted"], fruit.rows.count_documents({})) == ("writing", 5, 0)
     assert "file" not in (database["imports"].find_one({}) or {})
     fruit.dies = False
-    assert working.run_next(fruit, database=database, clock=clock)
+    assert processing.run_next(fruit, database=database, clock=clock)
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("done", 5, 0, 0)
     assert fruit.rows.count_documents({}) == 5
     assert database["imports_staged"].count_documents({}) == 0
@@ -66,10 +66,10 @@ def test_what_comes_in_otherwise_after_the_decision_is_a_repeat(
 ) -> None:
     fruit.dies = True
     with pytest.raises(Died):
-        working.run_next(fruit, database=database, clock=clock)
+        processing.run_next(fruit, database=database, clock=clock)
     fruit.rows.insert_one({"_id": "F3"})
     fruit.dies = False
-    working.run_next(fruit, database=database, clock=clock)
+    processing.run_next(fruit, database=database, clock=clock)
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("done", 4, 1, 0)
 
 
@@ -88,15 +88,15 @@ def test_two_workers_on_one_job_bring_it_in_once(
 
     def meanwhile(*given: Any, then: Any) -> Any:
         with monkeypatch.context() as patch:
-            patch.setattr(working, "transaction", mongo.transaction)
-            working.run_next(fruit, database=database, clock=clock)
+            patch.setattr(processing, "transaction", mongo.transaction)
+            processing.run_next(fruit, database=database, clock=clock)
         return then(*given)
 
     if moment == "examining":
         monkeypatch.setattr(slow, "known", partial(meanwhile, then=asked))
     else:
-        monkeypatch.setattr(working, "transaction", partial(meanwhile, then=mongo.transaction))
-    assert working.run_next(slow, database=database, clock=clock)
+        monkeypatch.setattr(processing, "transaction", partial(meanwhile, then=mongo.transaction))
+    assert processing.run_next(slow, database=database, clock=clock)
     assert fruit.rows.count_documents({}) == 5
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("done", 5, 0, 0)
     assert database["imports_staged"].count_documents({}) == 0
@@ -112,14 +112,14 @@ def test_who_comes_late_takes_nothing_away_from_what_is_decided(
     def meanwhile(*_: Any) -> Any:
         if fruit.dies:
             with pytest.raises(Died):
-                working.run_next(fruit, database=database, clock=clock)
+                processing.run_next(fruit, database=database, clock=clock)
             fruit.dies = False
         raise Spoiled(field="count")
 
     monkeypatch.setattr(slow, "entry", meanwhile)
-    working.run_next(slow, database=database, clock=clock)
+    processing.run_next(slow, database=database, clock=clock)
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("writing", 5, 0, 0)
-    working.run_next(fruit, database=database, clock=clock)
+    processing.run_next(fruit, database=database, clock=clock)
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("done", 5, 0, 0)
     assert fruit.rows.count_documents({}) == 5
 
@@ -135,8 +135,8 @@ def test_a_step_that_is_too_much_for_the_machine_is_halved(
             raise mongo.Busy()
         write(records, job, session)
 
-    monkeypatch.setattr(working, "STEP", 8)
+    monkeypatch.setattr(processing, "BATCH_SIZE", 8)
     monkeypatch.setattr(fruit, "write", slowly)
-    assert working.run_next(fruit, database=database, clock=clock)
+    assert processing.run_next(fruit, database=database, clock=clock)
     assert outcome(jobs.get(database, "fruit", waits["_id"])) == ("done", 5, 0, 0)
     assert steps == [5, 4, 2, 2, 1]

@@ -3,7 +3,7 @@
 from typing import Any
 
 from services.volunteers.operations.people.change_details import change_details
-from services.volunteers.views.people import details
+from services.volunteers.views.people import serialise_profile
 from shared.auth import Grant, Identity
 from tests.contexts import context_of
 from tests.integration.imports.conftest import Office
@@ -31,7 +31,7 @@ def test_people_without_a_document_are_marked_and_come_in_once(
     boss = Identity("c" * 24, "V1", (Grant("administrator", "/"),))
     assert counts(volunteers.bring(FOREIGN, MAPPING)) == ("done", 1, 0, 0)
     person = volunteers.store.people.collection.find_one({})
-    assert details(person, volunteers.own, clock())["identity_kind"] == "unverified"
+    assert serialise_profile(person, volunteers.own, clock())["identity_kind"] == "unverified"
     assert (person["name"], person["phone"], person["residence_code"]) == (
         "Ann Lee",
         "+447400123456",
@@ -50,7 +50,7 @@ def test_people_without_a_document_are_marked_and_come_in_once(
         context=context_of(store=volunteers.store, settings=volunteers.own, clock=clock),
     )
     seen = volunteers.store.people.get(person["_id"])
-    assert details(seen, volunteers.own, clock())["identity_kind"] == "resident_card"
+    assert serialise_profile(seen, volunteers.own, clock())["identity_kind"] == "resident_card"
     assert counts(volunteers.bring(FOREIGN, MAPPING)) == ("done", 0, 1, 0)
 
 

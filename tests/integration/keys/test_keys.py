@@ -13,14 +13,14 @@ from click.testing import CliRunner, Result
 from pymongo import MongoClient
 
 from deploy.cli import main
-from deploy.keys import kept
+from deploy.keys import secret_store
 from deploy.local import keys
 from services.hours.store.certificates.keys import Keys as SigningKeys
 from services.notifications.domain.channels import EMAIL
 from services.notifications.settings import Mail, NotificationSettings
-from services.notifications.store.sending import Sending, Told
+from services.notifications.store.channel_settings import ChangeStamp, ChannelSettings
 from services.volunteers.domain.documents import IdentityDocument
-from services.volunteers.store.sealing import Vault
+from services.volunteers.store.encryption import Vault
 from shared.auth import Identity
 from shared.settings import parse_keys
 from shared.tokens import NotSignedIn, sign, verify
@@ -42,9 +42,9 @@ def databases(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
 @pytest.fixture
 def secrets(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], dict[str, str]]:
     """The secrets.json of an installation, as it is when called."""
-    monkeypatch.setattr(kept, "STATE", tmp_path)
-    monkeypatch.setattr(kept, "_FILE", tmp_path / "secrets.json")
-    keys.keys_of(tmp_path)
+    monkeypatch.setattr(secret_store, "STATE", tmp_path)
+    monkeypatch.setattr(secret_store, "_FILE", tmp_path / "secrets.json")
+    keys.load_or_generate(tmp_path)
     return lambda: dict(json.loads((tmp_path / "secrets.json").read_text()))
 
 
@@ -68,12 +68,12 @@ def register(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> None
     client["kindhours_volunteers"]["people"].insert_many(rows)
     SigningKeys(client["kindhours_hours"], parse_keys(known["HOURS_KEYS_MASTER"])).signer("o")
     sending = sending_of(client, known)
-    sending.choose(sending.chosen(EMAIL), MAIL, {"password": "letters"}, Told("v2", NOW))
+    sending.save(sending.get_record(EMAIL), MAIL, {"password": "letters"}, ChangeStamp("v2", NOW))
 
 
-def sending_of(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> Sending:
+def sending_of(client: MongoClient[dict[str, Any]], known: dict[str, str]) -> ChannelSettings:
     own = NotificationSettings(keys=parse_keys(known["SENDING_KEYS"]))
-    return Sending(client["kindhours_notifications"], own)
+    return ChannelSettings(client["kindhours_notifications"], own)
 
 
 def document_of(person: str) -> IdentityDocument:
@@ -109,11 +109,11 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     assert parse_keys(secrets()[setting]).keys() == {2}
     assert run().exit_code == 0
     people = databases["kindhours_volunteers"]["people"].find()
-    found = {one["_id"]: vault(secrets()).open(one["identity"], one["_id"]) for one in people}
+    found = {one["_id"]: vault(secrets()).decrypt(one["identity"], one["_id"]) for one in people}
     assert found == {one: document_of(one) for one in PEOPLE}
     master = parse_keys(secrets()["HOURS_KEYS_MASTER"])
     assert SigningKeys(databases["kindhours_hours"], master).signer("o")
-    mail = sending_of(databases, secrets()).means(EMAIL)
+    mail = sending_of(databases, secrets()).get_config(EMAIL)
     assert isinstance(mail, Mail)
     assert mail.password == "letters"
 

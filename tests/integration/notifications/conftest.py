@@ -18,9 +18,9 @@ from flask.testing import FlaskClient
 from services.notifications import wsgi
 from services.notifications.consumers import handlers
 from services.notifications.domain.channels import EMAIL, Channel
-from services.notifications.domain.deliveries import Rest
-from services.notifications.operations.send_deliveries import Mailing, send_deliveries
-from services.notifications.senders.mail import Post
+from services.notifications.domain.deliveries import Backoff
+from services.notifications.operations.send_deliveries import SendContext, send_deliveries
+from services.notifications.senders.mail import SmtpSender
 from services.notifications.settings import Mail, NotificationSettings
 from services.notifications.store import Store
 from shared.contracts import hours, volunteers
@@ -155,7 +155,7 @@ class Desk:
     store: Store
     office: PostOffice
     clock: SettableClock
-    mailing: Mailing
+    mailing: SendContext
     know: Callable[..., None]
     deliver: Callable[..., list[Outcome]]
 
@@ -185,5 +185,5 @@ def desk(
     tell: Callable[..., list[Outcome]],
 ) -> Desk:
     mail = Mail("127.0.0.1", post_office.port, "hours@example.org", "", "", "none", 5.0)
-    mailing = Mailing(context_of(store, clock, url=URL), Post(mail), Rest())
+    mailing = SendContext(context_of(store, clock, url=URL), SmtpSender(mail), Backoff())
     return Desk(store, post_office, clock, mailing, know, tell)

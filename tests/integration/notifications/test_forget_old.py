@@ -6,10 +6,10 @@ import pytest
 from environs import EnvValidationError
 
 from services.notifications import settings as own_settings
-from services.notifications.operations.forget_old import forget_old
+from services.notifications.operations.delete_expired import delete_expired
 from services.notifications.settings import NotificationSettings
 from services.notifications.store import Store
-from services.notifications.store.writes import delete_slowly
+from services.notifications.store.writes import delete_in_batches
 from shared.contracts import hours
 from tests.conftest import SettableClock
 from tests.contexts import context_of
@@ -28,8 +28,8 @@ def test_old_messages_and_settled_mail_go_and_the_others_stay(
         at = AT - timedelta(days=days)
         tell(event(hours.HoursCredited, event_id=f"{number:024x}", at=at))
     for one in store.deliveries.claim(clock.now, clock.now, 2):
-        store.deliveries.settle(one, "sent", clock.now - timedelta(days=91))
-    forget_old(context=context_of(store=store, settings=KEPT, clock=clock))
+        store.deliveries.finish(one, "sent", clock.now - timedelta(days=91))
+    delete_expired(context=context_of(store=store, settings=KEPT, clock=clock))
     assert store.database["messages"].count_documents({}) == 1
     (delivery,) = store.database["deliveries"].find()
     assert delivery["state"] == "waiting"
@@ -37,7 +37,7 @@ def test_old_messages_and_settled_mail_go_and_the_others_stay(
 
 def test_much_goes_in_small_steps(store: Store) -> None:
     store.database["messages"].insert_many({"n": n} for n in range(25))
-    assert delete_slowly(store.database["messages"], {"n": {"$lt": 23}}, at_once=5) == 23
+    assert delete_in_batches(store.database["messages"], {"n": {"$lt": 23}}, at_once=5) == 23
     assert store.database["messages"].count_documents({}) == 2
 
 

@@ -8,9 +8,9 @@ import pytest
 from structlog.testing import capture_logs
 
 from services.notifications.domain.channels import GROUP
-from services.notifications.domain.deliveries import Rest
-from services.notifications.operations.send_deliveries import Mailing, send_deliveries
-from services.notifications.senders.group import Robot
+from services.notifications.domain.deliveries import Backoff
+from services.notifications.operations.send_deliveries import SendContext, send_deliveries
+from services.notifications.senders.group import WeComSender
 from services.notifications.settings import Group
 from services.notifications.store import Store
 from shared.contracts import activities
@@ -30,9 +30,11 @@ def vendor() -> Iterator[Vendors]:
         yield found
 
 
-def posting(store: Store, clock: SettableClock, vendor: Vendors, key: str = ROBOT_KEY) -> Mailing:
-    robot = Robot(Group(key, f"{vendor.address}/cgi-bin/webhook/send", "zh", 2.0))
-    return Mailing(context_of(store, clock, url=URL), robot, Rest(), GROUP, "zh")
+def posting(
+    store: Store, clock: SettableClock, vendor: Vendors, key: str = ROBOT_KEY
+) -> SendContext:
+    robot = WeComSender(Group(key, f"{vendor.address}/cgi-bin/webhook/send", "zh", 2.0))
+    return SendContext(context_of(store, clock, url=URL), robot, Backoff(), GROUP, "zh")
 
 
 @pytest.fixture

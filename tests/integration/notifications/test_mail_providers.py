@@ -7,7 +7,7 @@ from threading import Thread
 import pytest
 
 from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import Post
+from services.notifications.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.test_secure_mail import LETTER
 
@@ -52,7 +52,7 @@ def provider():
 
 
 def queue_mails(desk, provider, count):
-    desk.mailing = replace(desk.mailing, post=Post(provider.mail))
+    desk.mailing = replace(desk.mailing, post=SmtpSender(provider.mail))
     people = [f"v{number}" for number in range(count)]
     for person in people:
         desk.know(person)
@@ -60,7 +60,7 @@ def queue_mails(desk, provider, count):
 
 
 def explanation(mail, language):
-    with pytest.raises(ServerDown) as down, Post(mail).line() as line:
+    with pytest.raises(ServerDown) as down, SmtpSender(mail).line() as line:
         line.send(LETTER)
     return down.value.why(reason=str(down.value)).text(language)
 

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from services.notifications.domain.deliveries import Rest
+from services.notifications.domain.deliveries import Backoff
 from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import Post
+from services.notifications.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.conftest import Desk, PostOffice
 
@@ -25,7 +25,7 @@ def test_a_server_that_is_down_delays_mail_and_nothing_else(desk: Desk) -> None:
     desk.send()
     assert len(desk.office.letters) == 2
     assert desk.states() == {"v1": "sent", "v2": "sent"}
-    assert desk.mailing.rest == Rest()
+    assert desk.mailing.rest == Backoff()
 
 
 def test_the_longer_it_is_down_the_less_often_it_is_asked(desk: Desk) -> None:
@@ -107,6 +107,8 @@ def test_a_server_that_wants_a_secure_line_we_cannot_have_is_as_good_as_down(
     post_office: PostOffice,
 ) -> None:
     post_office.open()
-    post = Post(Mail("127.0.0.1", post_office.port, "h@example.org", "u", "p", "starttls", 2.0))
+    post = SmtpSender(
+        Mail("127.0.0.1", post_office.port, "h@example.org", "u", "p", "starttls", 2.0)
+    )
     with pytest.raises(ServerDown), post.line():
         pass

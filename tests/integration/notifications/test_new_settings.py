@@ -11,7 +11,7 @@ import pytest
 from kombu import Connection
 
 from services.notifications.domain.channels import EMAIL
-from services.notifications.operations.choose_sending import choose_sending
+from services.notifications.operations.configure_channel import configure_channel
 from services.notifications.store import Store
 from shared.contracts import hours, volunteers
 from shared.messaging import topology
@@ -54,7 +54,7 @@ def test_mail_that_waits_for_a_wrong_server_leaves_by_the_right_one(
     def choose(port: int) -> None:
         said = {"host": "127.0.0.1", "port": port, "sender": "h@example.org", "user": ""}
         context = context_of(store, settings=OWN)
-        choose_sending(
+        configure_channel(
             EMAIL, {**said, "security": "none"}, {"password": ""}, by="v2", context=context
         )
 

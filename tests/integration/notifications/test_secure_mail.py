@@ -13,8 +13,8 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from services.notifications.domain.deliveries import Letter
-from services.notifications.domain.troubles import (
+from services.notifications.domain.deliveries import OutgoingMessage
+from services.notifications.domain.sending_errors import (
     CertificateUnknown,
     HostUnknown,
     NoAnswer,
@@ -23,11 +23,11 @@ from services.notifications.domain.troubles import (
     WrongSecurity,
 )
 from services.notifications.senders import ServerDown
-from services.notifications.senders.mail import Post
+from services.notifications.senders.mail import SmtpSender
 from services.notifications.settings import Mail
 from tests.integration.notifications.conftest import PostOffice, free_port
 
-LETTER = Letter("d1", "v1@example.org", "题", "文", datetime(2026, 11, 21, tzinfo=UTC))
+LETTER = OutgoingMessage("d1", "v1@example.org", "题", "文", datetime(2026, 11, 21, tzinfo=UTC))
 
 
 @pytest.fixture
@@ -61,7 +61,7 @@ def certificate(tmp_path: Path) -> tuple[Path, Path]:
 
 
 def open_line(mail: Mail) -> None:
-    with Post(mail).line():
+    with SmtpSender(mail).line():
         pass
 
 
@@ -97,7 +97,7 @@ def test_starttls_and_sign_in(
         with pytest.raises(ServerDown, match="535") as down:
             open_line(wrong)
         assert down.value.why is PasswordWrong
-        with Post(right).line() as line:
+        with SmtpSender(right).line() as line:
             line.send(LETTER)
     finally:
         controller.stop()

@@ -8,11 +8,11 @@ import pytest
 from structlog.testing import capture_logs
 
 from services.notifications.domain.channels import EMAIL, SMS
-from services.notifications.domain.deliveries import Letter, Rest
-from services.notifications.operations.send_deliveries import Mailing, send_deliveries
+from services.notifications.domain.deliveries import Backoff, OutgoingMessage
+from services.notifications.operations.send_deliveries import SendContext, send_deliveries
 from services.notifications.senders import ServerDown
-from services.notifications.senders.group import Robot
-from services.notifications.senders.sms import Texting
+from services.notifications.senders.group import WeComSender
+from services.notifications.senders.sms import SmsSender
 from services.notifications.settings import Group, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, volunteers
@@ -36,8 +36,10 @@ def vendor() -> Iterator[Vendors]:
 
 
 @pytest.fixture
-def texting(store: Store, clock: SettableClock, vendor: Vendors) -> Mailing:
-    return Mailing(context_of(store, clock, url=URL), Texting(account(vendor.address)), Rest(), SMS)
+def texting(store: Store, clock: SettableClock, vendor: Vendors) -> SendContext:
+    return SendContext(
+        context_of(store, clock, url=URL), SmsSender(account(vendor.address)), Backoff(), SMS
+    )
 
 
 @pytest.fixture
@@ -60,7 +62,7 @@ def states(store: Store) -> dict[str, str]:
 
 
 def test_what_is_urgent_comes_once_and_the_rest_does_not(
-    texting: Mailing, vendor: Vendors, store: Store, know: Any, cancel: Any, tell: Any
+    texting: SendContext, vendor: Vendors, store: Store, know: Any, cancel: Any, tell: Any
 ) -> None:
     know("v1", phone=PHONE, wants_email=False)
     cancel("v1")
@@ -78,7 +80,13 @@ def test_what_is_urgent_comes_once_and_the_rest_does_not(
 
 
 def test_a_code_is_sent_whatever_she_wants_and_not_once_it_is_over(
-    texting: Mailing, vendor: Vendors, store: Store, know: Any, tell: Any, client: Any, bearer: Any
+    texting: SendContext,
+    vendor: Vendors,
+    store: Store,
+    know: Any,
+    tell: Any,
+    client: Any,
+    bearer: Any,
 ) -> None:
     know("v1", phone=PHONE)
     chosen = {"language": None, "email": {}, "sms": False}
@@ -104,7 +112,7 @@ def test_nothing_waits_where_it_is_not_set_up(store: Store, know: Any, cancel: A
 
 
 def test_who_has_no_phone_left_or_said_no_gets_none(
-    texting: Mailing,
+    texting: SendContext,
     vendor: Vendors,
     store: Store,
     know: Any,
@@ -124,7 +132,12 @@ def test_who_has_no_phone_left_or_said_no_gets_none(
 
 
 def test_a_phone_that_is_heard_of_late_still_gets_its_sms(
-    texting: Mailing, vendor: Vendors, store: Store, know: Any, cancel: Any, clock: SettableClock
+    texting: SendContext,
+    vendor: Vendors,
+    store: Store,
+    know: Any,
+    cancel: Any,
+    clock: SettableClock,
 ) -> None:
     know("v1", phone=PHONE)
     store.database["phones"].delete_many({})
@@ -138,7 +151,12 @@ def test_a_phone_that_is_heard_of_late_still_gets_its_sms(
 
 
 def test_a_refusal_is_of_one_phone_for_good_or_for_now(
-    texting: Mailing, vendor: Vendors, store: Store, know: Any, cancel: Any, clock: SettableClock
+    texting: SendContext,
+    vendor: Vendors,
+    store: Store,
+    know: Any,
+    cancel: Any,
+    clock: SettableClock,
 ) -> None:
     blocked, busy = "+8613800138001", "+8613800138002"
     for who, phone in {"v1": blocked, "v2": busy, "v3": PHONE}.items():
@@ -167,7 +185,7 @@ def test_a_refusal_is_of_one_phone_for_good_or_for_now(
     ],
 )
 def test_our_own_trouble_and_theirs_delay_all_and_lose_none(
-    trouble: Any, texting: Mailing, vendor: Vendors, store: Store, know: Any, cancel: Any
+    trouble: Any, texting: SendContext, vendor: Vendors, store: Store, know: Any, cancel: Any
 ) -> None:
     for who in ("v1", "v2"):
         know(who, phone=PHONE)
@@ -194,8 +212,8 @@ def test_our_own_trouble_and_theirs_delay_all_and_lose_none(
 def test_a_vendor_that_is_away_is_asked_again_for_a_day(
     store: Store, clock: SettableClock, know: Any, cancel: Any
 ) -> None:
-    away = Texting(account(f"http://127.0.0.1:{free_port()}"))
-    texting = Mailing(context_of(store, clock, url=URL), away, Rest(), SMS)
+    away = SmsSender(account(f"http://127.0.0.1:{free_port()}"))
+    texting = SendContext(context_of(store, clock, url=URL), away, Backoff(), SMS)
     know("v1", phone=PHONE)
     cancel("v1")
     send_deliveries(texting)
@@ -250,10 +268,10 @@ def test_a_code_overtakes_a_backlog_of_notices(texting, vendor, know, cancel, te
 
 @pytest.mark.parametrize("status", [302, 307, 308])
 def test_no_sender_follows_a_redirect_or_counts_it_as_sent(vendor, clock, status):
-    robot = Robot(Group(ROBOT_KEY, f"{vendor.address}/cgi-bin/webhook/send", "zh"))
+    robot = WeComSender(Group(ROBOT_KEY, f"{vendor.address}/cgi-bin/webhook/send", "zh"))
     with vendors() as elsewhere:
         vendor.failing, vendor.location = status, elsewhere.address
-        for sender in (Texting(account(vendor.address)), robot):
+        for sender in (SmsSender(account(vendor.address)), robot):
             with pytest.raises(ServerDown, match=f"HTTP {status}"):
-                sender.send(Letter("d1", PHONE, "title", "body", clock.now))
+                sender.send(OutgoingMessage("d1", PHONE, "title", "body", clock.now))
         assert elsewhere.asked == 0

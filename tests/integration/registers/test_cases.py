@@ -9,7 +9,7 @@ from flask.testing import FlaskClient
 
 from services.registers.store import Store
 from shared.contracts import volunteers
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.integration.registers.conftest import Deliver
 from tests.unit.registers.heard import ABOVE, PATH, TOWN, VILLAGE, event
 
@@ -63,7 +63,7 @@ def ask(client: FlaskClient, bearer: Callable[..., dict[str, str]]) -> Ask:
 def told(store: Store, path: str) -> list[dict[str, Any]]:
     """What the others were told about the only one."""
     [row] = store.database[path].find()
-    return [one["data"] for one in unseal(row["outbox"])]
+    return [one["data"] for one in unpack_events(row["outbox"])]
 
 
 @pytest.mark.usefixtures("answers_as_documented")

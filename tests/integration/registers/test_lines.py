@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from services.registers.domain.figures import AHEAD
+from services.registers.domain.figures import SCHEDULED_TYPES
 from services.registers.store import Store
 from services.registers.store.lines import COLLECTION
-from services.registers.store.sums import HALVES, MONTHS
+from services.registers.store.rollups import HALVES, MONTHS
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.registers.conftest import Deliver, in_disorder
@@ -151,7 +151,9 @@ def test_lines_thrown_away_are_built_anew(told: Store, deliver: Deliver) -> None
 
 def test_the_sums_are_those_of_the_lines(told: Store) -> None:
     lines = [
-        line for line in told.database[COLLECTION].find() if line.get("what", AHEAD[0]) not in AHEAD
+        line
+        for line in told.database[COLLECTION].find()
+        if line.get("what", SCHEDULED_TYPES[0]) not in SCHEDULED_TYPES
     ]
     for field in ("people", "minutes", "fen"):
         found = sum(line.get(field, 0) for line in lines)

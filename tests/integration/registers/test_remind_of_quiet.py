@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from services.registers.operations.remind_of_quiet import remind_of_quiet
+from services.registers.operations.send_reminders import send_reminders
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
@@ -24,12 +24,12 @@ SOON = datetime(2026, 5, 12, 4, tzinfo=UTC)
 @pytest.fixture
 def remind(store: Store, clock: SettableClock) -> Any:
     context = context_of(store, clock, RegistersSettings())
-    return lambda: remind_of_quiet(context=context)
+    return lambda: send_reminders(context=context)
 
 
 def told(store: Store, path: str, name: str) -> list[dict[str, Any]]:
     rows = store.database[path].find()
-    facts = [one for row in rows for one in unseal(row.get("outbox", ()))]
+    facts = [one for row in rows for one in unpack_events(row.get("outbox", ()))]
     return [one["data"] for one in facts if one["type"] == f"registers.{name}"]
 
 

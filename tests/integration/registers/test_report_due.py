@@ -7,7 +7,7 @@ import pytest
 from environs import EnvValidationError
 from flask import Flask
 
-from services.registers.domain.report.due import Due, due_on
+from services.registers.domain.report.due import DueReport, due_on
 from services.registers.settings import read
 from tests.conftest import SettableClock
 from tests.integration.registers.test_reports import tree
@@ -22,15 +22,15 @@ USUAL = ("07-10", "01-10")
     ("today", "days", "due"),
     [
         ("2026-06-25", USUAL, None),
-        ("2026-06-26", USUAL, Due(2026, 1, date(2026, 7, 10))),
-        ("2026-08-09", USUAL, Due(2026, 1, date(2026, 7, 10))),
+        ("2026-06-26", USUAL, DueReport(2026, 1, date(2026, 7, 10))),
+        ("2026-08-09", USUAL, DueReport(2026, 1, date(2026, 7, 10))),
         ("2026-08-10", USUAL, None),
-        ("2026-12-28", USUAL, Due(2026, None, date(2027, 1, 10))),
-        ("2027-01-20", USUAL, Due(2026, None, date(2027, 1, 10))),
-        ("2026-12-20", ("06-30", "12-20"), Due(2026, None, date(2026, 12, 20))),
+        ("2026-12-28", USUAL, DueReport(2026, None, date(2027, 1, 10))),
+        ("2027-01-20", USUAL, DueReport(2026, None, date(2027, 1, 10))),
+        ("2026-12-20", ("06-30", "12-20"), DueReport(2026, None, date(2026, 12, 20))),
     ],
 )
-def test_when(today: str, days: tuple[str, str], due: Due | None) -> None:
+def test_when(today: str, days: tuple[str, str], due: DueReport | None) -> None:
     assert due_on(date.fromisoformat(today), days) == due
 
 

@@ -10,7 +10,7 @@ from flask.testing import FlaskClient
 from services.registers.operations.count_cases import count_cases
 from services.registers.store import Store
 from services.registers.store.lines import COLLECTION
-from services.registers.store.sums import MONTHS
+from services.registers.store.rollups import MONTHS
 from tests.contexts import context_of
 from tests.integration.registers.conftest import Deliver
 from tests.integration.registers.test_lines import JULY

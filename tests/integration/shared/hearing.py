@@ -1,6 +1,6 @@
 """A worker for the tests of the bus: notes each event it hears, once."""
 
-from shared.worker import Parts, run  # isort: skip
+from shared.worker import WorkerConfig, run  # isort: skip
 
 from pymongo import UpdateOne
 
@@ -11,7 +11,7 @@ from shared.storage.format import Format
 from shared.storage.mongo import connect
 
 
-def build(settings: Settings) -> Parts:
+def build(settings: Settings) -> WorkerConfig:
     database = connect(settings)
 
     def note(batch: Batch) -> None:
@@ -26,7 +26,7 @@ def build(settings: Settings) -> Parts:
         once = [UpdateOne({"_id": one}, {"$setOnInsert": {}}, upsert=True) for one in ids]
         database["taken"].bulk_write(once)
 
-    return Parts(database, {"notifications.tell_volunteer": Handler(note)}, ("records",))
+    return WorkerConfig(database, {"notifications.tell_volunteer": Handler(note)}, ("records",))
 
 
 if __name__ == "__main__":

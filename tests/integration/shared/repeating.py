@@ -6,7 +6,7 @@ from typing import Any
 
 from flask import Flask
 
-from shared.storage.kernel import ANSWERS
+from shared.storage.kernel import RESPONSES
 from shared.storage.mongo import Db, Document
 from tests.conftest import SettableClock
 
@@ -53,13 +53,13 @@ def two_tries(
 def die_unanswered(database: Db, clock: SettableClock, later: float = 70) -> None:
     """What a process leaves that was killed before it kept its answer, and a minute ago: the key
     is given up by then, and a code that was shown is over."""
-    database[ANSWERS].update_many({}, {"$set": {"answer": None}})
+    database[RESPONSES].update_many({}, {"$set": {"answer": None}})
     clock.advance(seconds=later)
 
 
 def state(database: Db, noted: Iterable[str] = ()) -> dict[str, list[Document]]:
     """All there is, with the events on their way; but the kept answers and what is ``noted``."""
-    names = set(database.list_collection_names()) - {ANSWERS, *noted}
+    names = set(database.list_collection_names()) - {RESPONSES, *noted}
     return {name: list(database[name].find().sort("_id", 1)) for name in names}
 
 

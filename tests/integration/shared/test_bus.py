@@ -20,14 +20,14 @@ from deploy.refill import refill
 from shared.auth import Identity
 from shared.contracts import hours
 from shared.contracts.catalogue import HEARS
-from shared.contracts.envelope import Event, read
+from shared.contracts.envelope import Event, parse_body
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
 from shared.messaging.publisher import Publisher, Unroutable, encode
 from shared.relay import Relay
 from shared.storage import outbox
 from shared.storage.mongo import Db
-from shared.watch import notes
+from shared.watch import store
 
 HERE = Path(__file__).parent
 HANDLER = "notifications.tell_volunteer"
@@ -44,7 +44,7 @@ def until(condition: Callable[[], Any], seconds: float = 30) -> Any:
 
 def star(number: int) -> Event:
     data = {"volunteer_id": f"v{number}", "star": 1, "minutes": 6000}
-    [event] = outbox.unseal(
+    [event] = outbox.unpack_events(
         [outbox.fact(hours.StarReached, f"v{number}", data, at=datetime.now(UTC))]
     )
     return event
@@ -209,14 +209,16 @@ def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
     bad["data"]["minutes"] = None
     put(database, [bad, star(2)])
     worker()
-    found = until(lambda: (seen := notes.seen(database)) and seen["queues"][0]["dead"] and seen)
+    found = until(
+        lambda: (seen := store.load_snapshot(database)) and seen["queues"][0]["dead"] and seen
+    )
     assert found["queues"][0]["letters"][0]["key"] == bad["id"]
     assert database["worker_beats"].find_one({})["relayed_at"]
     by = Identity("a" * 24, "KH0001")
-    notes.ask(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
-    until(lambda: notes.aside(database))
-    until(lambda: notes.latest(database)[0]["state"] == "done")
-    until(lambda: (seen := notes.seen(database)) and seen["queues"][0]["dead"] == 0)
+    store.ask(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
+    until(lambda: store.list_set_aside(database))
+    until(lambda: store.recent_requests(database)[0]["state"] == "done")
+    until(lambda: (seen := store.load_snapshot(database)) and seen["queues"][0]["dead"] == 0)
 
 
 def test_what_a_lost_bell_leaves_unsent_is_found(
@@ -226,7 +228,7 @@ def test_what_a_lost_bell_leaves_unsent_is_found(
     def mute(_: Db) -> Iterator[Callable[[], bool]]:
         yield lambda: time.sleep(0.02) is not None
 
-    monkeypatch.setattr("shared.storage.bell.hung", mute)
+    monkeypatch.setattr("shared.storage.change_stream.watch_writes", mute)
     monkeypatch.setattr("shared.relay._ASLEEP_SECONDS", 0.5)
     relay = Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01)
     running = threading.Thread(target=relay.run)
@@ -255,7 +257,9 @@ def test_a_relay_killed_before_the_clearing_leaves_each_event_once(
     broker: str, database: Db
 ) -> None:
     put(database, [star(number) for number in range(130)])
-    outbox.remember(database, outbox.messages(outbox.pending(database, "records", 1000)))
+    outbox.archive_messages(
+        database, outbox.build_messages(outbox.pending(database, "records", 1000))
+    )
     put(database, [star(number) for number in range(130, 200)])
     relay = Relay(database, ["records"], lambda: Connection(broker), idle_seconds=0.01)
     while relay.pump():
@@ -271,7 +275,7 @@ def test_a_message_in_a_message_of_hundred(broker: str) -> None:
         message = ("hours.events", "hours.star_reached", encode(events), {})
         Publisher(connection).publish([message] * 50)
         until(lambda: connection.channel().queue_declare(HANDLER, passive=True).message_count == 50)
-        assert read(connection.channel().basic_get(HANDLER, no_ack=True).body) == events
+        assert parse_body(connection.channel().basic_get(HANDLER, no_ack=True).body) == events
 
 
 def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, broker: str) -> None:
@@ -280,7 +284,7 @@ def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, bro
     facts += [fact for one in events[2000:] for fact in outbox.seal([one])]
     # As when somebody comes now and then.
     for alone in (facts[:20], *([fact] for fact in facts[20:])):
-        outbox.remember(database, outbox.messages([{"outbox": alone}]))
+        outbox.archive_messages(database, outbox.build_messages([{"outbox": alone}]))
     assert refill(Connection(broker), [HANDLER], lambda _: database) == 2345
     worker()
     until(lambda: taken(database) == 2345)
@@ -295,6 +299,6 @@ def test_it_can_be_filled_with_what_was_told_of_late(database: Db, broker: str) 
         star(2) | credited | {"id": long_ago},
         star(3) | {"id": "0" * 24},  # of its volunteer and star, not of a time
     ):
-        outbox.remember(database, outbox.messages([{"outbox": outbox.seal([event])}]))
+        outbox.archive_messages(database, outbox.build_messages([{"outbox": outbox.seal([event])}]))
     assert refill(Connection(broker), [HANDLER], lambda _: database, since=now - day) == 2
     assert refill(Connection(broker), [HANDLER], lambda _: database) == 3

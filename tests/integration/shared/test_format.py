@@ -8,7 +8,16 @@ import pytest
 
 from shared.storage import format as formats
 from shared.storage import kernel
-from shared.storage.format import Format, Progress, Step, Unfit, fault, migrate, plan, rewrite
+from shared.storage.format import (
+    Format,
+    Progress,
+    Step,
+    Unfit,
+    find_incompatibility,
+    migrate,
+    plan,
+    rewrite,
+)
 from shared.storage.mongo import Db
 from tests.steps import carried
 
@@ -42,25 +51,25 @@ def database(make_database: Callable[[str], Db]) -> Db:
 
 
 def test_data_without_a_version_has_the_first_and_gets_all_steps(database: Db) -> None:
-    assert fault(database, FIRST) is None
-    assert "type `kindhours migrate`" in (fault(database, THIRD) or "")
+    assert find_incompatibility(database, FIRST) is None
+    assert "type `kindhours migrate`" in (find_incompatibility(database, THIRD) or "")
     said = ["format 2: names have parts", "format 3: people are counted"]
     assert plan(database, THIRD) == said
     told: list[str] = []
     migrate(database, THIRD, tell=told.append)
     assert told == said
     assert database["people"].find_one({"_id": 0}) == {"_id": 0, "family": "王", "count": 0}
-    assert fault(database, THIRD) is None
+    assert find_incompatibility(database, THIRD) is None
     assert plan(database, THIRD) == []
 
 
 def test_a_new_database_begins_with_todays_format(database: Db) -> None:
     for name in database.list_collection_names():
         database.drop_collection(name)
-    assert fault(database, THIRD)
+    assert find_incompatibility(database, THIRD)
     assert plan(database, THIRD) == []
     migrate(database, THIRD)
-    assert fault(database, THIRD) is None
+    assert find_incompatibility(database, THIRD) is None
 
 
 def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
@@ -69,11 +78,11 @@ def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
 
     with pytest.raises(KeyboardInterrupt):
         migrate(database, Format({}, (*SECOND.steps, Step(3, "", dies))))
-    assert "on its way to format 3" in (fault(database, THIRD) or "")
-    assert "on its way" not in (fault(database, SECOND) or "")
+    assert "on its way to format 3" in (find_incompatibility(database, THIRD) or "")
+    assert "on its way" not in (find_incompatibility(database, SECOND) or "")
     assert plan(database, THIRD) == ["format 3: people are counted"]
     migrate(database, THIRD)
-    assert fault(database, THIRD) is None
+    assert find_incompatibility(database, THIRD) is None
 
 
 def test_an_earlier_release_refuses_the_data_of_a_newer_one(database: Db) -> None:
@@ -81,30 +90,30 @@ def test_an_earlier_release_refuses_the_data_of_a_newer_one(database: Db) -> Non
     for refuse in (migrate, plan):
         with pytest.raises(Unfit, match="has format 3, made by a newer release; this one knows 2"):
             refuse(database, SECOND)
-    assert "newer release" in (fault(database, SECOND) or "")
+    assert "newer release" in (find_incompatibility(database, SECOND) or "")
 
 
 def test_nobody_serves_what_is_half_restored(database: Db) -> None:
     database["format"].insert_one({"_id": "restore"})
-    assert "half restored" in (fault(database, FIRST) or "")
+    assert "half restored" in (find_incompatibility(database, FIRST) or "")
     with pytest.raises(Unfit, match="half restored"):
         migrate(database, SECOND)
     database["format"].delete_one({"_id": "restore"})
-    assert fault(database, FIRST) is None
+    assert find_incompatibility(database, FIRST) is None
 
 
 def test_it_waits_for_workers_of_the_earlier_release(
     database: Db, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(formats, "_PATIENCE_SECONDS", 0)
-    kernel.beat(database, "volunteers.worker", {})
+    monkeypatch.setattr(formats, "_STOP_TIMEOUT_SECONDS", 0)
+    kernel.record_heartbeat(database, "volunteers.worker", {})
     with pytest.raises(Unfit, match=r"volunteers\.worker of the earlier release is at work"):
         migrate(database, SECOND)
-    assert fault(database, FIRST) is None  # which goes on
+    assert find_incompatibility(database, FIRST) is None  # which goes on
     assert database["people"].count_documents({"name": {"$exists": True}}) == 3
-    kernel.rest(database, "volunteers.worker")
+    kernel.remove_heartbeat(database, "volunteers.worker")
     migrate(database, SECOND)
-    assert fault(database, SECOND) is None
+    assert find_incompatibility(database, SECOND) is None
 
 
 def test_two_migrations_take_each_step_once(database: Db) -> None:
@@ -123,7 +132,7 @@ def test_two_migrations_take_each_step_once(database: Db) -> None:
     for one in both:
         one.join()
     assert taken == ["format 2: slow"]
-    assert fault(database, wanted) is None
+    assert find_incompatibility(database, wanted) is None
 
 
 def test_steps_are_numbered_without_a_gap() -> None:

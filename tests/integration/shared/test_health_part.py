@@ -14,7 +14,7 @@ from shared.clock import system_clock
 from shared.contracts.catalogue import handlers_of
 from shared.storage import kernel
 from shared.storage.mongo import Db
-from shared.watch import notes
+from shared.watch import store
 from tests.integration.notifications.conftest import OWN
 
 HANDLER = "notifications.tell_volunteer"
@@ -55,9 +55,11 @@ def administrator(app: Any, visitor: Callable[..., Any]) -> Any:
 def see(database: Db, **more: Any) -> None:
     """A worker is alive, and this is what it saw."""
     queue = {"handler": HANDLER, "waiting": 0, "dead": 0, "letters": []} | more.pop("queue", {})
-    kernel.beat(database, "w", {"broker": True, "stopped": [], "relayed_at": None} | more)
+    kernel.record_heartbeat(
+        database, "w", {"broker": True, "stopped": [], "relayed_at": None} | more
+    )
     found = {"trouble": None, "unsent": 0, "queues": [queue]}
-    notes.write_seen(database, found, system_clock())
+    store.save_snapshot(database, found, system_clock())
 
 
 @pytest.mark.parametrize("told", [activities, hours, notifications], ids=lambda one: one.__name__)
@@ -107,7 +109,7 @@ def test_what_cannot_be_read_is_only_set_aside(administrator: Any, database: Db)
     assert "读不出来，不能再送" in page.text
     [only] = page.forms.values()
     only.submit()
-    assert [one["wish"] for one in notes.waiting(database)] == ["aside"]
+    assert [one["wish"] for one in store.pending_requests(database)] == ["aside"]
 
 
 def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
@@ -115,7 +117,7 @@ def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
 ) -> None:
     """Why a letter died may name people of any organisation: that is not hers to read."""
     see(database, queue={"dead": 1, "letters": [LETTER]})
-    notes.put_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
+    store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = coordinator.get(HERE)
     assert "给志愿者发消息：1 条处理不了" in page.text
     assert "由全系统的管理员查看原因并处理" in page.text
@@ -131,14 +133,14 @@ def test_an_administrator_sends_again_or_sets_aside(administrator: Any, database
     assert again.submit().location.endswith("/office/health")
     aside.submit()
     everything.submit()
-    found = [(one["wish"], one["key"], one["number"]) for one in notes.waiting(database)]
+    found = [(one["wish"], one["key"], one["number"]) for one in store.pending_requests(database)]
     assert sorted(found, key=str) == [
         ("again", LETTER["key"], "Vdddddd"),
         ("again", None, "Vdddddd"),
         ("aside", LETTER["key"], "Vdddddd"),
     ]
     again.submit()
-    assert len(notes.waiting(database)) == 3
+    assert len(store.pending_requests(database)) == 3
     assert "正在处理" in administrator.get(HERE).text
 
 
@@ -154,7 +156,7 @@ def test_others_may_not_wish(
     assert not part_of_it.get(HERE).forms, "the messages of everybody are not hers to set aside"
     mine = {**wish, "csrf": part_of_it.cookies["csrf"]}
     part_of_it.post("/notifications/dead-letters", mine, status=403)
-    assert not notes.waiting(database)
+    assert not store.pending_requests(database)
     wish["csrf"] = administrator.cookies["csrf"]
     for wrong in ({"handler": "hours.keep_team"}, {"wish": "burn"}, {"handler": "<script>"}):
         page = administrator.post("/notifications/dead-letters", wish | wrong, status=422)
@@ -165,12 +167,12 @@ def test_others_may_not_wish(
 
 def test_what_was_set_aside_and_who_did_it_is_listed(administrator: Any, database: Db) -> None:
     see(database)
-    notes.put_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
+    store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = administrator.get(f"{HERE}?lang=en")
     assert "Set aside (1)" in page.text
     page.forms[0].submit()
-    [one] = notes.waiting(database)
-    notes.settle(database, one, "done", 1, system_clock())
+    [one] = store.pending_requests(database)
+    store.settle(database, one, "done", 1, system_clock())
     assert "sent again: Telling volunteers what happened" in administrator.get(
         f"{HERE}?lang=en"
     ).text.replace("\n", "")

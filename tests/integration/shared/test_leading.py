@@ -12,26 +12,26 @@ from shared.storage.mongo import Db
 
 def beat(database: Db, owner: str, *, came: float, beat: float = 0) -> None:
     """``owner`` came so many seconds ago, and beat so many ago."""
-    kernel.beat(database, owner, {})
+    kernel.record_heartbeat(database, owner, {})
     now = system_clock()
     times = {"since": now - timedelta(seconds=came), "at": now - timedelta(seconds=beat)}
-    database[kernel.BEATS].update_one({"_id": owner}, {"$set": times})
+    database[kernel.HEARTBEATS].update_one({"_id": owner}, {"$set": times})
 
 
 def leaders(database: Db) -> list[str]:
-    return [name for name in ("a", "b", "c") if kernel.leads(database, name)]
+    return [name for name in ("a", "b", "c") if kernel.is_leader(database, name)]
 
 
 def test_who_came_first_leads_for_as_long_as_it_lives(make_database) -> None:
     database = make_database("hours")
-    assert kernel.leads(database, "a")  # it may begin before its first beat is seen
+    assert kernel.is_leader(database, "a")  # it may begin before its first beat is seen
     beat(database, "b", came=60)
     beat(database, "a", came=30)
     beat(database, "c", came=10)
     assert leaders(database) == ["b"]
     beat(database, "b", came=60, beat=20)  # killed: it says nothing any more
     assert leaders(database) == ["a"]
-    kernel.rest(database, "a")
+    kernel.remove_heartbeat(database, "a")
     assert leaders(database) == ["c"]
 
 
@@ -39,15 +39,15 @@ def test_who_was_killed_and_comes_again_is_the_last(make_database) -> None:
     database = make_database("hours")
     beat(database, "a", came=60, beat=20)
     beat(database, "b", came=30)
-    kernel.rest(database, "a")  # as a worker does when it starts
-    kernel.beat(database, "a", {})
+    kernel.remove_heartbeat(database, "a")  # as a worker does when it starts
+    kernel.record_heartbeat(database, "a", {})
     assert leaders(database) == ["b"]
 
 
 def test_a_worker_of_an_earlier_release_tells_no_time_of_coming(make_database) -> None:
     database = make_database("hours")
     beat(database, "a", came=60)
-    database[kernel.BEATS].update_one({"_id": "a"}, {"$unset": {"since": 1}})
+    database[kernel.HEARTBEATS].update_one({"_id": "a"}, {"$unset": {"since": 1}})
     beat(database, "b", came=30)
     assert len(leaders(database)) == 1
 

@@ -8,7 +8,7 @@ import pytest
 from kombu import Connection
 
 from deploy.refill import refill
-from deploy.verify.reading import open_databases
+from deploy.verify.readers import open_databases
 from services.notifications.store import Store as Notifications
 from shared.clock import system_clock
 from shared.contracts import hours
@@ -66,7 +66,7 @@ def test_a_queue_is_filled_with_what_is_certain(
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
     with members.cut_off() as primary:
-        primary[database.name][outbox.HISTORY].insert_many(outbox.messages([star()]))
+        primary[database.name][outbox.HISTORY].insert_many(outbox.build_messages([star()]))
         assert refill(Connection(amqp_uri), [HANDLER], lambda _: database) == 0
 
 

@@ -16,13 +16,13 @@ from shared.auth import Identity
 from shared.clock import system_clock
 from shared.context import command_key
 from shared.contracts import hours
-from shared.contracts.envelope import Event, opened
+from shared.contracts.envelope import Event, decode_body
 from shared.messaging import dead_letters, topology
 from shared.storage import outbox
 from shared.storage.indexes import follow
 from shared.storage.mongo import Db
-from shared.watch import notes
-from shared.watch.watching import Watch, key_of, reason_without_people
+from shared.watch import store
+from shared.watch.monitor import QueueMonitor, key_of, redact_reason
 
 HANDLER = "notifications.tell_volunteer"
 ADMINISTRATOR = Identity("a" * 24, "KH0001")
@@ -42,19 +42,19 @@ def broker(amqp_uri: str) -> str:
 def database(make_database: Callable[[str], Db]) -> Db:
     found = make_database("notifications")
     found["records"].create_indexes([outbox.outbox_index()])
-    follow(found, notes.INDEXES)
+    follow(found, store.INDEXES)
     return found
 
 
 @pytest.fixture
 def watch(broker: str, database: Db) -> Callable[[], None]:
     """A new worker's look, each time."""
-    return lambda: Watch(database, (HANDLER,), ("records",), lambda: Connection(broker))()
+    return lambda: QueueMonitor(database, (HANDLER,), ("records",), lambda: Connection(broker))()
 
 
 def star(name: str = "李春梅") -> Event:
     data = {"volunteer_id": name, "star": 1, "minutes": 6000}
-    [event] = outbox.unseal([outbox.fact(hours.StarReached, name, data, at=system_clock())])
+    [event] = outbox.unpack_events([outbox.fact(hours.StarReached, name, data, at=system_clock())])
     return event
 
 
@@ -63,7 +63,7 @@ def bury(broker: str, *letters: tuple[Event | str, str]) -> None:
         (one if isinstance(one, str) else json.dumps(one, ensure_ascii=False), reason)
         for one, reason in letters
     ]
-    dead_letters.bury(Connection(broker), HANDLER, dead)
+    dead_letters.publish_dead_letters(Connection(broker), HANDLER, dead)
 
 
 def waiting(broker: str) -> int:
@@ -72,11 +72,11 @@ def waiting(broker: str) -> int:
 
 
 def ask(database: Db, wish: str, key: str | None = None) -> None:
-    notes.ask(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
+    store.ask(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
 
 
 def queue(database: Db) -> Any:
-    found = notes.seen(database)
+    found = store.load_snapshot(database)
     assert found
     assert found["trouble"] is None
     return found["queues"][0]
@@ -113,7 +113,7 @@ def test_letters_are_seen_without_what_is_in_them(
         "not JSON",
     ]
     assert found["letters"][0]["key"] == event["id"]
-    seen = notes.seen(database)
+    seen = store.load_snapshot(database)
     assert seen
     assert seen["unsent"] == 1
     for secret in ("Chunmei", "李春梅", "13800138000", "example.org"):
@@ -122,8 +122,8 @@ def test_letters_are_seen_without_what_is_in_them(
 
 def test_a_reason_keeps_fields_and_loses_people() -> None:
     kept = "breaks its contract: {'start': ['An instant needs its offset from UTC.']}"
-    assert reason_without_people(kept) == kept
-    told = reason_without_people("breaks its contract: 李春梅 a@b.example 13800138000")
+    assert redact_reason(kept) == kept
+    told = redact_reason("breaks its contract: 李春梅 a@b.example 13800138000")
     assert "…" in told
     assert not re.search("李|@|138", told)
 
@@ -135,7 +135,7 @@ def test_one_letter_is_sent_again(watch: Callable[[], None], broker: str, databa
     assert dies_down(watch, database, 1)
     assert queue(database)["letters"][0]["key"] == one["id"]
     assert waiting(broker) == 1
-    [wish] = notes.latest(database)
+    [wish] = store.recent_requests(database)
     assert (wish["state"], wish["count"], wish["number"]) == ("done", 1, "KH0001")
     watch()
     assert waiting(broker) == 1
@@ -156,8 +156,10 @@ def test_a_letter_that_dies_again_is_not_sent_in_a_circle(broker: str) -> None:
         with Connection(broker) as connection, connection.channel() as channel:
             while not ended.wait(0.002):
                 if raw := channel.basic_get(HANDLER, no_ack=True):
-                    body = opened(raw.body)
-                    dead_letters.bury(connection.clone(), HANDLER, [(body[1:-1], "again")])
+                    body = decode_body(raw.body)
+                    dead_letters.publish_dead_letters(
+                        connection.clone(), HANDLER, [(body[1:-1], "again")]
+                    )
 
     dying = threading.Thread(target=die)
     dying.start()
@@ -177,14 +179,17 @@ def test_what_is_set_aside_is_kept_whole_and_may_come_back(
     ask(database, "aside", event["id"])
     ask(database, "aside", key_of(broken))
     assert dies_down(watch, database, 0)
-    assert {letter["key"] for letter in notes.aside(database)} == {event["id"], key_of(broken)}
-    assert "body" not in notes.aside(database)[0]
-    [whole] = notes.whole_aside(database, HANDLER, event["id"])
+    assert {letter["key"] for letter in store.list_set_aside(database)} == {
+        event["id"],
+        key_of(broken),
+    }
+    assert "body" not in store.list_set_aside(database)[0]
+    [whole] = store.find_set_aside(database, HANDLER, event["id"])
     assert json.loads(whole["body"]) == event
     ask(database, "again", event["id"])
     watch()
     assert waiting(broker) == 1
-    assert [letter["key"] for letter in notes.aside(database)] == [key_of(broken)]
+    assert [letter["key"] for letter in store.list_set_aside(database)] == [key_of(broken)]
 
 
 @pytest.fixture
@@ -205,7 +210,7 @@ def forgetful(broker: str) -> Iterator[str]:
 
 def test_no_number_of_looks_takes_a_letter_away(forgetful: str) -> None:
     buried = [(json.dumps(star()), "ValueError: x"), (b"{no json \xff", "not JSON: x")]
-    dead_letters.bury(Connection(forgetful), HANDLER, buried)
+    dead_letters.publish_dead_letters(Connection(forgetful), HANDLER, buried)
     first = dead_letters.read(Connection(forgetful), HANDLER)
     assert len(first) == 2
 
@@ -223,26 +228,26 @@ def test_a_wish_sent_twice_is_one_wish(database: Db) -> None:
         ask(database, "again")
     finally:
         command_key.reset(token)
-    assert len(notes.waiting(database)) == 1
+    assert len(store.pending_requests(database)) == 1
 
 
 def test_without_the_broker_wishes_wait_and_then_fail(database: Db) -> None:
-    watch = Watch(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
+    watch = QueueMonitor(database, (HANDLER,), (), lambda: Connection("amqp://127.0.0.1:1//"))
     ask(database, "again")
     watch()
-    found = notes.seen(database)
+    found = store.load_snapshot(database)
     assert found
     assert found["trouble"] == "ConnectionRefusedError"
-    assert len(notes.waiting(database)) == 1
+    assert len(store.pending_requests(database)) == 1
     long_ago = system_clock() - timedelta(minutes=11)
-    database[notes.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
+    database[store.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
     watch()
-    assert [wish["state"] for wish in notes.latest(database)] == ["failed"]
+    assert [wish["state"] for wish in store.recent_requests(database)] == ["failed"]
 
 
 def test_a_service_may_send_to_its_own_queues_only() -> None:
     """By the exchange its user on the bus may write to; see deploy/local/users.py."""
-    exchange, key, _, _ = dead_letters._again(HANDLER, star())
+    exchange, key, _, _ = dead_letters._resend_message(HANDLER, star())
     assert key == HANDLER
     assert re.fullmatch(service("notifications", "x").write, exchange)
     assert not re.fullmatch(service("hours", "x").write, exchange)

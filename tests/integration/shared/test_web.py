@@ -216,7 +216,7 @@ def test_refusals_are_answers_and_faults_are_not(
         body = {**GOOD, "title": title}
         keyed = {**organiser, "Idempotency-Key": title}
         client.post("/api/v1/things/", json=body, headers=keyed)
-        assert database[kernel.ANSWERS].count_documents({"_id": {"$regex": title}}) == kept
+        assert database[kernel.RESPONSES].count_documents({"_id": {"$regex": title}}) == kept
 
 
 def test_a_running_command_is_not_started_again(
@@ -224,7 +224,7 @@ def test_a_running_command_is_not_started_again(
 ) -> None:
     keyed = {**organiser, "Idempotency-Key": "slow"}
     client.post("/api/v1/things/", json=GOOD, headers=keyed)
-    database[kernel.ANSWERS].update_one({}, {"$set": {"answer": None}})
+    database[kernel.RESPONSES].update_one({}, {"$set": {"answer": None}})
     again = client.post("/api/v1/things/", json=GOOD, headers=keyed)
     assert (again.status_code, again.json["type"]) == (409, "/problems/still-running")
 
@@ -232,7 +232,7 @@ def test_a_running_command_is_not_started_again(
 def test_health_metrics_and_documents(client: FlaskClient, database: Db) -> None:
     assert client.get("/activities/healthz").status_code == 200
     assert client.get("/activities/readyz").status_code == 503
-    kernel.beat(database, "w1", {"broker": True, "stopped": []})
+    kernel.record_heartbeat(database, "w1", {"broker": True, "stopped": []})
     assert client.get("/activities/readyz").status_code == 200
     assert b"kindhours_request_seconds" in client.get("/activities/metrics").data
     assert client.get("/api/activities/openapi.json").json["openapi"] == "3.1.0"

@@ -11,7 +11,7 @@ from flask import Flask
 from werkzeug.routing import Rule
 
 from shared.auth import ROLES, Grant, Identity
-from shared.contracts.envelope import instant
+from shared.contracts.envelope import format_instant
 from shared.storage import endings
 from shared.tokens import sign
 from shared.web.access import policy_of
@@ -54,8 +54,8 @@ def _dismiss(app: Flask, clock: SettableClock) -> None:
     told = {
         "volunteer_id": "e" * 24,
         "session_id": None,
-        "before": instant(clock.now),
-        "until": instant(clock.now + timedelta(minutes=15)),
+        "before": format_instant(clock.now),
+        "until": format_instant(clock.now + timedelta(minutes=15)),
     }
     endings.keep(app.extensions["kindhours"].database, [told])
 

@@ -78,4 +78,4 @@ class County:
         records = outbox.pending(self.bank.database, "journals", 100_000)
         if records:
             outbox.clear(self.bank.database, "journals", records)
-        return [event for record in records for event in outbox.unseal(record["outbox"])]
+        return [event for record in records for event in outbox.unpack_events(record["outbox"])]

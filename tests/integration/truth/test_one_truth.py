@@ -94,7 +94,7 @@ def mend(site: Site, shift: dict[str, Any], drawn: Random) -> None:
 def of_activities(site: Site, who: str) -> tuple[int, int]:
     """(minutes that count, shifts she came to) as her phone and the roster say."""
     rows = list(site.office.store.sign_ups.rows.find({"volunteer_id": who}))
-    given = {row["_id"]: presence.given(row) for row in rows}
+    given = {row["_id"]: presence.summarise_attendance(row) for row in rows}
     for row in rows:
         for one in given[row["_id"]].intervals:
             if row["start"] - GRACE <= one["check_in_at"] and one["check_out_at"] <= row["end"]:
@@ -159,7 +159,7 @@ def test_all_say_the_same_of_weeks_of_service(county: County, site: Site, drawn:
     together = tuple(map(sum, zip(*sums, strict=True)))
     year = county.ask("GET", f"records/year?organisation_id={TOWN}&year=2026").json
     assert (year["minutes"], year["attendances"]) == together
-    file = site.office.store.organised.numbers(site.activity_id, site.office.clock.now)
+    file = site.office.store.organised.attendance_totals(site.activity_id, site.office.clock.now)
     assert (file["credited"], file["came"]) == together
     assert together[1] > DAYS * PEOPLE // 2
     county.bank.recount()

@@ -6,8 +6,12 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.currency import entry, pool_wallet, volunteer_wallet
-from services.hours.domain.ledger.earning import earned, unearned
+from services.hours.domain.ledger.currency import (
+    build_currency_journal,
+    pool_wallet,
+    volunteer_wallet,
+)
+from services.hours.domain.ledger.earning import build_earning, build_earning_reversal
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.operations.ledger.seal_books import seal_books
 from services.hours.store import Store
@@ -26,10 +30,10 @@ def write_past(world: World) -> None:
     world.databases.hours["organisations"].insert_one({"_id": ORGANISATION, "parent_id": None})
     store = Store(world.databases.hours, {1: bytes(32)})
     credits_ = [store.journals.find(f"{one}-000") or {} for one in world.attended]
-    earns = [earned(one, 120, START) for one in credits_]
+    earns = [build_earning(one, 120, START) for one in credits_]
     post(store, *earns)
     seal_books(context=context_of(store=store, clock=lambda: START, zone=ZONE))
-    post(store, unearned(earns[3], "没有来", START), give("1", 100))
+    post(store, build_earning_reversal(earns[3], "没有来", START), give("1", 100))
     world.attend(PEOPLE[1], START + timedelta(days=2))
     seal_books(context=context_of(store=store, clock=lambda: START + timedelta(days=1), zone=ZONE))
     post(store, give("2", 5))
@@ -39,7 +43,7 @@ def write_past(world: World) -> None:
 def give(key: str, minutes: int) -> Document:
     """A donation from LI's wallet, which has 120 and gives 105."""
     lines = {LI: -minutes, pool_wallet(ORGANISATION): minutes}
-    return entry(f"donate:{key}", "donate", lines, at=START)
+    return build_currency_journal(f"donate:{key}", "donate", lines, at=START)
 
 
 def post(store: Store, *journals: Document) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from deploy.verify.reading import Databases, Document, open_databases
+from deploy.verify.readers import Databases, Document, open_databases
 from shared.contracts.catalogue import SERVICES
 from shared.ids import new_id
 from tests.integration.verify.books import write_past

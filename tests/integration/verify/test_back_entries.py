@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from deploy.verify import ledger, messages, presence
-from services.activities.domain.credits import Credit, entered_afterwards
+from deploy.verify import attendance, ledger, messages
+from services.activities.domain.credits import Credit, back_entry_interval
 from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
@@ -59,7 +59,12 @@ def entry(world: World) -> str:
 
 
 def found(world: World) -> list[str]:
-    checks = (presence.credited, presence.attended, ledger.recounted, ledger.counted_once)
+    checks = (
+        attendance.check_attendances_credited,
+        attendance.check_credits_supported,
+        ledger.check_balances,
+        ledger.check_no_double_counting,
+    )
     return [str(one) for look in checks for one in look(world.databases)]
 
 
@@ -134,7 +139,7 @@ def test_that_the_roster_repeats_it_is_no_check_in(world: World, entry: str) -> 
         entry, f"{entry}-000", **{one: kept[one] for one in told}, minutes=60, stands=True
     )
     row = {one: kept[one] for one in ("volunteer_id", "shift_id")}
-    row |= {"intervals": [entered_afterwards(credit)], "marks": ["back_entry"], "revision": 1}
+    row |= {"intervals": [back_entry_interval(credit)], "marks": ["back_entry"], "revision": 1}
     world.databases.activities["sign_ups"].insert_one({"_id": "entered", "start": START, **row})
     assert found(world) == []
-    assert [*messages.recorded(world.databases)] == []
+    assert [*messages.check_sign_up_events(world.databases)] == []

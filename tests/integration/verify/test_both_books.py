@@ -7,20 +7,20 @@ import pytest
 
 from deploy.verify import chain, currency, ledger
 from deploy.verify.findings import Finding
-from deploy.verify.reading import at_one_moment
-from services.hours.domain.ledger.earning import earned
+from deploy.verify.readers import snapshot_of
+from services.hours.domain.ledger.earning import build_earning
 from services.hours.store import Store
 from shared.storage.mongo import Document
 from tests.integration.verify.books import LI, Cheat, change, give, insert, post, remove
 from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World
 
 CHECKS: dict[str, Callable[[World], list[Finding]]] = {
-    "chained": lambda world: chain.chained(world.databases),
-    "earned": lambda world: currency.earned(world.databases),
-    "balanced": lambda world: currency.balanced(world.databases),
-    "recounted": lambda world: currency.recounted(world.databases),
-    "record balanced": lambda world: ledger.balanced(world.databases),
-    "record recounted": lambda world: ledger.recounted(world.databases),
+    "chained": lambda world: chain.check_hash_chains(world.databases),
+    "earned": lambda world: currency.check_earnings(world.databases),
+    "balanced": lambda world: currency.check_zero_sums(world.databases),
+    "recounted": lambda world: currency.check_balances(world.databases),
+    "record balanced": lambda world: ledger.check_zero_sums(world.databases),
+    "record recounted": lambda world: ledger.check_balances(world.databases),
 }
 FIRST = "page:currency:0:000000000001"
 
@@ -32,11 +32,11 @@ def found(world: World) -> dict[str, list[str]]:
 
 def test_sound_books_verify_also_at_one_moment(sealed: World) -> None:
     assert found(sealed) == {}
-    with at_one_moment(sealed.databases) as then:
-        before = chain.chained(then) + currency.recounted(then)
+    with snapshot_of(sealed.databases) as then:
+        before = chain.check_hash_chains(then) + currency.check_balances(then)
         sealed.databases.hours["purses"].update_one({"_id": LI}, {"$inc": {"minutes": 1}})
-        assert before == currency.recounted(then) == []
-    assert currency.recounted(sealed.databases) != []
+        assert before == currency.check_balances(then) == []
+    assert currency.check_balances(sealed.databases) != []
 
 
 def cut_off(world: World) -> None:
@@ -58,7 +58,7 @@ def cut_off(world: World) -> None:
 
 def earn_twice(world: World) -> None:
     store = Store(world.databases.hours)
-    again = earned(store.journals.find(f"{world.attended[0]}-000") or {}, 120, START)
+    again = build_earning(store.journals.find(f"{world.attended[0]}-000") or {}, 120, START)
     post(store, again | {"_id": "earn:again"})
 
 
@@ -68,7 +68,7 @@ def earn_from_nothing(world: World) -> None:
         "volunteer_id": PEOPLE[0],
         "lines": [{}, {"account": f"issued:{ORGANISATION}:2026-11"}],
     }
-    post(Store(world.databases.hours), earned(credit, 120, START))
+    post(Store(world.databases.hours), build_earning(credit, 120, START))
 
 
 def earn_for_another(world: World) -> None:
@@ -77,7 +77,7 @@ def earn_for_another(world: World) -> None:
     world.databases.hours["purses"].delete_many({})
     world.databases.hours["seals"].delete_many({})
     credit = store.journals.find(f"{world.attended[0]}-000") or {}
-    post(store, earned({**credit, "volunteer_id": PEOPLE[1]}, 120, START))
+    post(store, build_earning({**credit, "volunteer_id": PEOPLE[1]}, 120, START))
 
 
 TWICE = "does not bear the name of its credit: it may have earned twice"

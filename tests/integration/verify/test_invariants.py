@@ -6,24 +6,26 @@ from datetime import timedelta
 
 import pytest
 
-from deploy.verify import bus, ledger, messages, presence
-from deploy.verify.findings import MOST, Finding
-from shared.contracts.envelope import opened
+from deploy.verify import attendance, bus, ledger, messages
+from deploy.verify.findings import MAX_FINDINGS, Finding
+from shared.contracts.envelope import decode_body
 from shared.storage import outbox
 from tests.integration.verify.world import ORGANISATION, PEOPLE, START, World
 
 CHECKS: dict[str, Callable[[World], list[Finding]]] = {
-    "credited": lambda world: presence.credited(world.databases, world.attended),
-    "counted_once": lambda world: ledger.counted_once(world.databases),
-    "attended": lambda world: presence.attended(world.databases),
-    "balanced": lambda world: ledger.balanced(world.databases),
-    "recounted": lambda world: ledger.recounted(world.databases),
-    "told": lambda world: messages.told(world.databases),
-    "recorded": lambda world: messages.recorded(world.databases),
-    "announced": lambda world: messages.announced(world.databases),
-    "totalled": lambda world: messages.totalled(world.databases),
-    "published": lambda world: bus.published(world.databases),
-    "copied": lambda world: bus.copied(world.databases),
+    "credited": lambda world: attendance.check_attendances_credited(
+        world.databases, world.attended
+    ),
+    "counted_once": lambda world: ledger.check_no_double_counting(world.databases),
+    "attended": lambda world: attendance.check_credits_supported(world.databases),
+    "balanced": lambda world: ledger.check_zero_sums(world.databases),
+    "recounted": lambda world: ledger.check_balances(world.databases),
+    "told": lambda world: messages.check_inboxes(world.databases),
+    "recorded": lambda world: messages.check_sign_up_events(world.databases),
+    "announced": lambda world: messages.check_journal_events(world.databases),
+    "totalled": lambda world: messages.check_organisation_totals(world.databases),
+    "published": lambda world: bus.check_outboxes(world.databases),
+    "copied": lambda world: bus.check_replicas(world.databases),
 }
 
 
@@ -119,7 +121,7 @@ def _invent_message(world: World) -> None:
 def _announce_otherwise(world: World) -> None:
     history = world.databases.hours["outbox_history"]
     lot = history.find_one({"type": "hours.hours_credited"}) or {}
-    [event] = json.loads(opened(lot["body"]))
+    [event] = json.loads(decode_body(lot["body"]))
     event["data"]["minutes"] += 1
     history.update_one({"_id": lot["_id"]}, {"$set": {"body": json.dumps([event])}})
 
@@ -201,7 +203,7 @@ def test_what_is_broken_on_purpose_is_found(
 
 
 def test_an_answered_check_out_that_was_lost_is_found(world: World) -> None:
-    assert presence.credited(world.databases, [*world.attended, "a" * 24]) == [
+    assert attendance.check_attendances_credited(world.databases, [*world.attended, "a" * 24]) == [
         Finding("I1", f"check-out {'a' * 24} was answered and is not in the database")
     ]
 
@@ -212,9 +214,9 @@ def test_overlapping_credits_are_found_without_any_other_fault(world: World) -> 
     world.databases.hours["journals"].update_one(
         {"_id": f"{second}-000"}, {"$inc": {"lines.0.minutes": 90, "lines.1.minutes": -90}}
     )
-    assert [str(one).split(" from")[0] for one in ledger.counted_once(world.databases)] == [
-        f"I2 {PEOPLE[0]} has 240 minutes"
-    ]
+    assert [
+        str(one).split(" from")[0] for one in ledger.check_no_double_counting(world.databases)
+    ] == [f"I2 {PEOPLE[0]} has 240 minutes"]
 
 
 def test_a_reversal_nobody_asked_for_is_found(world: World) -> None:
@@ -226,19 +228,21 @@ def test_a_reversal_nobody_asked_for_is_found(world: World) -> None:
         | {"_id": f"{world.attended[0]}-001", "kind": "reversal", "reverses": first["_id"]}
         | {"lines": undone}
     )
-    assert not presence.credited(world.databases)
-    assert not presence.credited(world.databases, taken_back={world.attended[0]})
-    assert presence.credited(world.databases, taken_back={world.attended[1]})
+    assert not attendance.check_attendances_credited(world.databases)
+    assert not attendance.check_attendances_credited(
+        world.databases, taken_back={world.attended[0]}
+    )
+    assert attendance.check_attendances_credited(world.databases, taken_back={world.attended[1]})
 
 
 def test_many_findings_are_counted(world: World) -> None:
     messages_of = world.databases.notifications["messages"]
     messages_of.delete_many({})
-    event = next(outbox.history(world.databases.hours, messages.TOLD))
-    more_events = [{**event, "id": f"{number:024x}"} for number in range(MOST + 6)]
-    lots = outbox.messages([{"outbox": outbox.seal(more_events)}])
-    outbox.remember(world.databases.hours, lots)
-    found = messages.told(world.databases)
-    assert len(found) == MOST + 1
-    more = MOST + 6 + 2 * len(PEOPLE) - MOST
+    event = next(outbox.history(world.databases.hours, messages.NOTIFIED_TYPES))
+    more_events = [{**event, "id": f"{number:024x}"} for number in range(MAX_FINDINGS + 6)]
+    lots = outbox.build_messages([{"outbox": outbox.seal(more_events)}])
+    outbox.archive_messages(world.databases.hours, lots)
+    found = messages.check_inboxes(world.databases)
+    assert len(found) == MAX_FINDINGS + 1
+    more = MAX_FINDINGS + 6 + 2 * len(PEOPLE) - MAX_FINDINGS
     assert found[-1] == Finding("I6", f"and {more} more like these")

@@ -118,7 +118,7 @@ def test_from_books_that_were_tampered_with_nothing_is_restored(run: Run, sealed
 def test_one_rebuild_at_a_time(run: Run, sealed: World) -> None:
     change("purses", LI, minutes=5_000)(sealed)
 
-    leases.hold(sealed.databases.hours, "rebuild_balances", "another", 60)
+    leases.acquire(sealed.databases.hours, "rebuild_balances", "another", 60)
     found = run("rebuild")
     assert (found.exit_code, "being rebuilt already" in found.output) == (1, True)
     leases.release(sealed.databases.hours, "rebuild_balances", "another")

@@ -3,9 +3,9 @@
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from deploy.verify.reading import Databases
+from deploy.verify.readers import Databases
 from services.activities.domain.attendance import attendance_data
-from services.activities.domain.facts import sign_up_data
+from services.activities.domain.payloads import sign_up_data
 from services.activities.store import Store as ActivitiesStore
 from services.hours import consumers as hours
 from services.hours.settings import HoursSettings
@@ -20,7 +20,7 @@ from shared.messaging.batch import Handler, settle
 from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from shared.storage.mongo import Db
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 from tests.contexts import context_of
 
 START = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
@@ -72,7 +72,9 @@ class World:
         """Publish that she has the place, and tell her."""
         data = sign_up_data({**row, "address": "东湖南门"})
         told = [outbox.fact(SignUpAccepted, row["_id"], data, at=START)]
-        outbox.remember(self.databases.activities, outbox.messages([{"outbox": told}]))
+        outbox.archive_messages(
+            self.databases.activities, outbox.build_messages([{"outbox": told}])
+        )
         tell = "notifications.tell_volunteer"
         self._deliver(tell, self._tell, told, self.databases.notifications)
 
@@ -91,20 +93,22 @@ class World:
         """Publish the fact, credit it, publish what that said, tell it."""
         data = attendance_data(row, interval)
         facts = [outbox.fact(AttendanceRecorded, row["_id"], data, at=START)]
-        outbox.remember(self.databases.activities, outbox.messages([{"outbox": facts}]))
+        outbox.archive_messages(
+            self.databases.activities, outbox.build_messages([{"outbox": facts}])
+        )
         self._deliver("hours.credit_attendance", self._credit, facts, self.databases.hours)
         records = outbox.pending(self.databases.hours, "journals", 100)
         if not records:  # the hours wait
             return
-        outbox.remember(self.databases.hours, outbox.messages(records))
+        outbox.archive_messages(self.databases.hours, outbox.build_messages(records))
         outbox.clear(self.databases.hours, "journals", records)
         told = [fact for record in records for fact in record["outbox"]]
         self._deliver(
             "notifications.tell_volunteer", self._tell, told, self.databases.notifications
         )
 
-    def _deliver(self, name: str, handler: Handler, facts: list[Fact], database: Db) -> None:
-        events = outbox.unseal(facts)
+    def _deliver(self, name: str, handler: Handler, facts: list[OutboxEntry], database: Db) -> None:
+        events = outbox.unpack_events(facts)
         assert all(isinstance(one, Done) for one in settle(name, handler, events))
 
     def _copy_people(self) -> None:

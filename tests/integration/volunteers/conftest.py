@@ -11,11 +11,11 @@ from flask.testing import FlaskClient
 
 from services.volunteers import wsgi
 from services.volunteers.context import Context
-from services.volunteers.operations.organisations.found_first_organisation import (
-    Beginning,
-    FirstPerson,
-    Founded,
-    found_first_organisation,
+from services.volunteers.operations.organisations.bootstrap import (
+    BootstrapPlan,
+    BootstrapResult,
+    InitialAccount,
+    bootstrap_installation,
 )
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
@@ -24,7 +24,7 @@ from shared.contracts.envelope import Event
 from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.conftest import SettableClock
 from tests.contexts import context_of
 from tests.standing import Standing, emptied
@@ -78,7 +78,7 @@ class House:
     store: Store
     own: VolunteerSettings
     clock: SettableClock
-    founded: Founded
+    founded: BootstrapResult
     answers: list[bytes] = field(default_factory=list)
     numbers: dict[str, str] = field(default_factory=dict)
     _tokens: dict[tuple[str, int, datetime], dict[str, str]] = field(default_factory=dict)
@@ -130,7 +130,7 @@ class House:
     def events(self, collection: str = "people", **where: Any) -> list[Event]:
         """Unpublished events of a collection, oldest first."""
         rows = self.store.database[collection].find(where)
-        found = [event for row in rows for event in unseal(row.get("outbox", ()))]
+        found = [event for row in rows for event in unpack_events(row.get("outbox", ()))]
         return sorted(found, key=lambda event: str(event["id"]))
 
 
@@ -172,19 +172,19 @@ def _clock() -> SettableClock:
 
 def _founded(store: Store, own: VolunteerSettings, clock: SettableClock, app: Flask) -> House:
     numbers = {role: card(sequence=index + 400) for index, role in enumerate(CAST)}
-    plan = Beginning(TREE, [_first(role, numbers[role]) for role in CAST])
-    founded = found_first_organisation(
+    plan = BootstrapPlan(TREE, [_first(role, numbers[role]) for role in CAST])
+    founded = bootstrap_installation(
         plan, context=context_of(store=store, settings=own, clock=clock)
     )
     return House(app, app.test_client(), store, own, clock, founded, numbers=numbers)
 
 
-def _first(role: str, number: str) -> FirstPerson:
+def _first(role: str, number: str) -> InitialAccount:
     name, organisation, roles = CAST[role]
     phone = f"139000000{list(CAST).index(role):02d}"
     fields = typed("", name=name, number=number, phone=phone)
     del fields["organisation_id"], fields["consent_version"]
-    return FirstPerson(fields, organisation, roles)
+    return InitialAccount(fields, organisation, roles)
 
 
 @pytest.fixture(scope="session")

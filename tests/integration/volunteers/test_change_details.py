@@ -3,7 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from services.volunteers.domain.documents import read_document
+from services.volunteers.domain.documents import parse_document
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card
 
@@ -72,7 +72,7 @@ def test_birth_date_sex_and_document_agree(house: House) -> None:
     )
     assert right.status_code == 200
     person = house.who("volunteer")
-    assert house.store.vault.open(person["identity"], person["_id"]) == read_document(
+    assert house.store.vault.decrypt(person["identity"], person["_id"]) == parse_document(
         "resident_card", number
     )
 

@@ -9,7 +9,7 @@ from services.volunteers.operations import forget_past_states as forgetting
 from services.volunteers.store import OUTBOXES
 from services.volunteers.store.past_states import PastStates
 from shared.contracts.catalogue import HEARS
-from shared.contracts.envelope import Event, opened
+from shared.contracts.envelope import Event, decode_body
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.storage import outbox
 from shared.storage.outbox import HISTORY
@@ -24,14 +24,14 @@ class Killed(BaseException):
 
 @pytest.fixture(autouse=True)
 def small_steps(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(forgetting, "LOTS_AT_ONCE", 2)
+    monkeypatch.setattr(forgetting, "BATCH_SIZE", 2)
 
 
 def publish(house: House) -> None:
     """What the relay does, without a bus; a lot a record."""
     for name in OUTBOXES:
         for record in outbox.pending(house.store.database, name, 1000):
-            outbox.remember(house.store.database, outbox.messages([record]))
+            outbox.archive_messages(house.store.database, outbox.build_messages([record]))
             outbox.clear(house.store.database, name, [record])
 
 
@@ -81,7 +81,7 @@ def test_a_phone_that_holds_no_more_is_forgotten_and_everybody_stays_known(moved
     assert everybody(told(moved)) == true_people(moved)
     moved.clock.advance(days=moved.own.past_states_days, minutes=1)
     assert forget(moved) > 0
-    kept = "".join(opened(lot["body"]) for lot in outbox.kept(moved.store.database, HEARD))
+    kept = "".join(decode_body(lot["body"]) for lot in outbox.kept(moved.store.database, HEARD))
     hers = [f"139000000{list(CAST).index('volunteer'):02d}", "13800000001", "13800000002"]
     assert [phone in kept for phone in hers] == [False, False, True]
     assert everybody(told(moved)) == true_people(moved)
@@ -147,5 +147,5 @@ def test_a_refill_under_way_misses_nobody(moved: House) -> None:
     while forget(moved):
         pass
     read += reading
-    found = [event for lot in read for event in json.loads(opened(lot["body"]))]
+    found = [event for lot in read for event in json.loads(decode_body(lot["body"]))]
     assert everybody(found) == true_people(moved)

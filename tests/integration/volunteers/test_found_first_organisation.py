@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.operations.organisations.found_first_organisation import (
-    Beginning,
-    FirstPerson,
-    found_first_organisation,
+from services.volunteers.operations.organisations.bootstrap import (
+    BootstrapPlan,
+    InitialAccount,
+    bootstrap_installation,
 )
 from tests.integration.volunteers.conftest import TREE, House
 from tests.unit.volunteers.samples import card, typed
@@ -19,9 +19,9 @@ def again(house: House, **more: Any) -> Any:
         number = house.numbers["root"]
         fields = typed("", name=person["name"], phone=person["phone"], number=number)
         del fields["organisation_id"], fields["consent_version"]
-        people.append(FirstPerson(fields, "东区"))
-    plan = Beginning(more.get("tree", TREE), more.get("people", people))
-    return found_first_organisation(plan, context=house.context)
+        people.append(InitialAccount(fields, "东区"))
+    plan = BootstrapPlan(more.get("tree", TREE), more.get("people", people))
+    return bootstrap_installation(plan, context=house.context)
 
 
 def test_everybody_is_there_and_told(house: House) -> None:
@@ -46,4 +46,4 @@ def test_a_wrong_plan_is_refused(house: House) -> None:
     fields = typed("", name="新人", number=card())
     del fields["organisation_id"], fields["consent_version"]
     with pytest.raises(ValueError, match="no role"):
-        again(house, people=[FirstPerson(fields, "东区", [("queen", "东区")])])
+        again(house, people=[InitialAccount(fields, "东区", [("queen", "东区")])])

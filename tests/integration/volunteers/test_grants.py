@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from services.volunteers.domain.roles import LastAdministrator
-from services.volunteers.operations.organisations.grant_role import Giving, withdraw_role
+from services.volunteers.operations.organisations.grant_role import RoleAssignment, revoke_role
 from shared.auth import Grant, Identity
 from tests.integration.volunteers.conftest import House
 
@@ -96,13 +96,13 @@ def test_two_last_administrators_cannot_remove_each_other(house: House) -> None:
 
     def remove(pair: tuple[Any, Any]) -> str:
         actor = Identity(pair[0]["_id"], "", (Grant("administrator", path),))
-        taking = Giving(
+        taking = RoleAssignment(
             volunteer_id=pair[1]["_id"],
             role="administrator",
             organisation_id=house.org("试点市"),
         )
         try:
-            withdraw_role(taking, actor=actor, context=house.context)
+            revoke_role(taking, actor=actor, context=house.context)
         except LastAdministrator:
             return "last"
         except Exception as no:

@@ -13,7 +13,7 @@ from kombu import Connection
 
 from services.volunteers.store import OUTBOXES, Store
 from shared.contracts.catalogue import HEARS
-from shared.contracts.envelope import PACKED, opened
+from shared.contracts.envelope import ZLIB_PREFIX, decode_body
 from shared.messaging import topology
 from shared.relay import Relay
 from tests.integration.volunteers.conftest import House
@@ -77,9 +77,9 @@ def unpacked(value: Any) -> Iterator[bytes]:
     if isinstance(value, dict | list):
         for one in value.values() if isinstance(value, dict) else value:
             yield from unpacked(one)
-    elif isinstance(value, bytes) and value.startswith(PACKED):
+    elif isinstance(value, bytes) and value.startswith(ZLIB_PREFIX):
         try:
-            yield opened(value).encode()
+            yield decode_body(value).encode()
         except ValueError:  # it only looks packed
             return
 
@@ -88,7 +88,7 @@ def published(connection: Connection) -> Iterator[bytes]:
     """Every message that stands in a queue now."""
     for queue in QUEUES:
         while message := connection.default_channel.basic_get(queue, no_ack=True):
-            yield opened(message.body).encode()
+            yield decode_body(message.body).encode()
 
 
 def live(house: House) -> list[str]:

@@ -7,8 +7,8 @@ import pytest
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
+from services.volunteers.views.pending import count_pending
 from services.volunteers.views.people import Search, search
-from services.volunteers.views.waiting import waiting
 from shared.storage.mongo import Db
 
 AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600
@@ -55,7 +55,7 @@ def examined(database: Db, work: Any) -> int:
 
 def test_the_start_page_reads_who_waits(store: Store) -> None:
     found: dict[str, int] = {}
-    read = examined(store.database, lambda: found.update(waiting(store, ["/a/"], AT)))
+    read = examined(store.database, lambda: found.update(count_pending(store, ["/a/"], AT)))
     assert (found["suspended"], found["unverified"]) == (3, 4)
     assert read <= 10
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.web import endings
+from shared.web import revocation_cache
 from tests.integration.shared.provisional import open_commands, provisional
 from tests.integration.volunteers.conftest import House
 
@@ -19,5 +19,5 @@ OPEN = {
 def test_no_other_command_is_open(
     house: House, token_keys: tuple[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(endings, "LOOK_SECONDS", 3600)  # some of them end her access
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 3600)  # some of them end her access
     assert open_commands(house.app, provisional(token_keys[0], house.clock)) == OPEN

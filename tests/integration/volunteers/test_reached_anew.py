@@ -58,7 +58,7 @@ def test_the_history_forgets_where_she_was_reached(house: House) -> None:
     change(house, house.sign_in("13900000004"), email="new@example.cn")
     database = house.store.database
     records = outbox.pending(database, "people", 100)
-    outbox.remember(database, outbox.messages(records))
+    outbox.archive_messages(database, outbox.build_messages(records))
     house.clock.advance(days=house.own.past_states_days + 1)
     forget_past_states(context=house.context)
     kept = str(list(outbox.history(database, ["volunteers.sign_in_changed"])))

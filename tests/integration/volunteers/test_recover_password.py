@@ -8,8 +8,8 @@ import pytest
 from services.volunteers.consumers import handlers
 from services.volunteers.operations.accounts.recover_password import (
     NoCodesHere,
-    ask_for_code,
     recover_password,
+    request_reset_code,
 )
 from shared.contracts.notifications import SendingChanged
 from shared.messaging.batch import settle
@@ -93,7 +93,7 @@ def test_a_new_code_ends_the_one_before(house: House) -> None:
 def test_asking_again_and_again_waits_wherever_it_comes_from(house: House) -> None:
     own, store, clock = house.own, house.store, house.clock
     for number in range(3):
-        ask_for_code(
+        request_reset_code(
             PHONE,
             address=f"10.0.0.{number}",
             context=context_of(store=store, settings=own, clock=clock),
@@ -117,7 +117,7 @@ def test_by_e_mail_each_gets_a_code_of_her_own(house: House) -> None:
     own = replace(house.own, codes_by={"email": True})
     person = house.who("volunteer")
     house.store.people.change_silently(person, {"email": "xiaofang@example.org"})
-    ask_for_code(
+    request_reset_code(
         PHONE,
         address="10.0.0.1",
         context=context_of(store=house.store, settings=own, clock=house.clock),
@@ -179,7 +179,7 @@ def test_a_code_does_not_pass_the_second_factor_by(house: House) -> None:
 def test_where_nothing_is_set_up_nothing_is_promised(house: House) -> None:
     own = replace(house.own, codes_by={})
     with pytest.raises(NoCodesHere):
-        ask_for_code(
+        request_reset_code(
             PHONE,
             address="10.0.0.1",
             context=context_of(store=house.store, settings=own, clock=house.clock),
@@ -213,8 +213,8 @@ def test_what_the_office_sets_up_later_sends_codes(house: House) -> None:
     name = "volunteers.keep_sending"
     settle(name, handlers(context_of(store=house.store))[name], [heard, heard, late])
     with pytest.raises(NoCodesHere):
-        ask_for_code(PHONE, address="10.0.0.1", context=context(sms=False))
-    ask_for_code(PHONE, address="10.0.0.1", context=context())
+        request_reset_code(PHONE, address="10.0.0.1", context=context(sms=False))
+    request_reset_code(PHONE, address="10.0.0.1", context=context())
     (sent,) = codes(house)
     assert sent["by"] == "sms"
     recover_password(PHONE, sent["code"], NEW, address="10.0.0.1", context=context())

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from services.volunteers.domain.numbers import is_number
-from shared.storage.outbox import unseal
+from services.volunteers.domain.numbers import is_volunteer_number
+from shared.storage.outbox import unpack_events
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card, typed
 
@@ -17,14 +17,14 @@ def test_a_registration_is_kept_and_told_in_one_write(town_hall: House) -> None:
     )
     assert answer.status_code == 201
     body = answer.get_json()
-    assert is_number(body["number"])
+    assert is_volunteer_number(body["number"])
     person = town_hall.store.people.collection.find_one({"_id": body["volunteer_id"]})
     assert person is not None
     assert (person["name"], person["phone"]) == ("单于", "+8613800138000")
     assert person["pinyin"][:2] == ["shanyu", "sy"]
     assert person["skills"] == ["急救"]
     assert person["consents"] == [{"version": "1", "at": town_hall.clock.now, "entered_by": None}]
-    (event,) = unseal(person["outbox"])
+    (event,) = unpack_events(person["outbox"])
     assert event["type"] == "volunteers.volunteer_registered"
     assert event["data"]["revision"] == person["revision"] == 1
     assert event["data"]["organisation_path"] == person["organisation_path"]

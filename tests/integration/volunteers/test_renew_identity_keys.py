@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 from cryptography.exceptions import InvalidTag
 
-from services.volunteers.domain.documents import read_document
+from services.volunteers.domain.documents import parse_document
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.sealing import KeyRetired
+from services.volunteers.store.encryption import KeyRetired
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import card
 
@@ -59,7 +59,7 @@ def test_keys_change_while_people_register(house: House) -> None:
     assert renew_identity_keys(store=after) == 0
     people = list(after.people.collection.find())
     assert {len(person["identity"]["indexes"]) for person in people} == {1}
-    numbers = {after.vault.open(one["identity"], one["_id"]).number for one in people}
+    numbers = {after.vault.decrypt(one["identity"], one["_id"]).number for one in people}
     assert numbers == {early, later, *house.numbers.values()}
     assert len(house.events()) == 8, "nobody was told of it"
 
@@ -79,11 +79,11 @@ def test_a_number_copied_into_another_record_does_not_open(house: House) -> None
     )
     forged = house.who("volunteer")
     with pytest.raises(InvalidTag):
-        house.store.vault.open(forged["identity"], forged["_id"])
+        house.store.vault.decrypt(forged["identity"], forged["_id"])
 
 
 def test_a_document_changed_meanwhile_is_not_overwritten(house: House) -> None:
     person = house.who("volunteer")
-    sealed = house.store.vault.seal(read_document("resident_card", card()), person["_id"])
-    assert house.store.people.reseal(person, sealed)
-    assert not house.store.people.reseal(person, sealed), "it was read before the change"
+    sealed = house.store.vault.seal(parse_document("resident_card", card()), person["_id"])
+    assert house.store.people.save_reencrypted(person, sealed)
+    assert not house.store.people.save_reencrypted(person, sealed), "it was read before the change"

@@ -6,7 +6,7 @@ from typing import Any
 from cryptography.hazmat.primitives.hashes import SHA1
 from cryptography.hazmat.primitives.twofactor.totp import TOTP
 
-from services.volunteers.domain.roles import by_password_alone
+from services.volunteers.domain.roles import is_second_factor_overdue
 from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
 from services.volunteers.store import Store
 from tests.integration.volunteers.conftest import House
@@ -96,7 +96,7 @@ def test_it_is_set_up_and_used_by_the_pages(house: House) -> None:
 
 def test_an_office_is_reminded_after_a_while(house: House) -> None:
     her = house.who("coordinator")
-    assert not by_password_alone(her, house.clock.now)
+    assert not is_second_factor_overdue(her, house.clock.now)
     house.clock.advance(days=15)
     assert "两步验证" in browser_of(house, "coordinator").get("/volunteers/parts/office").text
     assert "两步验证" not in browser_of(house, "administrator").get("/me/contact").text

@@ -89,7 +89,7 @@ def test_parallel_guesses_count_each(house: House) -> None:
 
 
 def test_guessing_many_phones_from_one_address_ends_too(house: House) -> None:
-    house.store.throttles.failed("address", "203.0.113.9", at=house.clock.now, free=300)
+    house.store.throttles.count_failure("address", "203.0.113.9", at=house.clock.now, free=300)
     house.store.throttles.collection.update_many({}, {"$set": {"tries": 299}})
     assert sign_in(house, "wrong wrong", address="203.0.113.9").status_code == 401
     phone = "13900000005"
@@ -262,4 +262,4 @@ def test_a_hash_of_an_older_profile_is_renewed_at_sign_in(house: House) -> None:
     house.store.people.change_silently(person, {"password_hash": old})
     assert sign_in(house).status_code == 201
     now = house.who("volunteer")["password_hash"]
-    assert not house.store.passwords.outdated(now)
+    assert not house.store.passwords.needs_rehash(now)

@@ -12,8 +12,8 @@ from services.activities.domain.attendance import (
     NotCheckedIn,
     OwnAttendance,
     attendance_data,
+    auto_close_interval,
     closed,
-    closed_by_itself,
     may_check_out,
 )
 from services.activities.domain.corrections import (
@@ -23,7 +23,7 @@ from services.activities.domain.corrections import (
     NotOverYet,
     OutsideShift,
     OverlapsAnother,
-    corrected,
+    apply_correction,
 )
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed, Refusal
@@ -36,7 +36,7 @@ ORGANISER = "9" * 24
 
 
 def correct(found: dict[str, Any], correction: Correction, by: str = ORGANISER) -> Any:
-    return corrected(found, "f" * 24, correction, by=by, now=LATER, zone=ZONE)
+    return apply_correction(found, "f" * 24, correction, by=by, now=LATER, zone=ZONE)
 
 
 def test_check_out_closes_repeats_or_says_why_not() -> None:
@@ -74,7 +74,7 @@ def test_whoever_took_part_from_outside_is_named(
 
 def test_a_forgotten_one_ends_with_the_shift_and_keeps_its_contract() -> None:
     forgetful = row(open=opened(30))
-    found = closed_by_itself(forgetful)
+    found = auto_close_interval(forgetful)
     assert (found["check_out_at"], found["checked_out_by"]) == (END, "system")
     assert AttendanceRecorded().validate(attendance_data(forgetful, found)) == {}
 
@@ -136,8 +136,10 @@ def test_no_correction_of_ones_own_of_the_future_of_nothing_or_into_an_open_one(
     with pytest.raises(OwnAttendance):
         correct(found, Correction("x", void=True), by=HER)
     with pytest.raises(NotOverYet):
-        corrected(found, "f" * 24, Correction("x", check_out_at=END), by="x", now=START, zone=ZONE)
+        apply_correction(
+            found, "f" * 24, Correction("x", check_out_at=END), by="x", now=START, zone=ZONE
+        )
     with pytest.raises(NoSuchAttendance):
-        corrected(found, "e" * 24, Correction("x"), by="x", now=LATER, zone=ZONE)
+        apply_correction(found, "e" * 24, Correction("x"), by="x", now=LATER, zone=ZONE)
     with pytest.raises(OverlapsAnother):
         correct(found, Correction("x", check_out_at=START + 101 * MINUTE))

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain import changing, drafting, following, lifecycle, placing
+from services.activities.domain import drafting, edit_effects, edit_rules, lifecycle, sign_up_rules
 from shared.refusal import Refusal
 from tests.unit.activities.activity_records import NOW, activity, at, shift
 from tests.unit.activities.test_placing import row
@@ -14,7 +14,7 @@ FRESH = iter(f"new{n}" for n in range(1000))
 
 
 def merged(old: dict[str, Any], **fields: Any) -> dict[str, Any]:
-    return changing.merge(old, fields, lambda: next(FRESH))
+    return edit_rules.merge(old, fields, lambda: next(FRESH))
 
 
 def counters(taken: int = 0, waiting: int = 0, applied: int = 0) -> dict[str, Any]:
@@ -41,15 +41,15 @@ def places(number: int) -> list[dict[str, Any]]:
 )
 def test_what_changed_is_named(fields: dict[str, Any], expected: list[str]) -> None:
     old = activity()
-    assert changing.check_change(old, merged(old, **fields), counters(), NOW) == expected
+    assert edit_rules.check_change(old, merged(old, **fields), counters(), NOW) == expected
 
 
 @pytest.mark.parametrize(
     ("change", "count", "no", "field"),
     [
-        ({"roles": places(1)}, counters(taken=2), changing.PlacesTaken, "shifts.0.roles.0.places"),
+        ({"roles": places(1)}, counters(taken=2), edit_rules.PlacesTaken, "shifts.0.roles.0.places"),
         ({"roles": places(2)}, counters(taken=2), None, None),
-        ({"roles": [OTHER]}, counters(applied=1), changing.ShiftInUse, "shifts"),
+        ({"roles": [OTHER]}, counters(applied=1), edit_rules.ShiftInUse, "shifts"),
         ({"roles": [OTHER]}, counters(), None, None),
         ({"start": at(-1)}, counters(), lifecycle.InThePast, "shifts.0.start"),
         ({"start": at(48), "end": at(52)}, counters(taken=3), None, None),
@@ -61,10 +61,10 @@ def test_shifts(
     old = activity()
     new = merged(old, shifts=[same(old, **change)])
     if no is None:
-        assert changing.check_change(old, new, count, NOW) == ["shifts"]
+        assert edit_rules.check_change(old, new, count, NOW) == ["shifts"]
         return
     with pytest.raises(no) as refused:
-        changing.check_change(old, new, count, NOW)
+        edit_rules.check_change(old, new, count, NOW)
     assert refused.value.field == field
 
 
@@ -72,11 +72,11 @@ def test_a_running_shift_may_last_longer_but_not_begin_again() -> None:
     old = activity()
     during = at(50)
     longer = merged(old, shifts=[same(old, end=at(53))])
-    assert changing.check_change(old, longer, counters(3), during) == ["shifts"]
+    assert edit_rules.check_change(old, longer, counters(3), during) == ["shifts"]
     with pytest.raises(lifecycle.InThePast):
-        changing.check_change(old, merged(old, shifts=[same(old, start=at(50.5))]), {}, during)
+        edit_rules.check_change(old, merged(old, shifts=[same(old, start=at(50.5))]), {}, during)
     with pytest.raises(lifecycle.InThePast):
-        changing.check_change(old, merged(old, shifts=[same(old, end=at(49.5))]), {}, during)
+        edit_rules.check_change(old, merged(old, shifts=[same(old, end=at(49.5))]), {}, during)
 
 
 def test_cancelled_shifts_stay_whatever_is_sent() -> None:
@@ -90,9 +90,9 @@ def test_cancelled_shifts_stay_whatever_is_sent() -> None:
 
 def test_foreign_ids_are_refused() -> None:
     old = activity()
-    with pytest.raises(changing.UnknownShift):
+    with pytest.raises(edit_rules.UnknownShift):
         merged(old, shifts=[same(old, shift_id="foreign")])
-    with pytest.raises(changing.UnknownShift):
+    with pytest.raises(edit_rules.UnknownShift):
         merged(old, shifts=[same(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])])
     twice = merged(old, shifts=[same(old), same(old)])
     with pytest.raises(drafting.ShiftTwice):
@@ -101,12 +101,12 @@ def test_foreign_ids_are_refused() -> None:
 
 def test_the_last_shift_cannot_be_cancelled_twice_or_afterwards() -> None:
     held = activity()
-    gone = lifecycle.without_shift(held, "1", "雨", NOW)
+    gone = lifecycle.with_shift_cancelled(held, "1", "雨", NOW)
     assert drafting.span(gone) == {"starts_at": None, "ends_at": None}
     with pytest.raises(lifecycle.AlreadyOver):
-        lifecycle.without_shift({**held, "shifts": gone}, "1", "雨", NOW)
+        lifecycle.with_shift_cancelled({**held, "shifts": gone}, "1", "雨", NOW)
     with pytest.raises(lifecycle.AlreadyOver):
-        lifecycle.without_shift(held, "1", "雨", at(51))
+        lifecycle.with_shift_cancelled(held, "1", "雨", at(51))
 
 
 TARGET = {
@@ -123,15 +123,15 @@ TARGET = {
 @pytest.mark.parametrize(
     ("mine", "busy", "cancelled", "fate"),
     [
-        (row(1, 2), [(5, 6, "r")], None, following.FOLLOWS),
-        (row(1, 2), [(1, 2, "r")], None, following.LATER),
-        (row(1, 2), [(5, 6, "r"), (5.5, 7, "x")], None, following.FOLLOWS),
-        (row(1, 2), [(5, 6, "r"), (6, 7, "x")], None, following.FOLLOWS),
-        (row(1, 2, open={"at": at(1)}), [(5, 6, "r"), (5.5, 7, "x")], None, following.FOLLOWS),
-        (row(1, 2, status="waitlisted"), [(5.5, 7, "x")], None, following.FOLLOWS),
-        (row(1, 2), [(1, 2, "r")], "雨", following.CANCELLED),
-        (row(1, 2, open={"at": at(1)}), [(5, 6, "r")], "雨", following.CANCELLED),
-        (row(1, 2, status="cancelled"), [], None, following.RESTORED),
+        (row(1, 2), [(5, 6, "r")], None, edit_effects.UPDATED),
+        (row(1, 2), [(1, 2, "r")], None, edit_effects.RETRY_LATER),
+        (row(1, 2), [(5, 6, "r"), (5.5, 7, "x")], None, edit_effects.UPDATED),
+        (row(1, 2), [(5, 6, "r"), (6, 7, "x")], None, edit_effects.UPDATED),
+        (row(1, 2, open={"at": at(1)}), [(5, 6, "r"), (5.5, 7, "x")], None, edit_effects.UPDATED),
+        (row(1, 2, status="waitlisted"), [(5.5, 7, "x")], None, edit_effects.UPDATED),
+        (row(1, 2), [(1, 2, "r")], "雨", edit_effects.CANCELLED),
+        (row(1, 2, open={"at": at(1)}), [(5, 6, "r")], "雨", edit_effects.CANCELLED),
+        (row(1, 2, status="cancelled"), [], None, edit_effects.RESTORED),
     ],
 )
 def test_the_fate_of_a_sign_up(
@@ -139,23 +139,25 @@ def test_the_fate_of_a_sign_up(
 ) -> None:
     entries: list[Any] = []
     for start, end, name in busy:
-        entries = placing.with_place(entries, row(start, end, name), NOW)
+        entries = sign_up_rules.add_busy_time(entries, row(start, end, name), NOW)
     held = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": cancelled}
     now = {"status": "published", "shifts": [held]}
-    assert following.fate(mine, now, TARGET, {"busy": entries}) == fate
+    assert edit_effects.decide_outcome(mine, now, TARGET, {"busy": entries}) == fate
 
 
 def test_a_shift_that_was_over_before_the_rest_was_cancelled_took_place() -> None:
     mine = row(1, 2)
-    for since, fate in ((at(3), following.CANCELLED), (at(6), following.FOLLOWS)):
+    for since, fate in ((at(3), edit_effects.CANCELLED), (at(6), edit_effects.UPDATED)):
         shift_ = {"shift_id": mine["shift_id"], "end": at(6), "cancelled": None}
         off = {"status": "cancelled", "reason": "雨", "cancelled_at": since, "shifts": [shift_]}
-        assert following.fate(mine, off, TARGET, None) == fate
+        assert edit_effects.decide_outcome(mine, off, TARGET, None) == fate
 
 
 def test_only_what_is_hers_is_told() -> None:
     mine = TARGET | {"address": "公园", "start": at(4)}
-    assert following.changes(mine, TARGET) == ["address", "start"]
-    assert following.changes(TARGET, TARGET) == []
-    assert following.changes(TARGET, TARGET | {"withdrawal_minutes": 90}) == ["withdrawal_minutes"]
-    assert following.changes(TARGET, TARGET | {"withdrawal_minutes": 30}) == []
+    assert edit_effects.changes_to_notify(mine, TARGET) == ["address", "start"]
+    assert edit_effects.changes_to_notify(TARGET, TARGET) == []
+    assert edit_effects.changes_to_notify(TARGET, TARGET | {"withdrawal_minutes": 90}) == [
+        "withdrawal_minutes"
+    ]
+    assert edit_effects.changes_to_notify(TARGET, TARGET | {"withdrawal_minutes": 30}) == []

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.activities.domain.codes import (
-    TOKEN_LETTERS,
+    TOKEN_LENGTH,
     CodeExpired,
     CodeNotOurs,
     Codes,
@@ -61,7 +61,7 @@ def test_over_says_so_in_both_languages() -> None:
     assert "screenshot" in found.value.text("en")
 
 
-@given(st.integers(0, TOKEN_LETTERS - 1), st.sampled_from("AZaz09-_"))
+@given(st.integers(0, TOKEN_LENGTH - 1), st.sampled_from("AZaz09-_"))
 def test_a_token_changed_in_any_letter_is_not_ours(place: int, letter: str) -> None:
     token = CODES.token(CODES.at(SHIFT, AT, shared_day=False))
     changed = token[:place] + letter + token[place + 1 :]
@@ -100,5 +100,5 @@ def test_another_key_makes_other_codes() -> None:
 
 def test_a_token_fits_a_small_qr_and_a_path() -> None:
     token = CODES.token(CODES.at(SHIFT, AT, shared_day=True))
-    assert len(token) == TOKEN_LETTERS
+    assert len(token) == TOKEN_LENGTH
     assert token.replace("-", "").replace("_", "").isalnum()

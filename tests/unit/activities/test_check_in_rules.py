@@ -16,10 +16,10 @@ from services.activities.domain.check_in_rules import (
     TooLate,
     TooManyTries,
     check_in_refusal,
+    count_check_ins,
+    lockout_refusal,
     own_code_refusal,
-    pairs_on,
     shares_a_day,
-    tries_refusal,
 )
 from tests.unit.activities.sign_up_rows import END, RULES, START, interval, opened, row
 
@@ -76,7 +76,7 @@ def test_pairs_belong_to_the_local_day_of_the_check_in() -> None:
         check_in_refusal(full_before_midnight, after_midnight - MINUTE, RULES), PairsUsed
     )
     assert check_in_refusal(full_before_midnight, after_midnight, RULES) is None
-    assert pairs_on(full_before_midnight, "2025-11-23") == 0
+    assert count_check_ins(full_before_midnight, "2025-11-23") == 0
 
 
 def test_pairs_of_other_shifts_count_when_given() -> None:
@@ -86,12 +86,12 @@ def test_pairs_of_other_shifts_count_when_given() -> None:
 
 def test_wrong_digits_lock_for_a_while_only() -> None:
     guessed = row(tries={"since": START, "count": 5})
-    no = tries_refusal(guessed, START + 4 * MINUTE, RULES)
+    no = lockout_refusal(guessed, START + 4 * MINUTE, RULES)
     assert isinstance(no, TooManyTries)
     assert no.seconds == 360
-    assert tries_refusal(guessed, START + 10 * MINUTE, RULES) is None
-    assert tries_refusal(row(tries={"since": START, "count": 4}), START, RULES) is None
-    assert tries_refusal(row(), START, RULES) is None
+    assert lockout_refusal(guessed, START + 10 * MINUTE, RULES) is None
+    assert lockout_refusal(row(tries={"since": START, "count": 4}), START, RULES) is None
+    assert lockout_refusal(row(), START, RULES) is None
 
 
 def test_whoever_shows_the_code_cannot_use_it() -> None:

@@ -12,8 +12,8 @@ from services.activities.domain.clock_times import (
     NoTimes,
     SeveralPeriods,
     TimesUnclear,
-    clock_times,
-    minutes_of,
+    parse_duration,
+    parse_times,
 )
 from shared.refusal import Invalid
 
@@ -57,7 +57,7 @@ from shared.refusal import Invalid
     ],
 )
 def test_times(text: str, times: str) -> None:
-    assert [f"{one.hour}:{one:%M}" for one in clock_times(text)] == times.split()
+    assert [f"{one.hour}:{one:%M}" for one in parse_times(text)] == times.split()
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_times(text: str, times: str) -> None:
 )
 def test_no_times(text: str, refusal: type[Invalid]) -> None:
     with pytest.raises(refusal):
-        clock_times(text)
+        parse_times(text)
 
 
 @pytest.mark.parametrize(
@@ -89,7 +89,7 @@ def test_no_times(text: str, refusal: type[Invalid]) -> None:
     ],
 )
 def test_lengths(text: str, minutes: int) -> None:
-    assert minutes_of(text) == minutes
+    assert parse_duration(text) == minutes
 
 
 @settings(max_examples=300, deadline=None, derandomize=True)
@@ -102,9 +102,9 @@ def test_every_shift_is_read_back_from_how_it_is_usually_written(
     ends = begins + timedelta(minutes=length)
     expected = [begins.time(), ends.time()]
     spoken = to.join(f"{one:%I:%M %p}" for one in (begins, ends))
-    assert clock_times(spoken) == expected
+    assert parse_times(spoken) == expected
     try:
-        assert clock_times(f"{begins:%H:%M}{to}{ends:%H:%M}") == expected
+        assert parse_times(f"{begins:%H:%M}{to}{ends:%H:%M}") == expected
     except TimesUnclear:  # a morning's shift that would end the next day
         assert ends.time() <= begins.time() < time(13)
 
@@ -113,4 +113,4 @@ def test_every_shift_is_read_back_from_how_it_is_usually_written(
 @given(st.text(st.sampled_from("0123456789:.- apm上下午晚点半至小时两十,()"), max_size=14))
 def test_no_text_brings_anything_but_times_or_a_refusal(text: str) -> None:
     with suppress(Invalid):
-        assert 1 <= len(clock_times(text)) <= 2
+        assert 1 <= len(parse_times(text)) <= 2

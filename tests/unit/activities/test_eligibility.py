@@ -40,8 +40,8 @@ def test_the_day_is_the_offices() -> None:
 
 def test_young_children_are_marked() -> None:
     child = ADULT | {"birth_date": "2018-01-01"}
-    assert eligibility.marks({"start": NOW}, child, ZONE, 10) == ["accompanied"]
-    assert eligibility.marks({"start": NOW}, ADULT, ZONE, 10) == []
+    assert eligibility.initial_flags({"start": NOW}, child, ZONE, 10) == ["accompanied"]
+    assert eligibility.initial_flags({"start": NOW}, ADULT, ZONE, 10) == []
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,6 @@
 """What events say that the shifts of an activity give."""
 
-from services.activities.domain.giving import given
+from services.activities.domain.role_credits import credit_types_by_shift
 
 SERVES, LEARNS = {"name": "志愿者"}, {"name": "学员", "gives": "training"}
 
@@ -8,8 +8,8 @@ SERVES, LEARNS = {"name": "志愿者"}, {"name": "学员", "gives": "training"}
 def test_a_helper_among_lessons_is_told_apart() -> None:
     both = {"shift_id": "a", "roles": [SERVES, LEARNS]}
     alone = {"shift_id": "b", "roles": [SERVES]}
-    assert given([alone]) == {"b": {}}
-    assert given([both, alone]) == {
+    assert credit_types_by_shift([alone]) == {"b": {}}
+    assert credit_types_by_shift([both, alone]) == {
         "a": {"gives": ["service", "training"]},
         "b": {"gives": ["service"]},
     }

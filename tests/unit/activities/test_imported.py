@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.activities.domain.clock_times import TimesUnclear
-from services.activities.domain.imported import (
+from services.activities.domain.import_rows import (
     DayMissing,
     EndBeforeStart,
     EndWithoutTime,
@@ -18,17 +18,25 @@ from services.activities.domain.imported import (
     TimeMissing,
     TimesDiffer,
     TooManyShifts,
-    activity_of,
+    activity_from_rows,
 )
 from services.activities.domain.lifecycle import InThePast
-from services.activities.operations.publishing.import_columns import COLUMNS, a_day, a_time
+from services.activities.operations.publishing.import_columns import (
+    COLUMNS,
+    parse_date_cell,
+    parse_time_cell,
+)
 from shared.imports.columns import CellUnreadable
 
 ZONE = ZoneInfo("Asia/Shanghai")
 NOW = datetime(2026, 11, 21, 1, 0, tzinfo=UTC)
 
 
-MOMENTS = {column.name: column.parse for column in COLUMNS if column.parse in (a_day, a_time)}
+MOMENTS = {
+    column.name: column.parse
+    for column in COLUMNS
+    if column.parse in (parse_date_cell, parse_time_cell)
+}
 
 
 def row(**more: Any) -> dict[str, Any]:
@@ -42,12 +50,12 @@ def row(**more: Any) -> dict[str, Any]:
 
 
 def shifts(*rows: dict[str, Any]) -> list[tuple[str, str]]:
-    found = activity_of(rows, ZONE, NOW)["shifts"]
+    found = activity_from_rows(rows, ZONE, NOW)["shifts"]
     return [(f"{s['start']:%d %H:%M}", f"{s['end']:%d %H:%M}") for s in found]
 
 
 def test_a_future_row_becomes_a_draft_in_local_time() -> None:
-    found = activity_of([row(latitude=31.2, longitude=121.4)], ZONE, NOW)
+    found = activity_from_rows([row(latitude=31.2, longitude=121.4)], ZONE, NOW)
     assert found["status"] == "draft"
     assert found["point"] == {"latitude": 31.2, "longitude": 121.4}
     assert found["shifts"][0]["start"] == datetime(2026, 12, 1, 1, 0, tzinfo=UTC)
@@ -81,14 +89,16 @@ def test_times(more: dict[str, Any], times: tuple[str, str]) -> None:
 
 def test_a_row_may_say_what_its_role_gives() -> None:
     gives = next(column for column in COLUMNS if column.name == "gives")
-    found = activity_of([row(gives=gives.value("培训", ()))], ZONE, NOW)["shifts"][0]["roles"]
+    found = activity_from_rows([row(gives=gives.value("培训", ()))], ZONE, NOW)["shifts"][0][
+        "roles"
+    ]
     assert found == [{"name": "志愿者", "places": 5, "gives": "training"}]
     with pytest.raises(CellUnreadable):
         gives.value("金钱", ())
 
 
 def test_times_belong_to_the_list_s_own_zone() -> None:
-    found = activity_of([row(timezone=ZoneInfo("Europe/London"))], ZONE, NOW)["shifts"][0]
+    found = activity_from_rows([row(timezone=ZoneInfo("Europe/London"))], ZONE, NOW)["shifts"][0]
     assert found["start"] == datetime(2026, 12, 1, 9, 0, tzinfo=UTC)
     column = next(column for column in COLUMNS if column.name == "timezone")
     assert column.value("Europe/London", ()) == ZoneInfo("Europe/London")
@@ -99,17 +109,17 @@ def test_times_belong_to_the_list_s_own_zone() -> None:
 
 def test_rows_of_one_activity_are_its_shifts_and_roles() -> None:
     rows = [row(role="引导"), row(role="急救", places=1), row(date=date(2026, 12, 2), title=None)]
-    found = activity_of(rows, ZONE, NOW)["shifts"]
+    found = activity_from_rows(rows, ZONE, NOW)["shifts"]
     assert [[r["name"] for r in shift["roles"]] for shift in found] == [
         ["引导", "急救"],
         ["志愿者"],
     ]
     days = [row(date=date.fromordinal(date(2027, 1, 1).toordinal() + n)) for n in range(201)]
-    assert len(activity_of(days[1:], ZONE, NOW)["shifts"]) == 200
+    assert len(activity_from_rows(days[1:], ZONE, NOW)["shifts"]) == 200
     with pytest.raises(TooManyShifts):
-        activity_of(days, ZONE, NOW)
+        activity_from_rows(days, ZONE, NOW)
     with pytest.raises(RowsDiffer) as refused:
-        activity_of([row(), row(title="讲座")], ZONE, NOW)
+        activity_from_rows([row(), row(title="讲座")], ZONE, NOW)
     assert refused.value.field == "title"
 
 
@@ -137,17 +147,17 @@ def test_rows_of_one_activity_are_its_shifts_and_roles() -> None:
 )
 def test_what_cannot_be_is_refused(more: dict[str, Any], refusal: Any, field: str) -> None:
     with pytest.raises(refusal) as refused:
-        activity_of([row(**more)], ZONE, NOW)
+        activity_from_rows([row(**more)], ZONE, NOW)
     assert refused.value.field == field
 
 
 def test_an_archive_keeps_what_is_over_as_closed_with_or_without_times() -> None:
-    timed = activity_of([row(date=date(2026, 11, 20), past="archive")], ZONE, NOW)
+    timed = activity_from_rows([row(date=date(2026, 11, 20), past="archive")], ZONE, NOW)
     assert timed["status"] == "closed"
     assert timed["ended_at"] == datetime(2026, 11, 20, 4, 0, tzinfo=UTC)
     period = row(date=date(2011, 6, 6), end_date=date(2012, 6, 4), past="archive", times=None)
     period["places"] = None
-    found = activity_of([period], ZONE, NOW)
+    found = activity_from_rows([period], ZONE, NOW)
     assert found["shifts"] == []
     assert found["starts_at"] == datetime(2011, 6, 5, 16, 0, tzinfo=UTC)
     assert found["ends_at"] == datetime(2012, 6, 4, 16, 0, tzinfo=UTC)
@@ -156,8 +166,8 @@ def test_an_archive_keeps_what_is_over_as_closed_with_or_without_times() -> None
 def test_an_archive_refuses_what_runs_and_drafts_what_comes() -> None:
     running = row(date=date(2026, 11, 1), end_date=date(2026, 11, 30), times=None, past="archive")
     with pytest.raises(TimeMissing):
-        activity_of([running], ZONE, NOW)
+        activity_from_rows([running], ZONE, NOW)
     began = row(date=date(2026, 11, 20), past="archive")
     with pytest.raises(InThePast):
-        activity_of([began, row()], ZONE, NOW)
-    assert activity_of([row(past="archive")], ZONE, NOW)["status"] == "draft"
+        activity_from_rows([began, row()], ZONE, NOW)
+    assert activity_from_rows([row(past="archive")], ZONE, NOW)["status"] == "draft"

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.activities.domain import placing
+from services.activities.domain import sign_up_rules
 from tests.unit.activities.activity_records import NOW, activity, at
 
 ZONE = ZoneInfo("Asia/Shanghai")
@@ -34,27 +34,27 @@ def row(start: float, end: float, name: str = "r", **more: Any) -> dict[str, Any
     [(1, 2, False), (2, 4, True), (3, 3.5, True), (0, 9, True), (4, 5, False), (1, 2.01, True)],
 )
 def test_overlap_is_more_than_touching(start: float, end: float, clashes: bool) -> None:
-    busy = placing.with_place([], row(2, 4, "other"), NOW)
-    assert (placing.clash(busy, row(start, end)) is not None) is clashes
+    busy = sign_up_rules.add_busy_time([], row(2, 4, "other"), NOW)
+    assert (sign_up_rules.find_clash(busy, row(start, end)) is not None) is clashes
 
 
 def test_the_refusal_names_the_other_place() -> None:
-    busy = placing.with_place([], row(2, 4, "other"), NOW)
-    with pytest.raises(placing.TimesOverlap) as no:
-        placing.occupy(busy, row(3, 5), NOW, ZONE)
+    busy = sign_up_rules.add_busy_time([], row(2, 4, "other"), NOW)
+    with pytest.raises(sign_up_rules.TimesOverlap) as no:
+        sign_up_rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)
     assert no.value.text("zh") == "时间与已报名的“讲座”（2026-11-21 11:00至2026-11-21 13:00）重叠。"
 
 
 def test_a_place_does_not_clash_with_itself() -> None:
-    busy = placing.with_place([], row(2, 4), NOW)
-    assert placing.occupy(busy, row(3, 5), NOW, ZONE)[0]["start"] == at(3)
-    assert placing.vacate(busy, row(2, 4)) == []
+    busy = sign_up_rules.add_busy_time([], row(2, 4), NOW)
+    assert sign_up_rules.reserve_busy_time(busy, row(3, 5), NOW, ZONE)[0]["start"] == at(3)
+    assert sign_up_rules.remove_busy_time(busy, row(2, 4)) == []
 
 
 def test_what_is_over_is_forgotten() -> None:
-    busy = placing.with_place([], row(-3, 0, "old"), NOW)
-    busy = placing.with_place(busy, row(-3, 0.1, "now"), NOW)
-    kept = placing.with_place(busy, row(5, 6), NOW)
+    busy = sign_up_rules.add_busy_time([], row(-3, 0, "old"), NOW)
+    busy = sign_up_rules.add_busy_time(busy, row(-3, 0.1, "now"), NOW)
+    kept = sign_up_rules.add_busy_time(busy, row(5, 6), NOW)
     assert [entry["sign_up_id"] for entry in kept] == ["now", "r"]
 
 
@@ -68,12 +68,14 @@ def test_whatever_is_asked_for_nothing_ever_overlaps(asked: list[tuple[int, int,
     for number, (start, length, leave) in enumerate(asked):
         wanted = row(start, start + length, str(number))
         try:
-            busy = placing.occupy(busy, wanted, datetime(2020, 1, 1, tzinfo=UTC), ZONE)
-        except placing.TimesOverlap:
+            busy = sign_up_rules.reserve_busy_time(
+                busy, wanted, datetime(2020, 1, 1, tzinfo=UTC), ZONE
+            )
+        except sign_up_rules.TimesOverlap:
             assert any(e["start"] < wanted["end"] and wanted["start"] < e["end"] for e in busy)
             continue
         if leave:
-            busy = placing.vacate(busy, wanted)
+            busy = sign_up_rules.remove_busy_time(busy, wanted)
     held = sorted((entry["start"], entry["end"]) for entry in busy)
     assert all(one[1] <= other[0] for one, other in pairwise(held))
 
@@ -92,12 +94,12 @@ def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fi
     now = at(49) - timedelta(minutes=minutes_before)
     asked = row(49, 51, status=status)
     call = {"name": "王", "phone": "123"}
-    until = placing.withdraw_until(activity(), asked, GRACE)
+    until = sign_up_rules.withdraw_until(activity(), asked, GRACE)
     if fine:
-        placing.check_withdrawal(asked, until, call, now, ZONE)
+        sign_up_rules.check_withdrawal(asked, until, call, now, ZONE)
     else:
-        with pytest.raises(placing.TooLateToWithdraw) as no:
-            placing.check_withdrawal(asked, until, call, now, ZONE)
+        with pytest.raises(sign_up_rules.TooLateToWithdraw) as no:
+            sign_up_rules.check_withdrawal(asked, until, call, now, ZONE)
         assert "王" in no.value.text("en")
 
 
@@ -106,21 +108,21 @@ def test_the_deadline_binds_who_has_a_place(status: str, minutes_before: int, fi
     [
         (None, False, None),
         ("withdrawn", False, None),
-        ("declined", False, placing.WasDeclined),
+        ("declined", False, sign_up_rules.WasDeclined),
         ("declined", True, None),
-        ("accepted", False, placing.AlreadySignedUp),
-        ("waitlisted", False, placing.AlreadySignedUp),
+        ("accepted", False, sign_up_rules.AlreadySignedUp),
+        ("waitlisted", False, sign_up_rules.AlreadySignedUp),
         ("waitlisted", True, None),
         ("applied", True, None),
-        ("accepted", True, placing.AlreadySignedUp),
+        ("accepted", True, sign_up_rules.AlreadySignedUp),
         ("cancelled", False, None),
-        ("no_show", False, placing.AlreadySignedUp),
+        ("no_show", False, sign_up_rules.AlreadySignedUp),
     ],
 )
 def test_signing_up_again(old: str | None, walk_in: bool, no: type[Exception] | None) -> None:
     before = None if old is None else row(1, 2, status=old)
     if no is None:
-        placing.check_again(before, walk_in=walk_in)
+        sign_up_rules.check_can_sign_up_again(before, walk_in=walk_in)
     else:
         with pytest.raises(no):
-            placing.check_again(before, walk_in=walk_in)
+            sign_up_rules.check_can_sign_up_again(before, walk_in=walk_in)

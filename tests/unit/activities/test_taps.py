@@ -8,8 +8,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.activities.domain.personal_codes import PersonalCodeNotOurs, PersonalCodes
-from services.activities.domain.preparations import NoPreparation, Preparation, note_of, read_note
-from services.activities.domain.taps import Clocks, Tap, TapAfterSending, TapBeforeRoster, visits
+from services.activities.domain.roster_tokens import (
+    NoPreparation,
+    RosterDownload,
+    read_roster_token,
+    sign_roster_token,
+)
+from services.activities.domain.taps import (
+    ClockReadings,
+    Tap,
+    TapAfterSending,
+    TapBeforeRoster,
+    pair_into_visits,
+)
 
 PREPARED = datetime(2026, 11, 22, 0, 40, tzinfo=UTC)
 SENT = PREPARED + timedelta(hours=6)
@@ -27,10 +38,10 @@ def test_a_clock_that_was_set_gives_nobody_a_minute(
     def shown(true: datetime) -> datetime:
         return true + (before if true < PREPARED + moved else after)
 
-    clocks = Clocks(PREPARED, PREPARED + before, SENT, SENT + after)
+    clocks = ClockReadings(PREPARED, PREPARED + before, SENT, SENT + after)
     begin, end = sorted((PREPARED + came, PREPARED + left))
-    counted_in = clocks.counted(Tap("1", "in", shown(begin)))
-    counted_out = clocks.counted(Tap("2", "out", shown(end)))
+    counted_in = clocks.to_server_time(Tap("1", "in", shown(begin)))
+    counted_out = clocks.to_server_time(Tap("2", "out", shown(end)))
     assert begin <= counted_in <= SENT
     assert PREPARED <= counted_out <= end
     if before == after:
@@ -39,11 +50,11 @@ def test_a_clock_that_was_set_gives_nobody_a_minute(
 
 @given(wrong=offsets)
 def test_taps_that_cannot_be_are_refused(wrong: timedelta) -> None:
-    clocks = Clocks(PREPARED, PREPARED + wrong, SENT, SENT + wrong)
+    clocks = ClockReadings(PREPARED, PREPARED + wrong, SENT, SENT + wrong)
     with pytest.raises(TapBeforeRoster):
-        clocks.counted(Tap("1", "in", PREPARED + wrong - timedelta(minutes=1)))
+        clocks.to_server_time(Tap("1", "in", PREPARED + wrong - timedelta(minutes=1)))
     with pytest.raises(TapAfterSending):
-        clocks.counted(Tap("1", "in", SENT + wrong + timedelta(minutes=1)))
+        clocks.to_server_time(Tap("1", "in", SENT + wrong + timedelta(minutes=1)))
 
 
 def test_coming_and_going_are_one_visit() -> None:
@@ -51,7 +62,7 @@ def test_coming_and_going_are_one_visit() -> None:
         at = PREPARED + timedelta(minutes=minute)
         return Tap(name, action, at), at
 
-    found = visits(
+    found = pair_into_visits(
         [tap("c", "in", 30), tap("b", "out", 20), tap("a", "in", 10), tap("z", "out", 5)]
     )
     assert [(one.tap.tap_id, one.out and one.out.tap_id) for one in found] == [
@@ -65,7 +76,7 @@ def test_a_personal_code_with_another_letter_is_nobodys(
 ) -> None:
     letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
     codes, at = PersonalCodes(b"key", SHANGHAI), datetime(2026, 11, 22, 1, tzinfo=UTC)
-    code = codes.of(person.hex(), date(2026, 11, 22))
+    code = codes.generate(person.hex(), date(2026, 11, 22))
     assert (codes.read(code, at), len(code)) == (person.hex(), 40)
     other = letters[(letters.index(code[turned]) + by) % 64]
     with pytest.raises(PersonalCodeNotOurs):
@@ -77,11 +88,11 @@ def test_what_is_no_code_or_note_is_refused(broken: str) -> None:
     with pytest.raises(PersonalCodeNotOurs):
         PersonalCodes(b"key", SHANGHAI).read(broken, PREPARED)
     with pytest.raises(NoPreparation):
-        read_note(broken, b"key")
+        read_roster_token(broken, b"key")
 
 
 def test_a_note_comes_back_as_it_went() -> None:
-    note = Preparation("a1" * 12, "b2" * 12, PREPARED.replace(microsecond=123_000))
-    assert read_note(note_of(note, b"key"), b"key") == note
+    note = RosterDownload("a1" * 12, "b2" * 12, PREPARED.replace(microsecond=123_000))
+    assert read_roster_token(sign_roster_token(note, b"key"), b"key") == note
     with pytest.raises(NoPreparation):
-        read_note(note_of(note, b"key"), b"another")
+        read_roster_token(sign_roster_token(note, b"key"), b"another")

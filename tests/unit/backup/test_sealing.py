@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from deploy.backup.sealing import Sealer, Unreadable, unsealed
+from deploy.backup.encryption import EncryptingWriter, Unreadable, decrypt_blocks
 
 KEYS = {1: b"a" * 32, 2: b"b" * 32}
 BLOCKS = [b"first", b"", b"third " * 50, b"last"]
@@ -15,14 +15,14 @@ BLOCKS = [b"first", b"", b"third " * 50, b"last"]
 
 def sealed(blocks: Sequence[bytes] = BLOCKS) -> bytes:
     out = io.BytesIO()
-    sealer = Sealer(out, KEYS)
+    sealer = EncryptingWriter(out, KEYS)
     for number, block in enumerate(blocks, 1):
         sealer.write(block, last=number == len(blocks))
     return out.getvalue()
 
 
 def read(data: bytes, keys: dict[int, bytes] = KEYS) -> list[bytes]:
-    return list(unsealed(io.BytesIO(data), keys))
+    return list(decrypt_blocks(io.BytesIO(data), keys))
 
 
 FILE = sealed()

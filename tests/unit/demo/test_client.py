@@ -63,7 +63,7 @@ def serve() -> Iterator[type[Server]]:
 
 def test_trouble_is_waited_out_with_the_same_key(serve: type[Server]) -> None:
     server = serve([AWAY, HANG_UP, RUNNING, OK])
-    assert server.client.must("POST", "/x", {}, key="签到 1") == {"ok": True}
+    assert server.client.send_ok("POST", "/x", {}, key="签到 1") == {"ok": True}
     assert len(server.keys) == 4
     assert len(set(server.keys)) == 1
     assert server.client.repeats == 3
@@ -79,7 +79,7 @@ def test_a_refusal_is_an_answer(serve: type[Server]) -> None:
 def test_a_refusal_is_no_answer_to_what_must_be_done(serve: type[Server]) -> None:
     server = serve([HANG_UP, NO])
     with pytest.raises(Unanswered, match="409"):
-        server.client.must("POST", "/x", {}, key="签到 1")
+        server.client.send_ok("POST", "/x", {}, key="签到 1")
 
 
 def test_patience_ends(serve: type[Server]) -> None:

@@ -12,7 +12,7 @@ import pytest
 from deploy.example import county, programme
 from deploy.example.language import choose_language, translate
 from deploy.example.plan_items import plan_items
-from services.registers.domain.plan import due_by
+from services.registers.domain.plan import pro_rata_goal
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_unknown_language_is_refused():
 
 
 def test_everything_but_names_has_a_translation():
-    names = {person.name for person in county.RESIDENTS} | {*county.SIGNS.values()}
+    names = {person.name for person in county.RESIDENTS} | {*county.SIGNATORIES.values()}
     names |= {person.home for person in county.RESIDENTS} | {*county.IN_CHARGE}
     texts = {
         translate(node.value, "en")
@@ -58,7 +58,9 @@ def test_a_shift_is_under_way_at_every_hour_and_none_starts_in_the_small_hours()
 def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
     for today in (date(2028, 1, day) for day in range(1, 8)):
         evenings = {
-            event.day for event in programme.past(today) if event.title in programme.HER_EVENINGS
+            event.day
+            for event in programme.past(today)
+            if event.title in programme.VOLUNTEER_EVENINGS
         }
         assert len(evenings - {event.day for event in programme.saturdays(today)}) == 2
 
@@ -70,5 +72,5 @@ def test_the_plan_is_roughly_on_schedule_on_every_day_of_a_year():
         for item in items:
             assert item.first_month <= item.last_month
             for target in item.targets.values():
-                assert due_by(asdict(item), target.wanted, today) - target.reached <= 2
+                assert pro_rata_goal(asdict(item), target.wanted, today) - target.reached <= 2
                 assert target.reached <= target.wanted * 1.2

@@ -3,22 +3,22 @@
 from datetime import date
 from random import Random
 
-from deploy.demo.people import Where, identity_number, make_people, phone_of
-from services.volunteers.domain.documents import compare, read_document
-from services.volunteers.domain.names import read_name
-from services.volunteers.store.phones import read_phone
+from deploy.demo.people import PopulationOptions, identity_number, make_people, phone_of
+from services.volunteers.domain.documents import check_matches_holder, parse_document
+from services.volunteers.domain.names import parse_name
+from services.volunteers.store.phones import parse_phone
 
 TODAY = date(2026, 3, 1)
-WHERE = Where(("330726", "330702"), "1", TODAY)
+WHERE = PopulationOptions(("330726", "330702"), "1", TODAY)
 PEOPLE = make_people(3_000, WHERE)
 
 
 def test_every_document_says_what_its_holder_says() -> None:
     for person in PEOPLE:
         given = person.registration
-        document = read_document(given["identity"]["kind"], given["identity"]["number"])
-        compare(document, date.fromisoformat(given["birth_date"]), given["sex"])
-        assert read_name(person.name) == person.name
+        document = parse_document(given["identity"]["kind"], given["identity"]["number"])
+        check_matches_holder(document, date.fromisoformat(given["birth_date"]), given["sex"])
+        assert parse_name(person.name) == person.name
 
 
 def test_documents_and_phones_are_distinct_and_names_nearly_so() -> None:
@@ -29,7 +29,7 @@ def test_documents_and_phones_are_distinct_and_names_nearly_so() -> None:
 
 
 def test_phones_can_be_called() -> None:
-    assert all(read_phone(one.phone, "CN") == f"+86{one.phone}" for one in PEOPLE[:200])
+    assert all(parse_phone(one.phone, "CN") == f"+86{one.phone}" for one in PEOPLE[:200])
 
 
 def test_the_same_people_come_each_time() -> None:

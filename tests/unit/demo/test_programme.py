@@ -4,7 +4,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from deploy.demo.programme import LEAST_FOR_LOCATION, PROGRAMME, body_of, demand_of, places_of
+from deploy.demo.programme import (
+    MIN_PLACES_FOR_LOCATION,
+    PROGRAMME,
+    build_draft,
+    demand_of,
+    places_of,
+)
 from services.activities.http.inputs import NewActivity
 
 FIRST_DAY = datetime(2026, 11, 22, tzinfo=UTC)
@@ -22,12 +28,12 @@ def test_there_are_33_activities_with_all_that_is_peculiar() -> None:
 @pytest.mark.parametrize("volunteers", [60, 300, 3_000])
 def test_each_draft_is_one_the_api_takes(volunteers: int) -> None:
     for planned in PROGRAMME:
-        body = body_of(planned, FIRST_DAY, "0" * 24, volunteers, TOWNS)
+        body = build_draft(planned, FIRST_DAY, "0" * 24, volunteers, TOWNS)
         assert NewActivity().validate(body) == {}
         places = sum(role["places"] for role in body["shifts"][0]["roles"])
         assert places >= places_of(planned, volunteers)
         if planned.special == "location":
-            assert places >= LEAST_FOR_LOCATION
+            assert places >= MIN_PLACES_FOR_LOCATION
 
 
 def test_somebody_has_to_wait_where_everybody_wants_to_come() -> None:

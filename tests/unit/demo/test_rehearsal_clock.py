@@ -3,14 +3,14 @@
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from deploy.demo.rehearsal_clock import RehearsalClock
-from shared.clock import clock_of
+from deploy.demo.simulated_clock import SimulatedClock
+from shared.clock import create_clock
 from shared.settings import Settings
 
 
 def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
-    clock = RehearsalClock(tmp_path / "clock.json")
-    service = clock_of(
+    clock = SimulatedClock(tmp_path / "clock.json")
+    service = create_clock(
         Settings("hours", "", "", "", "", "", clock_file=str(tmp_path / "clock.json"))
     )
     later = datetime.now(UTC) + timedelta(days=200)
@@ -21,7 +21,7 @@ def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
 
 
 def test_it_never_goes_back(tmp_path: Path) -> None:
-    clock = RehearsalClock(tmp_path / "clock.json")
+    clock = SimulatedClock(tmp_path / "clock.json")
     clock.move_to(datetime.now(UTC) + timedelta(days=2))
     clock.move_to(datetime.now(UTC) + timedelta(days=1))
     assert clock.now() > datetime.now(UTC) + timedelta(days=1, hours=23)

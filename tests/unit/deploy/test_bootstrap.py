@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from deploy import bootstrap
 from deploy.cli import main
 from deploy.local import host
-from deploy.local.surroundings import ROOT
+from deploy.local.service_environment import ROOT
 from tests import chromium
 
 

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import Event, instant, new_event
+from shared.contracts.envelope import Event, format_instant, new_event
 from shared.ids import id_from, new_id
 
 ZONE = ZoneInfo("Asia/Shanghai")
@@ -43,10 +43,10 @@ def attendance(
         "shift_id": id_from("shift", name),
         "role": "陪伴",
         "volunteer_id": VOLUNTEER,
-        "shift_start": instant(at(shift[0], day)),
-        "shift_end": instant(at(shift[1], day)),
-        "check_in_at": instant(at(check_in, day)),
-        "check_out_at": instant(at(check_out, day)),
+        "shift_start": format_instant(at(shift[0], day)),
+        "shift_end": format_instant(at(shift[1], day)),
+        "check_in_at": format_instant(at(check_in, day)),
+        "check_out_at": format_instant(at(check_out, day)),
         "checked_in_by": "qr",
         "checked_out_by": "qr",
         "recorded_by": None,

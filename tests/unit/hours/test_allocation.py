@@ -8,11 +8,17 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.hours.domain.allocation import allocate
-from services.hours.domain.chains import free_places, newer
-from services.hours.domain.claims import Claim, Count, Impossible, claim_of
+from services.hours.domain.chains import newer, next_entry_numbers
+from services.hours.domain.claims import Claim, Count, Impossible, build_claim
 from services.hours.domain.counting import count_all
-from services.hours.domain.days import Days
-from services.hours.domain.journals import Journal, journals_of, minutes_of, reason_of, standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import (
+    Journal,
+    journals_for_posting,
+    minutes_of,
+    reversal_reason,
+    unreversed_claims,
+)
 from services.hours.domain.rules import RuleBook, Rules, Source
 from tests.unit.hours.attendances import ZONE, at, attendance
 from tests.unit.hours.seasons import APPROVED, Data, attendances, books
@@ -23,13 +29,13 @@ class Ledger:
 
     def __init__(self, rules: Source, approved: Mapping[date, int] | None = None) -> None:
         self.rules = rules
-        self.days = Days(rules, ZONE, approved or {})
+        self.days = DailyLimits(rules, ZONE, approved or {})
         self.journals: list[Journal] = []
         self.turnouts = 0
 
     def hear(self, *lot: Data) -> None:
         newest: dict[str, Claim] = {}
-        for claim in (claim_of(data, self.rules, ZONE) for data in lot):
+        for claim in (build_claim(data, self.rules, ZONE) for data in lot):
             rival = newest.get(claim.attendance_id)
             if rival is None or claim.revision > rival.revision:
                 newest[claim.attendance_id] = claim
@@ -40,26 +46,28 @@ class Ledger:
         self._post({attendance_id: None})
 
     def _post(self, changes: dict[str, Claim | None]) -> None:
-        stand = {one.attendance_id: one for one in standing(self.journals)}
+        stand = {one.attendance_id: one for one in unreversed_claims(self.journals)}
         allocation = allocate(changes, stand, self.days)
-        free = free_places(self.journals)
+        free = next_entry_numbers(self.journals)
         for posting in allocation.postings:
             place = free.get(posting.attendance_id, 0)
-            self.journals += journals_of(posting, place, reason_of(posting), at("12:00"))
+            self.journals += journals_for_posting(
+                posting, place, reversal_reason(posting), at("12:00")
+            )
         self.turnouts += sum(allocation.turnouts.values())
 
     def counts(self) -> dict[str, Count]:
-        return {one.attendance_id: one.count for one in standing(self.journals)}
+        return {one.attendance_id: one.count for one in unreversed_claims(self.journals)}
 
     def minutes(self) -> dict[str, int]:
-        return {one.attendance_id: one.count.minutes for one in standing(self.journals)}
+        return {one.attendance_id: one.count.minutes for one in unreversed_claims(self.journals)}
 
 
 def counted(
     latest: Sequence[Data], rules: Source, approved: Mapping[date, int] | None = None
 ) -> dict[str, Count]:
-    claims = [claim_of(data, rules, ZONE) for data in latest]
-    return count_all(claims, Days(rules, ZONE, approved or {}))
+    claims = [build_claim(data, rules, ZONE) for data in latest]
+    return count_all(claims, DailyLimits(rules, ZONE, approved or {}))
 
 
 @given(attendances(), books(), APPROVED, st.data())
@@ -76,7 +84,7 @@ def test_the_outcome_depends_on_the_attendances_alone(
     expected = counted(list(latest.values()), rules, approved)
     assert ledger.counts() == expected
     assert ledger.minutes() == {key: count.minutes for key, count in expected.items()}
-    held = {claim_of(one, rules, ZONE).session for one in latest.values() if not one["void"]}
+    held = {build_claim(one, rules, ZONE).session for one in latest.values() if not one["void"]}
     assert ledger.turnouts == len(held)
     for journal in ledger.journals:
         assert sum(line["minutes"] for line in journal["lines"]) == 0
@@ -102,7 +110,7 @@ def test_a_credit_taken_back_leaves_its_minutes_to_the_others(
 def test_together_the_claims_count_the_time_they_cover(told: list[Data]) -> None:
     rules = Rules(day_limit=24 * 60)
     latest = {one["attendance_id"]: one for one in told}
-    claims = [claim_of(one, rules, ZONE) for one in latest.values()]
+    claims = [build_claim(one, rules, ZONE) for one in latest.values()]
     covered = {minute for claim in claims for minute in range(claim.start, claim.end)}
     counts = counted(list(latest.values()), rules).values()
     assert sum(count.minutes + count.held for count in counts) == len(covered)

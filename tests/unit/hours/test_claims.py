@@ -4,14 +4,14 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.claims import Claim, Impossible, claim_of
+from services.hours.domain.claims import Claim, Impossible, build_claim
 from services.hours.domain.rules import Rules
-from services.hours.domain.times import minute_of
+from services.hours.domain.times import to_epoch_minute
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 
 def claimed(*times: Any, rules: Rules | None = None, **more: Any) -> Claim:
-    return claim_of(attendance(*times, **more), rules or Rules(), ZONE)
+    return build_claim(attendance(*times, **more), rules or Rules(), ZONE)
 
 
 def minutes(*times: Any, rules: Rules | None = None, **more: Any) -> int:
@@ -44,7 +44,7 @@ def test_nothing_outside_the_shift_counts() -> None:
 def test_a_night_shift_passes_midnight() -> None:
     claim = claimed("22:05", "26:10", ("22:00", "26:00"))
     assert claim.end - claim.start == 235
-    assert claim.start == minute_of(at("22:05"))
+    assert claim.start == to_epoch_minute(at("22:05"))
 
 
 def test_a_void_attendance_claims_nothing() -> None:
@@ -82,7 +82,7 @@ def test_a_session_is_one_shift_and_a_long_shift_one_each_24_hours() -> None:
 )
 def test_what_cannot_have_been_is_refused_with_the_reason(data: dict[str, Any], said: str) -> None:
     with pytest.raises(Impossible, match=said):
-        claim_of(data, Rules(), ZONE)
+        build_claim(data, Rules(), ZONE)
 
 
 def test_24_hours_to_the_minute_are_possible() -> None:

@@ -4,21 +4,21 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.claims import claim_of
+from services.hours.domain.claims import build_claim
 from services.hours.domain.counting import count_all
-from services.hours.domain.days import Days
-from services.hours.domain.explanations import explain, explain_in_all
-from services.hours.domain.journals import claim_from, credit, reversal
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.explanations import explain, explain_in_all_languages
+from services.hours.domain.journals import build_reversal, claim_from_journal, credit
 from services.hours.domain.rules import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 
 
 def told(data: dict[str, Any], rules: Rules | None = None, *others: dict[str, Any]) -> list[str]:
     """The English and the Chinese explanation, given the person's other attendances."""
-    claims = [claim_of(one, rules or Rules(), ZONE) for one in (data, *others)]
-    count = count_all(claims, Days(rules or Rules(), ZONE))[data["attendance_id"]]
+    claims = [build_claim(one, rules or Rules(), ZONE) for one in (data, *others)]
+    count = count_all(claims, DailyLimits(rules or Rules(), ZONE))[data["attendance_id"]]
     journal = credit(claims[0], count, 0, at("12:00"))
-    both = explain_in_all(journal, ZONE)
+    both = explain_in_all_languages(journal, ZONE)
     assert both == {language: explain(journal, ZONE, language) for language in ("zh", "en")}
     return [both["en"], both["zh"]]
 
@@ -179,14 +179,14 @@ def test_another_day_is_named() -> None:
 
 
 def test_a_reversal_says_what_it_takes_back_and_why() -> None:
-    claim = claim_of(attendance("09:00", "11:30"), Rules(), ZONE)
-    count = count_all([claim], Days(Rules(), ZONE))[claim.attendance_id]
+    claim = build_claim(attendance("09:00", "11:30"), Rules(), ZONE)
+    count = count_all([claim], DailyLimits(Rules(), ZONE))[claim.attendance_id]
     written = credit(claim, count, 0, at("12:00"))
-    undone = reversal(claim_from(written), "不在现场", at("13:00"))
+    undone = build_reversal(claim_from_journal(written), "不在现场", at("13:00"))
     assert explain(undone, ZONE, "en") == "150 minutes taken back: 不在现场"
     assert explain(undone, ZONE, "zh") == "撤销 150 分钟：不在现场"
     both = {language: explain(undone, ZONE, language) for language in ("zh", "en")}
-    assert explain_in_all(undone, ZONE) == both
+    assert explain_in_all_languages(undone, ZONE) == both
 
 
 def test_braces_in_a_reason_are_only_text() -> None:

@@ -8,7 +8,7 @@ from threading import Event
 
 import pytest
 
-from services.hours.pages.keeping import Kept
+from services.hours.pages.cache import TtlCache
 
 START, LASTING = datetime(2026, 11, 22, tzinfo=UTC), timedelta(seconds=10)
 
@@ -49,50 +49,52 @@ def each() -> Iterator[int]:
 def test_a_count_stands_for_its_time_and_says_when_it_was_made(
     time: Time, each: Iterator[int]
 ) -> None:
-    kept = Kept(time, LASTING)
-    assert kept.of("a", lambda: next(each)) == (1, START)
+    kept = TtlCache(time, LASTING)
+    assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
     time.now += LASTING - timedelta(milliseconds=1)
-    assert kept.of("a", lambda: next(each)) == (1, START)
-    assert kept.of("b", lambda: next(each)).found == 2, "another thing is counted by itself"
+    assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
+    assert kept.get_or_compute("b", lambda: next(each)).found == 2, (
+        "another thing is counted by itself"
+    )
     time.now += timedelta(milliseconds=1)
-    assert kept.of("a", lambda: next(each)) == (3, START + LASTING)
+    assert kept.get_or_compute("a", lambda: next(each)) == (3, START + LASTING)
 
 
 def test_a_clock_that_was_put_back_makes_counts_anew(time: Time, each: Iterator[int]) -> None:
-    kept = Kept(time, LASTING)
-    kept.of("a", lambda: next(each))
+    kept = TtlCache(time, LASTING)
+    kept.get_or_compute("a", lambda: next(each))
     time.now -= timedelta(hours=1)
-    assert kept.of("a", lambda: next(each)).found == 2
+    assert kept.get_or_compute("a", lambda: next(each)).found == 2
 
 
 def test_one_counts_and_those_beside_it_do_not_wait(time: Time) -> None:
-    kept, slow = Kept(time, LASTING), Slow()
-    kept.of("a", lambda: "old")
+    kept, slow = TtlCache(time, LASTING), Slow()
+    kept.get_or_compute("a", lambda: "old")
     time.now += LASTING
     with ThreadPoolExecutor(1) as beside:
-        first = beside.submit(kept.of, "a", slow)
+        first = beside.submit(kept.get_or_compute, "a", slow)
         assert slow.begun.wait(10)
-        assert kept.of("a", lambda: "a second count").found == "old"
+        assert kept.get_or_compute("a", lambda: "a second count").found == "old"
         slow.let_go.set()
         assert first.result().found == "new"
-    assert kept.of("a", lambda: "a third count").found == "new"
+    assert kept.get_or_compute("a", lambda: "a third count").found == "new"
 
 
 def test_what_is_far_too_old_is_waited_for(time: Time) -> None:
-    kept, slow = Kept(time, LASTING), Slow()
-    kept.of("a", lambda: "of yesterday")
+    kept, slow = TtlCache(time, LASTING), Slow()
+    kept.get_or_compute("a", lambda: "of yesterday")
     time.now += timedelta(days=1)
     with ThreadPoolExecutor(2) as beside:
-        first = beside.submit(kept.of, "a", slow)
+        first = beside.submit(kept.get_or_compute, "a", slow)
         assert slow.begun.wait(10)
-        second = beside.submit(kept.of, "a", lambda: "a second count")
+        second = beside.submit(kept.get_or_compute, "a", lambda: "a second count")
         slow.let_go.set()
         assert (first.result().found, second.result().found) == ("new", "new")
 
 
 def test_the_keeping_is_bounded(time: Time, each: Iterator[int]) -> None:
-    kept = Kept(time, LASTING)
+    kept = TtlCache(time, LASTING)
     for key in range(201):
-        kept.of(key, lambda: next(each))
-    assert kept.of(0, lambda: next(each)).found == 202, "the first were let go"
-    assert kept.of(200, lambda: next(each)).found == 201
+        kept.get_or_compute(key, lambda: next(each))
+    assert kept.get_or_compute(0, lambda: next(each)).found == 202, "the first were let go"
+    assert kept.get_or_compute(200, lambda: next(each)).found == 201

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from environs import EnvValidationError
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.domain.rules import Rules
 from services.hours.settings import HoursSettings, read
 
@@ -33,7 +33,7 @@ def test_an_office_sets_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOURS_SHELF", "b")
     assert (read().stars, read().partition) == ((3_000, 12_000), "b")
     monkeypatch.setenv("HOURS_FINDINGS", '{"back_entries": 40, "night_until": 0}')
-    assert read().limits == Limits(back_entries=40, night_until=0)
+    assert read().limits == Thresholds(back_entries=40, night_until=0)
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,10 @@ from hypothesis import strategies as some
 from services.notifications.domain.channels import EMAIL
 from services.notifications.domain.deliveries import (
     LONGEST_PAUSE,
+    Backoff,
     Delivery,
-    Rest,
-    letter_of,
-    next_try,
+    next_retry_at,
+    render_delivery,
 )
 from services.notifications.domain.messages import Text
 from services.notifications.domain.people import (
@@ -46,33 +46,33 @@ def test_nobody_without_an_address_and_nobody_who_left_is_written_to() -> None:
 
 
 def test_tries_are_further_and_further_apart() -> None:
-    waits = [next_try(delivery(tries), AT) for tries in range(8)]
+    waits = [next_retry_at(delivery(tries), AT) for tries in range(8)]
     minutes = [(wait - AT) / timedelta(minutes=1) for wait in waits if wait]
     assert minutes == [1, 2, 4, 8, 16, 32, 60, 60]
 
 
 @given(some.integers(0, 100_000), some.timedeltas(timedelta(0), timedelta(days=400)))
 def test_a_try_is_never_later_than_the_give_up_time(tries: int, later: timedelta) -> None:
-    again = next_try(delivery(tries), AT + later)
+    again = next_retry_at(delivery(tries), AT + later)
     assert again is None or AT + later < again <= AT + EMAIL.patience
 
 
 def test_a_server_that_is_down_is_left_alone_longer_and_longer_until_it_answers() -> None:
-    rest, waits = Rest(), []
+    rest, waits = Backoff(), []
     for _ in range(9):
-        rest.begin(AT)
+        rest.record_failure(AT)
         assert rest.until
         waits.append((rest.until - AT).total_seconds())
     assert waits == [5, 10, 20, 40, 80, 160, 300, 300, 300]
-    assert rest.lasts(AT + LONGEST_PAUSE / 2)
-    assert not rest.lasts(AT + LONGEST_PAUSE)
-    rest.end()
-    assert not rest.lasts(AT)
+    assert rest.is_active(AT + LONGEST_PAUSE / 2)
+    assert not rest.is_active(AT + LONGEST_PAUSE)
+    rest.reset()
+    assert not rest.is_active(AT)
 
 
 def test_a_letter_says_who_writes_and_how_to_stop_it() -> None:
-    letter = letter_of(delivery(), "a@example.org", "en", "https://hours.example.org")
+    letter = render_delivery(delivery(), "a@example.org", "en", "https://hours.example.org")
     assert (letter.id, letter.subject) == ("d1", "Title")
     assert letter.body.startswith("Body\n")
     assert "https://hours.example.org" in letter.body
-    assert "消息设置" in letter_of(delivery(), "a@example.org", "zh", "https://x").body
+    assert "消息设置" in render_delivery(delivery(), "a@example.org", "zh", "https://x").body

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from shared.contracts import activities, hours, hours_rewards, volunteers
-from shared.contracts.envelope import Contract, Event, instant, new_event
+from shared.contracts.envelope import Contract, Event, format_instant, new_event
 from shared.ids import id_from, new_id
 from tests.contracts.examples import EXAMPLES
 
@@ -24,7 +24,11 @@ def event(contract: type[Contract], *, at: datetime = AT, **data: Any) -> Event:
 def activity(name: str, *starts: datetime, revision: int = 1, **data: Any) -> Event:
     """An activity with a shift of two hours at each of ``starts``."""
     shifts = [
-        {"shift_id": shift(name, start), "start": instant(start), "end": instant(start + 2 * HOUR)}
+        {
+            "shift_id": shift(name, start),
+            "start": format_instant(start),
+            "end": format_instant(start + 2 * HOUR),
+        }
         for start in starts
     ]
     told = {"belongs_to": [], "place_id": None, "team_ids": [], "course": None, "results": None}
@@ -48,7 +52,7 @@ def attendance(name: str, start: datetime, who: str, revision: int = 1, **data: 
             "revision": revision,
             "void": False,
             "team_ids": [],
-            **{key: instant(at) for key, at in times.items()},
+            **{key: format_instant(at) for key, at in times.items()},
             **data,
         },
     )
@@ -64,14 +68,14 @@ def credit(name: str, start: datetime, who: str, minutes: int, entry: int = 0) -
         activity_id=id_from(name),
         shift_id=shift(name, start),
         volunteer_id=id_from(who),
-        check_in_at=instant(start),
+        check_in_at=format_instant(start),
         minutes=minutes,
         **more,
     )
 
 
 def shift(name: str, start: datetime) -> str:
-    return id_from(name, instant(start))
+    return id_from(name, format_instant(start))
 
 
 HOUR = timedelta(hours=1)

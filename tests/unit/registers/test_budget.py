@@ -7,8 +7,8 @@ from hypothesis import strategies as st
 from services.registers.domain.budget import (
     LinesAboveBudget,
     OwnAboveBudget,
-    lines_of,
-    whole_of,
+    budget_lines,
+    budget_total,
 )
 from services.registers.domain.budget_text import NoAmount, TotalDiffers, read_budget
 
@@ -35,7 +35,7 @@ from services.registers.domain.budget_text import NoAmount, TotalDiffers, read_b
     ],
 )
 def test_lines(typed: str | None, lines: dict[str, int]) -> None:
-    assert read_budget(typed or "") == lines_of({"budget": typed}) == lines
+    assert read_budget(typed or "") == budget_lines({"budget": typed}) == lines
 
 
 @pytest.mark.parametrize(
@@ -73,15 +73,15 @@ def test_a_line_without_an_amount_is_named(wrong: str) -> None:
 
 def test_the_whole() -> None:
     """What was left out is the sum of the lines; a part is never more than the whole."""
-    assert whole_of({"yuan": None}) is None
-    assert whole_of({"yuan": None, "budget": "场地 300\n交通 200"}) == 500
-    assert whole_of({"yuan": 600, "budget": "场地 300", "own_yuan": 600}) == 600
+    assert budget_total({"yuan": None}) is None
+    assert budget_total({"yuan": None, "budget": "场地 300\n交通 200"}) == 500
+    assert budget_total({"yuan": 600, "budget": "场地 300", "own_yuan": 600}) == 600
     with pytest.raises(LinesAboveBudget):
-        whole_of({"yuan": 400, "budget": "场地 300\n交通 200"})
+        budget_total({"yuan": 400, "budget": "场地 300\n交通 200"})
     with pytest.raises(OwnAboveBudget):
-        whole_of({"yuan": 400, "own_yuan": 401})
+        budget_total({"yuan": 400, "own_yuan": 401})
     with pytest.raises(OwnAboveBudget):
-        whole_of({"yuan": None, "own_yuan": 1})
+        budget_total({"yuan": None, "own_yuan": 1})
 
 
 @pytest.mark.parametrize("word", ["合计", "小计", "Total"])

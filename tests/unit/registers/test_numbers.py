@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.domain.report.numbers import about, said_in
+from services.registers.domain.report.numbers import find_numbers, format_approximate
 
 
 @pytest.mark.parametrize(
@@ -21,6 +21,9 @@ from services.registers.domain.report.numbers import about, said_in
     ],
 )
 def test_about(value: float, unit: str, zh: str, en: str) -> None:
-    assert (about(value, unit, "zh"), about(value, unit, "en")) == (zh, en)
-    [said] = said_in(f"共{zh}")
+    assert (format_approximate(value, unit, "zh"), format_approximate(value, unit, "en")) == (
+        zh,
+        en,
+    )
+    [said] = find_numbers(f"共{zh}")
     assert said.least <= value <= said.most

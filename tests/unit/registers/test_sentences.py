@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.registers.domain.report.sentences import composed
-from services.registers.domain.report.wording import Number, text_of
+from services.registers.domain.report.sentences import compose_sentence
+from services.registers.domain.report.wording import Number, render_text
 from services.registers.domain.report.yearly import HELP
 
 
@@ -19,4 +19,4 @@ def test_more_than_the_whole_is_not_told(handled: float, text: str) -> None:
     """As where requests were dealt with that nobody has reported yet."""
     numbers = {"visits": Number(38, "人次"), "calls": Number(61, "人次")}
     numbers |= {"legal_aid": Number(0, "人"), "handled": Number(handled, "%")}
-    assert text_of(composed(HELP, numbers, "zh"), numbers, "zh", 5) == text
+    assert render_text(compose_sentence(HELP, numbers, "zh"), numbers, "zh", 5) == text

@@ -7,12 +7,12 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 from werkzeug.datastructures import MultiDict
 
-from services.hours.pages.office.rule_forms import typed_values
-from services.hours.pages.office.rule_words import RULES, WEIGHTS
+from services.hours.pages.office.rule_forms import parse_rule_form
+from services.hours.pages.office.rule_labels import RULES, WEIGHTS
 from shared.fields import Field
 from shared.numbers import MINUTES, YUAN, number_in
-from shared.pages.filling import filled
-from shared.web.described import taken
+from shared.pages.form_data import form_to_json
+from shared.web.schema_fields import input_field
 from shared.web.schemas import Input
 
 
@@ -80,11 +80,13 @@ def test_every_digit_counts(parts):
     [("金额（元）", "5角", 0.5), ("面积(平方米)", "60平方米", 60), ("面积(平方米)", "2亩", "2亩")],
 )
 def test_a_form_field_has_the_unit_of_its_label(label, text, value):
-    schema = Input.from_dict({"x": taken(Field(name="x", zh=label, en="x", kind="measure"))})()
-    assert filled(schema, MultiDict({"x": text})) == {"x": value}
+    schema = Input.from_dict(
+        {"x": input_field(Field(name="x", zh=label, en="x", kind="measure"))}
+    )()
+    assert form_to_json(schema, MultiDict({"x": text})) == {"x": value}
 
 
 @pytest.mark.parametrize("text", ["助老=150 儿童=120", "助老 150\n助老 120", "助老 1 50"])
 def test_unclear_weights_are_left_for_validation_to_refuse(text):
     [key] = [key for key, rule in RULES.items() if rule.unit == WEIGHTS]
-    assert typed_values({f"values.{key}": text}, [key]) == {key: text}
+    assert parse_rule_form({f"values.{key}": text}, [key]) == {key: text}

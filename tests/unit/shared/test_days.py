@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from shared.imports.days import DayUnclear, DayUnreadable, a_date, days_meant
+from shared.imports.dates import DayUnclear, DayUnreadable, parse_date, possible_dates
 from shared.refusal import Invalid
 
 FIRST = date(1899, 12, 30)
@@ -24,7 +24,7 @@ FIRST = date(1899, 12, 30)
     ],
 )  # fmt: skip
 def test_one_day_is_written_in_many_ways(text: str) -> None:
-    assert a_date(text) == date(2027, 3, 12)
+    assert parse_date(text) == date(2027, 3, 12)
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_one_day_is_written_in_many_ways(text: str) -> None:
 )
 def test_what_may_be_several_days_is_asked_about(text: str, first: str, second: str) -> None:
     with pytest.raises(DayUnclear) as refused:
-        a_date(text)
+        parse_date(text)
     assert first in str(refused.value)
     assert second in str(refused.value)
 
@@ -52,22 +52,22 @@ def test_what_may_be_several_days_is_asked_about(text: str, first: str, second: 
 )  # fmt: skip
 def test_what_is_no_day_is_refused(text: str) -> None:
     with pytest.raises(DayUnreadable):
-        a_date(text)
+        parse_date(text)
 
 
 def test_a_mapping_s_format_leaves_no_doubt() -> None:
-    assert a_date("01/02/2026", ["%d/%m/%Y"]) == date(2026, 2, 1)
-    assert a_date("January 02 2011", ["%B %d %Y"]) == date(2011, 1, 2)
+    assert parse_date("01/02/2026", ["%d/%m/%Y"]) == date(2026, 2, 1)
+    assert parse_date("January 02 2011", ["%B %d %Y"]) == date(2011, 1, 2)
     with pytest.raises(DayUnreadable):
-        a_date("2027111", ["%Y%m%d"])  # strptime takes it for 1 November
+        parse_date("2027111", ["%Y%m%d"])  # strptime takes it for 1 November
 
 
 def test_a_month_or_a_short_year_may_mean_many_days() -> None:
     """What else is known of a person says which: her identity card does."""
-    assert date(1979, 8, 21) in days_meant("1979.08")
-    assert len(days_meant("197908")) == 31
-    assert date(1979, 10, 1) in days_meant("1979.1")  # typed as 1979.10
-    assert days_meant("79.8.21") == [date(1979, 8, 21), date(2079, 8, 21)]
+    assert date(1979, 8, 21) in possible_dates("1979.08")
+    assert len(possible_dates("197908")) == 31
+    assert date(1979, 10, 1) in possible_dates("1979.1")  # typed as 1979.10
+    assert possible_dates("79.8.21") == [date(1979, 8, 21), date(2079, 8, 21)]
 
 
 DAYS = st.dates(date(1970, 1, 1), date(2069, 12, 31))
@@ -81,7 +81,7 @@ FORMS = (
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(DAYS, st.sampled_from(FORMS))
 def test_every_day_is_read_back(day: date, form: str) -> None:
-    assert a_date(form.format(day)) == day
+    assert parse_date(form.format(day)) == day
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
@@ -89,19 +89,19 @@ def test_every_day_is_read_back(day: date, form: str) -> None:
 def test_a_short_form_is_the_day_or_a_question(day: date, form: str) -> None:
     """Never another day."""
     try:
-        assert a_date(form.format(day)) == day
+        assert parse_date(form.format(day)) == day
     except DayUnclear:
-        assert day in days_meant(form.format(day))
+        assert day in possible_dates(form.format(day))
 
 
 @settings(max_examples=100, deadline=None, derandomize=True)
 @given(st.integers(10_000, 60_000))
 def test_a_spreadsheet_s_count_of_days_is_its_day(serial: int) -> None:
-    assert a_date(str(serial)) == FIRST + timedelta(days=serial)
+    assert parse_date(str(serial)) == FIRST + timedelta(days=serial)
 
 
 @settings(max_examples=500, deadline=None, derandomize=True)
 @given(st.text(st.sampled_from("0123456789-/.: 年月日周五十二Mar〇上午"), max_size=16))
 def test_no_text_brings_anything_but_a_day_or_a_refusal(text: str) -> None:
     with suppress(Invalid):
-        assert 1900 <= a_date(text).year < 2200
+        assert 1900 <= parse_date(text).year < 2200

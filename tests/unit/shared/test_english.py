@@ -5,9 +5,9 @@ from itertools import pairwise
 import pytest
 
 from services.registers.domain.report import yearly
-from services.registers.domain.report.sentences import Sentence, composed
-from services.registers.domain.report.telling import UNITS, fitting
-from services.registers.domain.report.wording import Number, text_of
+from services.registers.domain.report.rendering import UNITS, inflect_unit
+from services.registers.domain.report.sentences import Sentence, compose_sentence
+from services.registers.domain.report.wording import Number, render_text
 from shared.english import agree
 
 TEXT = "[woman|women] on {} day[s], [it is|they are] counted"
@@ -27,12 +27,16 @@ def test_they_fit_it(number: float, said: str) -> None:
 
 @pytest.mark.parametrize(
     "sentence",
-    [*yearly.FIRST, yearly.of_item("key", "Talks", ("leaflet",)), *yearly.AFTER_THE_PLAN],
+    [
+        *yearly.BEFORE_THE_PLAN,
+        yearly.plan_item_sentence("key", "Talks", ("leaflet",)),
+        *yearly.AFTER_THE_PLAN,
+    ],
     ids=lambda one: str(one.name),
 )
 def test_no_sentence_of_a_report_counts_one_as_many(sentence: Sentence) -> None:
     numbers = {clause.name: Number(1, clause.unit) for clause in sentence.clauses}
-    said = text_of(composed(sentence, numbers, "en"), numbers, "en", 5)
+    said = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
     assert "[" not in said
     words = said.replace(",", " ").replace(".", " ").split()
     after = [word for one, word in pairwise(words) if one == "1"]
@@ -40,5 +44,9 @@ def test_no_sentence_of_a_report_counts_one_as_many(sentence: Sentence) -> None:
 
 
 def test_units_go_with_their_number() -> None:
-    assert [fitting(UNITS[one], 1) for one in ("场", "人次", "元")] == ["session", "time", "yuan"]
-    assert fitting("sessions", 2) == "sessions"
+    assert [inflect_unit(UNITS[one], 1) for one in ("场", "人次", "元")] == [
+        "session",
+        "time",
+        "yuan",
+    ]
+    assert inflect_unit("sessions", 2) == "sessions"

@@ -16,7 +16,7 @@ from pymongo.errors import (
 from shared.messaging.batch import Batch, Handler, settle
 from shared.messaging.outcomes import Hold, Poison
 from shared.refusal import Conflict, NotYet
-from shared.storage.faults import is_of_the_data
+from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
 from tests.unit.shared.test_kernel import star_event
 
@@ -50,7 +50,7 @@ def bulk(codes: list[int], concerns: list[Any] | None = None) -> BulkWriteError:
     ],
 )
 def test_only_known_faults_are_laid_to_the_data(trouble: PyMongoError, of_the_data: bool) -> None:
-    assert is_of_the_data(trouble) is of_the_data
+    assert is_data_error(trouble) is of_the_data
 
 
 def taken(raised: Exception, count: int = 1) -> Any:

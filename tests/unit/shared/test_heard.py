@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, new_event
 from shared.ids import new_id
-from shared.messaging.heard import hear
+from shared.messaging.incoming import validate_event
 
 NAME = "notifications.tell_volunteer"
 
@@ -19,7 +19,7 @@ def star() -> Event:
 
 def test_what_breaks_its_contract_is_known_when_it_comes() -> None:
     event = star()
-    assert hear(NAME, event).fault is None
+    assert validate_event(NAME, event).fault is None
     event["data"]["star"] = "one"
-    assert "star" in str(hear(NAME, event).fault)
-    assert hear(NAME, "no event").fault == "not an event: no id"  # type: ignore[arg-type]
+    assert "star" in str(validate_event(NAME, event).fault)
+    assert validate_event(NAME, "no event").fault == "not an event: no id"  # type: ignore[arg-type]

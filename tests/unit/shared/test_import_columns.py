@@ -12,20 +12,20 @@ from shared.imports.columns import (
     CellTooLong,
     CellUnreadable,
     Column,
-    a_code,
-    a_count,
-    a_number,
-    up_to,
-    words,
-    yes_or_no,
+    parse_code,
+    parse_count,
+    parse_list,
+    parse_number,
+    parse_yes_no,
+    text_up_to,
 )
 from shared.imports.mapping import (
     BadMapping,
     ColumnsMissing,
     FieldMap,
     TwinsDiffer,
-    by_titles,
     check_header,
+    map_by_headings,
     read_mapping,
 )
 
@@ -41,23 +41,23 @@ COLUMNS = (NAME, SEX, column("source"), column("address"))
 @pytest.mark.parametrize(
     ("parse", "text", "value"),
     [
-        (a_count, "１２", 12),
-        (a_count, "12.0", 12),
-        (a_count, "20人", 20),
-        (a_count, "1,000", 1000),
-        (a_number, "-73.9", -73.9),
-        (a_number, "2,5", 2.5),
-        (a_number, "3.005E+01", 30.05),
-        (words, "急救、手语; driving,", ["急救", "手语", "driving"]),
-        (yes_or_no, "是", True),
-        (yes_or_no, "√", True),
-        (yes_or_no, "No", False),
-        (a_code, "'330603197908210025", "330603197908210025"),
-        (a_code, "３３０６０３", "330603"),
-        (a_code, "330603.0", "330603"),
-        (a_code, "13,900,070,002", "13900070002"),
-        (a_code, "3.30603197908210025E+17", "330603197908210025"),
-        (up_to(99), "第①期（30㎡，½）", "第①期（30㎡，½）"),
+        (parse_count, "１２", 12),
+        (parse_count, "12.0", 12),
+        (parse_count, "20人", 20),
+        (parse_count, "1,000", 1000),
+        (parse_number, "-73.9", -73.9),
+        (parse_number, "2,5", 2.5),
+        (parse_number, "3.005E+01", 30.05),
+        (parse_list, "急救、手语; driving,", ["急救", "手语", "driving"]),
+        (parse_yes_no, "是", True),
+        (parse_yes_no, "√", True),
+        (parse_yes_no, "No", False),
+        (parse_code, "'330603197908210025", "330603197908210025"),
+        (parse_code, "３３０６０３", "330603"),
+        (parse_code, "330603.0", "330603"),
+        (parse_code, "13,900,070,002", "13900070002"),
+        (parse_code, "3.30603197908210025E+17", "330603197908210025"),
+        (text_up_to(99), "第①期（30㎡，½）", "第①期（30㎡，½）"),
     ],
 )
 def test_cells_are_read_as_people_write_them(parse: Any, text: str, value: Any) -> None:
@@ -67,19 +67,19 @@ def test_cells_are_read_as_people_write_them(parse: Any, text: str, value: Any) 
 @pytest.mark.parametrize(
     ("parse", "text", "refusal"),
     [
-        (a_count, "-1", CellUnreadable),
-        (a_count, "2.5", CellUnreadable),
-        (a_count, "1e99", CellUnreadable),
-        (a_count, "20-30", CellUnreadable),
-        (a_number, "nan", CellUnreadable),
-        (a_number, "inf", CellUnreadable),
-        (a_number, "1,234", CellUnreadable),  # a thousand and more, or one and a bit
-        (yes_or_no, "maybe", CellUnreadable),
-        (up_to(3), "four", CellTooLong),
-        (up_to(99), "#REF!", CellFailed),
-        (a_code, "#DIV/0!", CellFailed),
-        (a_code, "1.10101E+17", CellShortened),
-        (a_code, "1.39E+10", CellShortened),
+        (parse_count, "-1", CellUnreadable),
+        (parse_count, "2.5", CellUnreadable),
+        (parse_count, "1e99", CellUnreadable),
+        (parse_count, "20-30", CellUnreadable),
+        (parse_number, "nan", CellUnreadable),
+        (parse_number, "inf", CellUnreadable),
+        (parse_number, "1,234", CellUnreadable),  # a thousand and more, or one and a bit
+        (parse_yes_no, "maybe", CellUnreadable),
+        (text_up_to(3), "four", CellTooLong),
+        (text_up_to(99), "#REF!", CellFailed),
+        (parse_code, "#DIV/0!", CellFailed),
+        (parse_code, "1.10101E+17", CellShortened),
+        (parse_code, "1.39E+10", CellShortened),
     ],
 )
 def test_what_cannot_be_read_is_refused_with_the_column(
@@ -94,9 +94,9 @@ def test_every_number_of_which_a_spreadsheet_kept_15_digits_is_refused() -> None
     """A checksum that fits by chance makes it no better: one of eleven does."""
     for born in range(19800101, 19800132):
         with pytest.raises(CellShortened):
-            a_code(f"110101{born}2000")
-    assert a_code("110101198002010020") == "110101198002010020"
-    assert a_code("330603100000") == "330603100000"
+            parse_code(f"110101{born}2000")
+    assert parse_code("110101198002010020") == "110101198002010020"
+    assert parse_code("330603100000") == "330603100000"
 
 
 def test_choices_take_the_value_and_both_labels() -> None:
@@ -114,11 +114,11 @@ def test_empty_cells() -> None:
 
 def test_our_own_titles_need_no_mapping() -> None:
     header = ("n a me中*", "SEX EN（必填）", "other")
-    found = by_titles(COLUMNS, header)
+    found = map_by_headings(COLUMNS, header)
     assert found.text("name", dict(zip(header, ("Li", "女", "?"), strict=True))) == "Li"
     assert found.names("sex") == ["SEX EN（必填）"]
     with pytest.raises(ColumnsMissing, match="name en"):
-        by_titles(COLUMNS, ("sex",))
+        map_by_headings(COLUMNS, ("sex",))
 
 
 MAPPING = """
@@ -164,7 +164,7 @@ def test_a_mapping_may_mean_some_rows_only() -> None:
     text = '[fields]\nname = "{FIRST}"\n[where]\nG = "*"\nTOWN = ["Leeds", "York"]'
     found = mapped(text.encode())
     rows = [("f", "Leeds"), ("", "York"), ("f", "Bath"), ("m", "York")]
-    assert [found.takes({"G": g, "TOWN": t}) for g, t in rows] == [True, False, False, True]
+    assert [found.includes_row({"G": g, "TOWN": t}) for g, t in rows] == [True, False, False, True]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])

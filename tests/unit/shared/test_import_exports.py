@@ -4,10 +4,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.activities.domain.imported import activity_of
+from services.activities.domain.import_rows import activity_from_rows
 from services.activities.operations.publishing.import_columns import COLUMNS as ACTIVITIES
 from services.volunteers.operations.people.import_columns import COLUMNS as VOLUNTEERS
-from shared.imports.listing import read_list
+from shared.imports.extraction import extract_table
 from shared.refusal import Refusal
 from shared.tables import write_csv
 
@@ -39,7 +39,7 @@ TENCENT = {
 
 
 def read(columns, cells, mapping=None):
-    [row] = read_list(columns, mapping, ("a.csv", write_csv(cells, [cells.values()]))).rows
+    [row] = extract_table(columns, mapping, ("a.csv", write_csv(cells, [cells.values()]))).rows
     return {
         column.name: column.value(row.field_map.text(column.name, row.cells), row.field_map.dates)
         for column in columns
@@ -49,7 +49,7 @@ def read(columns, cells, mapping=None):
 def activity(cells, mapping=None):
     usual = {"名称": "义诊", "类别": "健康", "人数": "十二人", "日期": "2031-03-05"}
     values = read(ACTIVITIES, usual | cells, mapping)
-    return activity_of([values], UTC, datetime(2026, 1, 1, tzinfo=UTC))
+    return activity_from_rows([values], UTC, datetime(2026, 1, 1, tzinfo=UTC))
 
 
 @pytest.mark.parametrize("cells", [WENJUANXING, TENCENT])

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from shared import paging
 from shared.auth import Grant, Identity, OutOfScope
 from shared.context import command_key
-from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES, fault_of, heard
+from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES, find_event_error, has_subscribers
 from shared.contracts.envelope import Contract, ContractError, new_event
 from shared.ids import command_id, id_from, new_id
 from shared.web.messages import TITLES, translate
@@ -69,7 +69,7 @@ def test_foreign_cursors_are_refused_or_plain(cursor: str) -> None:
 
 def test_a_contract_is_kept_when_written_and_when_heard() -> None:
     event = star_event()
-    assert fault_of("notifications.tell_volunteer", event) is None
+    assert find_event_error("notifications.tell_volunteer", event) is None
     with pytest.raises(ContractError):
         new_event(CONTRACTS["hours.star_reached"], "v", {}, event_id="x", at=NOW, request_id="")
     for change in (
@@ -80,15 +80,15 @@ def test_a_contract_is_kept_when_written_and_when_heard() -> None:
         {"data": []},
         {"data": {**STAR, "minutes": 2.5}},
     ):
-        assert fault_of("notifications.tell_volunteer", {**event, **change})
-    assert fault_of("notifications.tell_volunteer", "text")
+        assert find_event_error("notifications.tell_volunteer", {**event, **change})
+    assert find_event_error("notifications.tell_volunteer", "text")
 
 
 def test_every_contract_has_an_owner_and_the_catalogue_is_whole() -> None:
     assert all(isinstance(kind, Contract) for kind in CONTRACTS.values())
     assert {name.split(".")[0] for name in HEARS} == set(SERVICES)
-    assert heard("hours.star_reached")
-    assert not heard("activities.activity_forgotten")
+    assert has_subscribers("hours.star_reached")
+    assert not has_subscribers("activities.activity_forgotten")
 
 
 def test_every_title_and_framework_message_has_its_chinese() -> None:

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from xlsxwriter import Workbook
 
 from shared.imports.columns import Column
-from shared.imports.listing import Listing, read_list
+from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.mapping import BadMapping, ColumnsMissing
 from shared.refusal import Invalid
 from shared.tables import NotATable, TableTooLarge, write_csv
@@ -26,9 +26,9 @@ ANN, BEA = ["周兰", "139", "a@b.cn", "", ""], ["李梅", "138", "", "新", ""]
 Lines = list[list[str]]
 
 
-def read(*lines: list[str], mapping: str | None = None) -> Listing:
+def read(*lines: list[str], mapping: str | None = None) -> ExtractedTable:
     data = write_csv(lines[0], lines[1:])
-    return read_list(COLUMNS, mapping.encode() if mapping else None, ("x.csv", data))
+    return extract_table(COLUMNS, mapping.encode() if mapping else None, ("x.csv", data))
 
 
 def book(**sheets: Lines) -> bytes:
@@ -45,11 +45,11 @@ def book(**sheets: Lines) -> bytes:
     return out.getvalue()
 
 
-def names(found: Listing) -> list[str]:
+def names(found: ExtractedTable) -> list[str]:
     return [row.field_map.text("name", row.cells) for row in found.rows]
 
 
-def left_out(found: Listing) -> str:
+def left_out(found: ExtractedTable) -> str:
     return "; ".join(one["en"] for one in found.left_out)
 
 
@@ -119,7 +119,7 @@ def test_every_sheet_with_the_columns_is_read_and_the_others_are_named() -> None
         统计=[["姓名", "时长"], ["周兰", "3"]],
         旧=[HEAD, ANN],
     )
-    found = read_list(COLUMNS, None, ("x.xlsx", data))
+    found = extract_table(COLUMNS, None, ("x.xlsx", data))
     assert names(found) == ["周兰", "李梅"]
     assert [row.place for row in found.rows] == ["青禾村 2", "清河村 3"]
     for sheet in ("说明", "统计", "旧", "清河村”, row 1"):
@@ -128,7 +128,7 @@ def test_every_sheet_with_the_columns_is_read_and_the_others_are_named() -> None
 
 def test_hidden_rows_are_named_and_not_read() -> None:
     hidden: list[list[str]] = [["王红", "137", "hidden", "", ""]] * 2
-    found = read_list(COLUMNS, None, ("x.xlsx", book(a=[HEAD, ANN, *hidden, BEA])))
+    found = extract_table(COLUMNS, None, ("x.xlsx", book(a=[HEAD, ANN, *hidden, BEA])))
     assert names(found) == ["周兰", "李梅"]
     assert left_out(found) == "row 3–4: hidden or filtered out"
 
@@ -141,13 +141,13 @@ def test_cells_merged_downwards_hold_for_each_row() -> None:
         sheet.merge_range(1, 2, 3, 2, "team@b.cn")
         for row, name in enumerate(["周兰", "李梅"], 1):
             sheet.write_row(row, 0, [name, "139"])
-    found = read_list(COLUMNS, None, ("x.xlsx", out.getvalue()))
+    found = extract_table(COLUMNS, None, ("x.xlsx", out.getvalue()))
     assert [row.cells["邮箱"] for row in found.rows] == ["team@b.cn"] * 2
 
 
 def test_cells_beyond_a_csv_header_are_kept_to_be_refused() -> None:
     data = "姓名,手机号\n周兰,139,x\n李梅\n".encode()
-    found = read_list(COLUMNS, None, ("x.csv", data))
+    found = extract_table(COLUMNS, None, ("x.csv", data))
     assert [row.cells for row in found.rows] == [
         {"姓名": "周兰", "手机号": "139", "": "x"},
         {"姓名": "李梅", "手机号": ""},
@@ -167,13 +167,13 @@ def test_a_mapping_finds_its_header_too() -> None:
 @pytest.mark.parametrize("data", [b"", b"\xef\xbb\xbf", b"\r\n \r\n", "姓名,手机号\n".encode()])
 def test_no_row_is_no_list(data: bytes) -> None:
     with pytest.raises(NotATable, match="no row"):
-        read_list(COLUMNS, None, ("x.csv", data))
+        extract_table(COLUMNS, None, ("x.csv", data))
 
 
 def test_all_sheets_together_have_so_many_rows() -> None:
     half = [HEAD, *[ANN] * 5001]
     with pytest.raises(TableTooLarge, match="10,000 rows"):
-        read_list(COLUMNS, None, ("x.xlsx", book(a=half, b=half)))
+        extract_table(COLUMNS, None, ("x.xlsx", book(a=half, b=half)))
 
 
 CELLS = st.sampled_from(
@@ -200,5 +200,5 @@ def test_a_last_row_that_says_as_much_as_the_others_is_no_note() -> None:
     """Of many columns people fill few; a wrong cell in the last row is told, not left out."""
     many = [*COLUMNS, *(Column(f"more{n}", f"第{n}项", f"More {n}", "", "") for n in range(15))]
     row = ["周兰", "139", "", "", "09:00-11:00", *[""] * 15]
-    found = read_list(many, None, ("x.csv", write_csv([one.zh for one in many], [row, row])))
+    found = extract_table(many, None, ("x.csv", write_csv([one.zh for one in many], [row, row])))
     assert [len(found.rows), found.left_out] == [2, []]

@@ -8,9 +8,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shared.contracts import envelope
-from shared.contracts.envelope import EVENTS_A_MESSAGE, Event, opened, packed, read, written
+from shared.contracts.envelope import (
+    EVENTS_PER_MESSAGE,
+    Event,
+    compress_batch,
+    decode_body,
+    parse_body,
+    written,
+)
 from shared.messaging.publisher import encode
-from shared.storage.outbox import messages, seal, unseal
+from shared.storage.outbox import build_messages, seal, unpack_events
 
 EVENTS = st.lists(
     st.fixed_dictionaries(
@@ -30,45 +37,47 @@ def test_what_is_sealed_comes_out_again_in_its_order(events: list[Event], at_onc
         {"outbox": seal(events[start : start + at_once])}
         for start in range(0, len(events), at_once)
     ]
-    assert by_type(unseal(seal(events))) == by_type(events)
-    found = [(lot, json.loads(opened(lot["body"]))) for lot in messages(records)]
-    assert all(0 < lot["count"] == len(inside) <= EVENTS_A_MESSAGE for lot, inside in found)
+    assert by_type(unpack_events(seal(events))) == by_type(events)
+    found = [(lot, json.loads(decode_body(lot["body"]))) for lot in build_messages(records)]
+    assert all(0 < lot["count"] == len(inside) <= EVENTS_PER_MESSAGE for lot, inside in found)
     assert all(event["type"] == lot["type"] for lot, inside in found for event in inside)
     # Facts of one event come behind those of several: order holds within either.
     got = by_type([event for _, inside in found for event in inside])
     assert sorted(got, key=str) == sorted(events, key=str)
-    assert [lot["_id"] for lot, _ in found] == [lot["_id"] for lot in messages(records)]
+    assert [lot["_id"] for lot, _ in found] == [lot["_id"] for lot in build_messages(records)]
 
 
 def test_single_events_travel_together() -> None:
     records = [{"outbox": seal([{"id": str(n), "type": "a.b", "data": {}}])} for n in range(250)]
-    assert [lot["count"] for lot in messages(records)] == [100, 100, 50]
+    assert [lot["count"] for lot in build_messages(records)] == [100, 100, 50]
 
 
 def test_a_body_is_opened_packed_or_plain() -> None:
     events = [{"id": "一", "data": "单 于"}]
     for body in (encode(events), written(events), written(events).decode()):
-        assert read(body) == events
+        assert parse_body(body) == events
     many = events * 100
     assert len(encode(many)) < len(written(many)) / 5
 
 
 @pytest.mark.parametrize(
-    "body", [b"x", b"xyz", packed(b"[1,2,3]")[:-3], zlib.compress(b"\xff\xfe"), b"\xff\xfe"]
+    "body", [b"x", b"xyz", compress_batch(b"[1,2,3]")[:-3], zlib.compress(b"\xff\xfe"), b"\xff\xfe"]
 )
 def test_what_is_no_body_is_a_fault_of_its_own(body: bytes) -> None:
     with pytest.raises(ValueError):
-        opened(body)
+        decode_body(body)
 
 
 def test_a_bomb_is_not_unpacked(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(envelope, "_LONGEST_BYTES", 1_000)
-    assert opened(packed(b"x" * 1_000))
+    monkeypatch.setattr(envelope, "_MAX_BODY_BYTES", 1_000)
+    assert decode_body(compress_batch(b"x" * 1_000))
     with pytest.raises(ValueError, match="too long"):
-        opened(packed(b"x" * 1_001))
+        decode_body(compress_batch(b"x" * 1_001))
 
 
-@pytest.mark.parametrize("body", [b"", b"{", b"[NaN]", b"[" * 100_000, packed(b'["\\ud800"]')])
+@pytest.mark.parametrize(
+    "body", [b"", b"{", b"[NaN]", b"[" * 100_000, compress_batch(b'["\\ud800"]')]
+)
 def test_what_is_no_json_is_a_fault_of_its_own(body: bytes) -> None:
     with pytest.raises(ValueError):
-        read(body)
+        parse_body(body)

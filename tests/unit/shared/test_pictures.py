@@ -40,7 +40,7 @@ def picture(kind, mode="RGB", **options):
     ],
 )
 def test_a_photo_comes_out_upright_and_without_metadata(kind, options):
-    data, size = pictures.small_photo(picture(kind, **options), 100)
+    data, size = pictures.resize_photo(picture(kind, **options), 100)
     result = Image.open(io.BytesIO(data))
     assert size == (50, 100)
     assert result.getpixel((25, 10))[0] > 200 > result.getpixel((25, 90))[0]
@@ -49,13 +49,13 @@ def test_a_photo_comes_out_upright_and_without_metadata(kind, options):
 
 def test_fifty_megapixels_with_a_motion_photos_video_appended():
     data = encoded(Image.new("L", (8192, 6144), 120), "JPEG") + bytes(25_000_000)
-    assert pictures.small_photo(data, 2000)[1] == (2000, 1500)
+    assert pictures.resize_photo(data, 2000)[1] == (2000, 1500)
 
 
 @pytest.mark.parametrize("kind", ["HEIC", "WEBP", "JPEG", "PNG"])
 def test_a_truncated_file_is_refused(kind):
     with pytest.raises(pictures.NotAPhoto):
-        pictures.small_photo(picture(kind)[:-80], 100)
+        pictures.resize_photo(picture(kind)[:-80], 100)
 
 
 def test_a_small_file_that_needs_a_gigabyte_is_refused():
@@ -63,4 +63,4 @@ def test_a_small_file_that_needs_a_gigabyte_is_refused():
     size = data.index(b"\xff\xc2") + 5
     data[size : size + 4] = (14_000).to_bytes(2) * 2
     with pytest.raises(pictures.PhotoTooComplex):
-        pictures.small_photo(bytes(data), 100)
+        pictures.resize_photo(bytes(data), 100)

@@ -12,7 +12,7 @@ from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from services.registers.views.papers.tables import Table
 from shared.cells import read_pasted, split_list, strip_list_marker
 from shared.tables import read_sheets
-from shared.tables.paper import Sheet
+from shared.tables.pdf import Sheet
 from shared.text import clean_text, has_control_characters
 from shared.web.schemas import Prose
 

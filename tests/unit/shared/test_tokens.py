@@ -9,7 +9,7 @@ import pytest
 
 from deploy.local.keys import token_pair
 from shared.auth import Grant, Identity
-from shared.tokens import NotSignedIn, short, sign, verify
+from shared.tokens import NotSignedIn, compress_token, sign, verify
 
 NOW = datetime(2026, 11, 21, 1, tzinfo=UTC)
 HER = Identity("v" * 24, "1", (Grant("organiser", "/a/"),), "en")
@@ -46,9 +46,9 @@ def test_two_keys_hold_while_one_takes_the_others_place(token_keys: tuple[str, s
 def test_the_short_form_of_a_token_holds_as_it_does(token_keys: tuple[str, str]) -> None:
     private, public = token_keys
     token = sign(HER, private, at=NOW, minutes=10)
-    assert verify(short(token), public, NOW) == HER
-    packed, signature = short(token).split(".")
-    other = short(sign(Identity("w" * 24, "2"), private, at=NOW, minutes=10)).split(".")
+    assert verify(compress_token(token), public, NOW) == HER
+    packed, signature = compress_token(token).split(".")
+    other = compress_token(sign(Identity("w" * 24, "2"), private, at=NOW, minutes=10)).split(".")
     bomb = urlsafe_b64encode(zlib.compress(b"0" * 10**8, wbits=-15)).decode()
     forged = [
         f"{packed}.{other[1]}", f"{other[0]}.{signature}", f"{packed}.", f".{signature}",

@@ -14,8 +14,8 @@ from services.volunteers.domain.documents import (
     SexDiffers,
     UnknownDocumentKind,
     check_character,
-    compare,
-    read_document,
+    check_matches_holder,
+    parse_document,
 )
 from tests.unit.volunteers.samples import card
 
@@ -23,7 +23,7 @@ GOOD = "11010519491231002X"  # the example of GB 11643-1999
 
 
 def test_the_example_of_the_standard_is_right() -> None:
-    read = read_document("resident_card", GOOD)
+    read = parse_document("resident_card", GOOD)
     assert read.number == GOOD
     assert (read.birth_date(), read.sex()) == (date(1949, 12, 31), "female")
 
@@ -38,13 +38,13 @@ def test_the_example_of_the_standard_is_right() -> None:
     ],
 )
 def test_however_it_is_typed_it_is_one_number(spelt: str) -> None:
-    assert read_document("resident_card", spelt).number == GOOD
+    assert parse_document("resident_card", spelt).number == GOOD
 
 
 @pytest.mark.parametrize("place", ["110102", "320502", "422129", "513721"])
 def test_abolished_districts_stay_valid(place: str) -> None:
     """320502 (沧浪区), 422129 and 513721 were abolished; the cards of their people hold on."""
-    assert read_document("resident_card", card(place=place)).kind == "resident_card"
+    assert parse_document("resident_card", card(place=place)).kind == "resident_card"
 
 
 @given(
@@ -57,7 +57,7 @@ def test_any_single_wrong_digit_is_found(place: int, step: int, birth: date, seq
     number = card(birth.strftime("%Y%m%d"), sequence=sequence)
     wrong = number[:place] + str((int(number[place]) + step) % 10) + number[place + 1 :]
     with pytest.raises((DocumentMistyped, DocumentMisspelt)):
-        read_document("resident_card", wrong)
+        parse_document("resident_card", wrong)
 
 
 @pytest.mark.parametrize(
@@ -73,12 +73,12 @@ def test_any_single_wrong_digit_is_found(place: int, step: int, birth: date, seq
 )
 def test_what_has_not_the_form_is_refused(number: str) -> None:
     with pytest.raises(DocumentMisspelt):
-        read_document("resident_card", number)
+        parse_document("resident_card", number)
 
 
 def test_a_birth_date_that_is_no_day_is_refused() -> None:
     with pytest.raises(DocumentMistyped):
-        read_document("resident_card", card("19800230"))
+        parse_document("resident_card", card("19800230"))
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,7 @@ def test_a_birth_date_that_is_no_day_is_refused() -> None:
     ],
 )
 def test_each_kind_has_its_form(kind: str, number: str) -> None:
-    assert read_document(kind, number).kind == kind
+    assert parse_document(kind, number).kind == kind
 
 
 @pytest.mark.parametrize(
@@ -116,41 +116,41 @@ def test_each_kind_has_its_form(kind: str, number: str) -> None:
 )
 def test_a_number_of_another_form_is_refused(kind: str, number: str) -> None:
     with pytest.raises(DocumentMisspelt):
-        read_document(kind, number)
+        parse_document(kind, number)
 
 
 def test_an_unknown_kind_is_refused() -> None:
     with pytest.raises(UnknownDocumentKind):
-        read_document("library_card", GOOD)
+        parse_document("library_card", GOOD)
 
 
 def test_a_passport_belongs_to_its_country() -> None:
     chinese, french = (
-        read_document("passport", "12AB34567"),
-        read_document("passport", "12AB34567", "fra"),
+        parse_document("passport", "12AB34567"),
+        parse_document("passport", "12AB34567", "fra"),
     )
     assert chinese.key() != french.key()
     with pytest.raises(DocumentMisspelt):
-        read_document("passport", "12AB34567", "France")
+        parse_document("passport", "12AB34567", "France")
 
 
 def test_renewals_of_a_permit_are_one_document() -> None:
-    first, renewed = (read_document("hk_macau_permit", f"H12345678{end}") for end in ("", "02"))
+    first, renewed = (parse_document("hk_macau_permit", f"H12345678{end}") for end in ("", "02"))
     assert first.key() == renewed.key()
 
 
 def test_what_was_typed_is_held_against_the_number() -> None:
-    read = read_document("resident_card", GOOD)
-    compare(read, date(1949, 12, 31), "female")
+    read = parse_document("resident_card", GOOD)
+    check_matches_holder(read, date(1949, 12, 31), "female")
     with pytest.raises(BirthDateDiffers):
-        compare(read, date(1949, 12, 30), "female")
+        check_matches_holder(read, date(1949, 12, 30), "female")
     with pytest.raises(SexDiffers):
-        compare(read, date(1949, 12, 31), "male")
-    compare(read_document("passport", "EA1234567"), date(2000, 1, 1), "male")
+        check_matches_holder(read, date(1949, 12, 31), "male")
+    check_matches_holder(parse_document("passport", "EA1234567"), date(2000, 1, 1), "male")
 
 
 def test_the_number_is_in_no_repr() -> None:
-    assert GOOD not in repr(read_document("resident_card", GOOD))
+    assert GOOD not in repr(parse_document("resident_card", GOOD))
 
 
 def test_check_characters_of_all_remainders() -> None:

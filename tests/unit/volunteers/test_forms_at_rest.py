@@ -9,11 +9,16 @@ import pytest
 from cryptography.exceptions import InvalidTag
 from environs import ValidationError
 
-from services.volunteers.domain.documents import read_document
+from services.volunteers.domain.documents import parse_document
 from services.volunteers.domain.passwords import PasswordTooCommon
+from services.volunteers.store.encryption import KeyRetired, Vault
 from services.volunteers.store.passwords import Passwords, personal_data
-from services.volunteers.store.phones import PhoneUnreadable, masked, national, read_phone
-from services.volunteers.store.sealing import KeyRetired, Vault
+from services.volunteers.store.phones import (
+    PhoneUnreadable,
+    mask_phone,
+    national_digits,
+    parse_phone,
+)
 from services.volunteers.store.spelling import readings
 from shared.settings import parse_keys
 from shared.storage.names import letters
@@ -36,7 +41,7 @@ OLD, NEW = b"o" * 32, b"n" * 32
     ],
 )
 def test_one_spelling_for_a_phone(typed: object) -> None:
-    assert read_phone(typed, "CN") == "+8613800138000"
+    assert parse_phone(typed, "CN") == "+8613800138000"
 
 
 @pytest.mark.parametrize(
@@ -57,15 +62,15 @@ def test_one_spelling_for_a_phone(typed: object) -> None:
 )
 def test_what_is_no_phone(typed: Any) -> None:
     with pytest.raises(PhoneUnreadable):
-        read_phone(typed, "CN")
+        parse_phone(typed, "CN")
 
 
 def test_other_phones() -> None:
-    assert read_phone("0571-88001234", "CN") == "+8657188001234"
-    assert read_phone("+852 9123 4567", "CN") == "+85291234567"
-    assert national("+8657188001234") == "057188001234"
-    assert masked("+8613800138000") == "138****8000"
-    assert masked(None) is None
+    assert parse_phone("0571-88001234", "CN") == "+8657188001234"
+    assert parse_phone("+852 9123 4567", "CN") == "+85291234567"
+    assert national_digits("+8657188001234") == "057188001234"
+    assert mask_phone("+8613800138000") == "138****8000"
+    assert mask_phone(None) is None
 
 
 @pytest.mark.parametrize(
@@ -94,34 +99,34 @@ def test_letters_as_they_are_searched() -> None:
 
 
 def test_a_sealed_number_opens_only_in_its_place() -> None:
-    vault, document = Vault({1: OLD}, {1: NEW}), read_document("resident_card", card())
+    vault, document = Vault({1: OLD}, {1: NEW}), parse_document("resident_card", card())
     sealed = vault.seal(document, "p1")
-    assert vault.open(sealed, "p1") == document
+    assert vault.decrypt(sealed, "p1") == document
     assert document.number.encode() not in sealed["cipher"]
     with pytest.raises(InvalidTag):
-        vault.open(sealed, "p2")
+        vault.decrypt(sealed, "p2")
     broken = {**sealed, "cipher": sealed["cipher"][:-1] + bytes([sealed["cipher"][-1] ^ 1])}
     with pytest.raises(InvalidTag):
-        vault.open(broken, "p1")
+        vault.decrypt(broken, "p1")
     assert vault.seal(document, "p1")["cipher"] != sealed["cipher"]
 
 
 def test_keys_change_in_two_steps() -> None:
-    document = read_document("resident_card", card())
+    document = parse_document("resident_card", card())
     before = Vault({1: OLD}, {1: OLD})
     between = Vault({1: OLD, 2: NEW}, {1: OLD, 2: NEW})
     after = Vault({2: NEW}, {2: NEW})
     sealed = before.seal(document, "p")
-    assert between.open(sealed, "p") == document
+    assert between.decrypt(sealed, "p") == document
     assert not between.is_current(sealed)
     assert set(before.indexes(document)) < set(between.indexes(document))
     renewed = between.seal(document, "p")
     assert renewed["key_version"] == 2
     assert between.is_current(renewed)
-    assert after.open(renewed, "p") == document
+    assert after.decrypt(renewed, "p") == document
     assert set(after.indexes(document)) < set(renewed["indexes"])
     with pytest.raises(KeyRetired):
-        after.open(sealed, "p")
+        after.decrypt(sealed, "p")
 
 
 def test_keys_as_they_are_set() -> None:
@@ -140,8 +145,8 @@ def test_passwords_at_rest() -> None:
     assert not quick.fits("else", stored)
     assert not quick.fits("nobody has this password", None)
     assert not quick.fits("x", "no hash")
-    assert not quick.outdated(stored)
-    assert Passwords("standard", 1).outdated(stored)
+    assert not quick.needs_rehash(stored)
+    assert Passwords("standard", 1).needs_rehash(stored)
 
 
 def test_the_standard_profile_is_no_weaker_than_owasp_asks() -> None:

@@ -7,7 +7,7 @@ import pytest
 from services.volunteers.domain.roles import TooManyRoles, with_role
 from shared.auth import Grant, Identity
 from shared.ids import id_from
-from shared.tokens import short, sign
+from shared.tokens import compress_token, sign
 
 HEADER = 8_190  # bytes that nginx and gunicorn take
 COOKIE = 4_096  # bytes that a browser keeps (RFC 6265, 6.1)
@@ -36,4 +36,4 @@ def test_all_roles_fit_a_header_and_a_cookie(
     her = Identity(ids[0], "KH12345678", grants, provisional=True, session_id=ids[1], name=name)
     token = sign(her, token_keys[0], at=datetime(2026, 11, 21, tzinfo=UTC), minutes=15)
     assert len(f"Authorization: Bearer {token}") <= HEADER
-    assert len(f"session={short(token)}") <= COOKIE
+    assert len(f"session={compress_token(token)}") <= COOKIE

@@ -6,7 +6,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.volunteers.domain.names import NameUnreadable, pieces, read_name, read_search
+from services.volunteers.domain.names import (
+    NameUnreadable,
+    name_suffixes,
+    normalise_query,
+    parse_name,
+)
 
 HAN = st.text(st.sampled_from("王芳欧阳娜单于买提〇龘𠮷"), min_size=2, max_size=6)
 WORD = st.text(st.sampled_from("abcdeéüñзоя"), min_size=1, max_size=8)
@@ -18,22 +23,22 @@ DOTS = st.sampled_from("·•‧・･．.")
 @given(HAN, st.lists(BLANKS, min_size=6, max_size=6))
 def test_blanks_in_a_chinese_name_make_no_difference(name: str, blanks: list[str]) -> None:
     typed = "".join(blank + sign for blank, sign in zip(blanks, name, strict=False))
-    assert read_name(typed) == name
+    assert parse_name(typed) == name
 
 
 @settings(max_examples=100, deadline=None, derandomize=True)
 @given(HAN, HAN, DOTS, BLANKS)
 def test_every_middle_dot_is_the_same(first: str, last: str, dot: str, blank: str) -> None:
-    assert read_name(f"{first}{blank}{dot}{blank}{last}") == f"{first}·{last}"
+    assert parse_name(f"{first}{blank}{dot}{blank}{last}") == f"{first}·{last}"
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
 @given(st.lists(WORD, min_size=2, max_size=4))
 def test_other_names_keep_their_words_and_are_found_by_each(words: list[str]) -> None:
-    name = read_name("  ".join(words))
+    name = parse_name("  ".join(words))
     assert name == " ".join(words)
     for word in words:
-        assert any(piece.startswith(read_search(word)) for piece in pieces(name))
+        assert any(piece.startswith(normalise_query(word)) for piece in name_suffixes(name))
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
@@ -41,19 +46,21 @@ def test_other_names_keep_their_words_and_are_found_by_each(words: list[str]) ->
 def test_any_piece_of_a_chinese_name_finds_it(name: str, data: st.DataObject) -> None:
     start = data.draw(st.integers(0, len(name) - 1))
     typed = name[start : data.draw(st.integers(start + 1, len(name)))]
-    assert any(piece.startswith(read_search(typed)) for piece in pieces(read_name(name)))
+    assert any(
+        piece.startswith(normalise_query(typed)) for piece in name_suffixes(parse_name(name))
+    )
 
 
 @settings(max_examples=500, deadline=None, derandomize=True)
 @given(st.text(max_size=60))
 def test_whatever_is_typed_is_a_name_for_good_or_refused(text: str) -> None:
     with suppress(NameUnreadable):
-        name = read_name(text)
-        assert read_name(name) == name
+        name = parse_name(text)
+        assert parse_name(name) == name
         assert 1 <= len(name) <= 50
 
 
 @pytest.mark.parametrize("text", ["", "13800138000", "王芳=1+1", "·", "王\x00芳", "a" * 51])
 def test_what_is_no_name_is_refused(text: str) -> None:
     with pytest.raises(NameUnreadable):
-        read_name(text)
+        parse_name(text)

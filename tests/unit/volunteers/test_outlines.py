@@ -5,11 +5,11 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
 from services.volunteers.domain.outlines import (
-    MOST_LINES,
+    MAX_LINES,
     Line,
     LineRefused,
     TooManyLines,
-    read_outline,
+    parse_outline,
 )
 
 TYPED = """
@@ -22,7 +22,7 @@ TYPED = """
 
 
 def test_what_stands_further_in_stands_below() -> None:
-    assert read_outline(TYPED) == [
+    assert parse_outline(TYPED) == [
         Line(0, "青禾镇妇联", "330603100", False, 2),
         Line(1, "青禾村妇联", None, False, 3),
         Line(2, "卫生院妇委会", None, True, 4),
@@ -33,7 +33,7 @@ def test_what_stands_further_in_stands_below() -> None:
 
 def test_a_list_has_an_end() -> None:
     with pytest.raises(TooManyLines):
-        read_outline("村\n" * (MOST_LINES + 1))
+        parse_outline("村\n" * (MAX_LINES + 1))
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_a_list_has_an_end() -> None:
     ],
 )
 def test_tables_and_numbered_lists(text):
-    assert [line[:3] for line in read_outline(text)] == [
+    assert [line[:3] for line in parse_outline(text)] == [
         (0, "白鹭镇", "330603100"),
         (1, "东村", None),
         (1, "西村", None),
@@ -58,7 +58,7 @@ def test_tables_and_numbered_lists(text):
 )
 def test_an_unclear_line_is_named(text):
     with pytest.raises(LineRefused, match="Line 3"):
-        read_outline(f"白鹭镇\n\n{text}")
+        parse_outline(f"白鹭镇\n\n{text}")
 
 
 @seed(1)
@@ -69,6 +69,6 @@ def test_an_unclear_line_is_named(text):
 )
 def test_no_name_is_dropped_or_joined(names, separator):
     try:
-        assert [line.name for line in read_outline(separator.join(names))] == names
+        assert [line.name for line in parse_outline(separator.join(names))] == names
     except LineRefused:
         assert separator not in "\n\t"

@@ -8,23 +8,23 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.volunteers.domain.ages import (
-    Ages,
+    AgeLimits,
     CompanionNeeded,
     GuardianNeeded,
     TooYoung,
     check_age,
     must_be_accompanied,
 )
-from services.volunteers.domain.days import DayInFuture, NoSuchDay, age_on, read_day
-from services.volunteers.domain.names import NameUnreadable, pieces, read_name
-from services.volunteers.domain.numbers import check_digit, is_number, new_number
+from services.volunteers.domain.backoff import MAX_DELAY_SECONDS, delay_after
+from services.volunteers.domain.dates import DayInFuture, NoSuchDay, age_on, parse_date
+from services.volunteers.domain.names import NameUnreadable, name_suffixes, parse_name
+from services.volunteers.domain.numbers import check_digit, is_volunteer_number, new_number
 from services.volunteers.domain.passwords import (
     PasswordTooCommon,
     PasswordTooLong,
     PasswordTooShort,
     check_password,
 )
-from services.volunteers.domain.patience import LONGEST_SECONDS, wait_after
 
 TODAY = date(2026, 11, 21)
 GUARDIAN = {"accompanies": False}
@@ -35,7 +35,7 @@ GUARDIAN = {"accompanies": False}
     ["1980-02-01", "1980/2/1", "1980.02.01", "1980年2月1日", "19800201", "１９８０－０２－０１"],
 )
 def test_days_as_people_write_them(text: str) -> None:
-    assert read_day(text) == date(1980, 2, 1)
+    assert parse_date(text) == date(1980, 2, 1)
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def test_days_as_people_write_them(text: str) -> None:
 )
 def test_what_is_no_day(text: str) -> None:
     with pytest.raises(NoSuchDay) as no:
-        read_day(text)
+        parse_date(text)
     assert no.value.field == "birth_date"
     assert not text or text not in no.value.text("en") + no.value.text("zh")
 
@@ -56,24 +56,24 @@ def test_full_years() -> None:
 
 
 def test_children_come_with_a_guardian_and_small_ones_accompanied() -> None:
-    check_age(date(2012, 11, 21), TODAY, None, Ages())
+    check_age(date(2012, 11, 21), TODAY, None, AgeLimits())
     with pytest.raises(GuardianNeeded):
-        check_age(date(2012, 11, 22), TODAY, None, Ages())
-    check_age(date(2012, 11, 22), TODAY, GUARDIAN, Ages())
+        check_age(date(2012, 11, 22), TODAY, None, AgeLimits())
+    check_age(date(2012, 11, 22), TODAY, GUARDIAN, AgeLimits())
     with pytest.raises(CompanionNeeded):
-        check_age(date(2016, 11, 22), TODAY, GUARDIAN, Ages())
-    check_age(date(2016, 11, 22), TODAY, {"accompanies": True}, Ages())
+        check_age(date(2016, 11, 22), TODAY, GUARDIAN, AgeLimits())
+    check_age(date(2016, 11, 22), TODAY, {"accompanies": True}, AgeLimits())
     with pytest.raises(TooYoung):
-        check_age(date(2020, 11, 22), TODAY, {"accompanies": True}, Ages())
+        check_age(date(2020, 11, 22), TODAY, {"accompanies": True}, AgeLimits())
     with pytest.raises(DayInFuture):
-        check_age(date(2026, 11, 22), TODAY, None, Ages())
-    check_age(date(2020, 11, 22), TODAY, None, Ages(minimum=3, accompanied=3, guardian=5))
+        check_age(date(2026, 11, 22), TODAY, None, AgeLimits())
+    check_age(date(2020, 11, 22), TODAY, None, AgeLimits(minimum=3, accompanied=3, guardian=5))
 
 
 def test_who_must_be_accompanied_grows_out_of_it() -> None:
     born = date(2016, 11, 22)
-    assert must_be_accompanied(born, TODAY, Ages())
-    assert not must_be_accompanied(born, date(2026, 11, 22), Ages())
+    assert must_be_accompanied(born, TODAY, AgeLimits())
+    assert not must_be_accompanied(born, date(2026, 11, 22), AgeLimits())
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ def test_who_must_be_accompanied_grows_out_of_it() -> None:
     ],
 )
 def test_one_spelling_for_a_name(typed: str, kept: str) -> None:
-    assert read_name(typed) == kept
+    assert parse_name(typed) == kept
 
 
 @pytest.mark.parametrize(
@@ -96,12 +96,12 @@ def test_one_spelling_for_a_name(typed: str, kept: str) -> None:
 )
 def test_what_is_no_name(typed: str) -> None:
     with pytest.raises(NameUnreadable):
-        read_name(typed)
+        parse_name(typed)
 
 
 def test_a_name_is_found_by_its_pieces() -> None:
-    assert pieces("王小芳") == ["王小芳", "小芳", "芳"]
-    assert pieces("Anna Maria Lee") == ["anna maria lee", "maria lee", "lee"]
+    assert name_suffixes("王小芳") == ["王小芳", "小芳", "芳"]
+    assert name_suffixes("Anna Maria Lee") == ["anna maria lee", "maria lee", "lee"]
 
 
 @given(st.integers(0, 2**32))
@@ -109,16 +109,16 @@ def test_a_volunteer_number_betrays_every_wrong_digit(seed: int) -> None:
     number = new_number(random.Random(seed).randrange)
     assert len(number) == 12
     assert number[0] != "0"
-    assert is_number(number)
+    assert is_volunteer_number(number)
     for place, digit in enumerate(number):
         wrong = number[:place] + str((int(digit) + 1) % 10) + number[place + 1 :]
-        assert not is_number(wrong)
+        assert not is_volunteer_number(wrong)
 
 
 def test_the_example_of_the_standard_for_numbers() -> None:
     assert check_digit("0794") == "5"  # ISO 7064, MOD 11,10
-    assert not is_number("１２３４５６７８９０１２")
-    assert not is_number("12")
+    assert not is_volunteer_number("１２３４５６７８９０１２")
+    assert not is_volunteer_number("12")
 
 
 def test_passwords() -> None:
@@ -133,5 +133,5 @@ def test_passwords() -> None:
 
 
 def test_waiting_doubles_and_ends() -> None:
-    assert [wait_after(tries) for tries in (1, 4, 5, 6, 7, 8)] == [0, 0, 1, 2, 4, 8]
-    assert wait_after(10_000) == LONGEST_SECONDS
+    assert [delay_after(tries) for tries in (1, 4, 5, 6, 7, 8)] == [0, 0, 1, 2, 4, 8]
+    assert delay_after(10_000) == MAX_DELAY_SECONDS

@@ -6,7 +6,7 @@ import pytest
 from environs import EnvValidationError
 
 from services.volunteers import settings
-from services.volunteers.domain.ages import Ages
+from services.volunteers.domain.ages import AgeLimits
 
 KEY = base64.b64encode(b"k" * 32).decode()
 GOOD = {"TOKEN_PRIVATE_KEY": "pem", "IDENTITY_KEYS": f"1:{KEY}", "BLIND_INDEX_KEYS": f"2:{KEY}"}
@@ -21,7 +21,7 @@ def test_defaults(monkeypatch: pytest.MonkeyPatch) -> None:
     assert own.password_profile == "standard"
     assert (own.identity_keys, own.consent_version) == ({1: b"k" * 32}, "2026-11")
     assert own.consent_changes == {"zh": "新增一条", "en": ""}
-    assert Ages(own.minimum_age, own.accompanied_age, own.guardian_age) == Ages()
+    assert AgeLimits(own.minimum_age, own.accompanied_age, own.guardian_age) == AgeLimits()
     assert "pem" not in repr(own)
     assert KEY not in repr(own)
 

@@ -14,9 +14,9 @@ from services.volunteers.domain.organisations import (
     ParentClosed,
     TreeTooDeep,
     check_move,
-    check_place,
-    read_area,
-    read_code,
+    check_placement,
+    parse_area_code,
+    parse_residence_code,
 )
 from services.volunteers.store.districts import is_district
 
@@ -44,18 +44,18 @@ def test_what_stands_under_what(level: str, above: list[str]) -> None:
 
 def fits(level: str, above: str) -> bool:
     try:
-        check_place(level, node(above))
+        check_placement(level, node(above))
     except LevelMisplaced:
         return False
     return True
 
 
 def test_nothing_begins_under_what_is_closed_or_too_deep() -> None:
-    check_place("city", None)
+    check_placement("city", None)
     with pytest.raises(ParentClosed):
-        check_place("town", node("county", status="closed"))
+        check_placement("town", node("county", status="closed"))
     with pytest.raises(TreeTooDeep):
-        check_place("unit", node("unit", "/" + "a/" * 12))
+        check_placement("unit", node("unit", "/" + "a/" * 12))
 
 
 def test_moves() -> None:
@@ -81,7 +81,7 @@ def test_moves() -> None:
     ],
 )
 def test_area_codes(level: str, text: str | None, kept: str | None) -> None:
-    assert read_code(level, text, is_district) == kept
+    assert parse_area_code(level, text, is_district) == kept
 
 
 @pytest.mark.parametrize(
@@ -97,16 +97,16 @@ def test_area_codes(level: str, text: str | None, kept: str | None) -> None:
 )
 def test_unknown_area_codes(level: str, text: str) -> None:
     with pytest.raises(CodeUnknown):
-        read_code(level, text, is_district)
+        parse_area_code(level, text, is_district)
 
 
 def test_areas_to_live_in() -> None:
-    assert read_area("330106001051", is_district) == "330106001051"
+    assert parse_residence_code("330106001051", is_district) == "330106001051"
     with pytest.raises(AreaMissing):
-        read_area(" ", is_district)
+        parse_residence_code(" ", is_district)
     for bad in ("330", "330199", "33010600"):
         with pytest.raises(CodeUnknown):
-            read_area(bad, is_district)
+            parse_residence_code(bad, is_district)
 
 
 def held(role: str, path: str) -> dict[str, str]:
@@ -125,7 +125,7 @@ def held(role: str, path: str) -> dict[str, str]:
     ],
 )
 def test_who_gives_which_role(mine: dict[str, str], role: str, path: str, may: bool) -> None:
-    assert roles.may_give([mine], role, path) is may
+    assert roles.can_grant([mine], role, path) is may
 
 
 def test_nobody_touches_an_account_above_her() -> None:
@@ -150,16 +150,16 @@ def person(**more: Any) -> dict[str, Any]:
 
 
 def test_standings() -> None:
-    suspended = volunteers.standing(person(), "suspended", by="c", reason="r", at=NOW)
+    suspended = volunteers.status_changes(person(), "suspended", by="c", reason="r", at=NOW)
     assert suspended["status"] == "suspended"
     assert "grants" not in suspended
-    gone = volunteers.standing(person(**suspended), "left", by="p", reason=None, at=NOW)
+    gone = volunteers.status_changes(person(**suspended), "left", by="p", reason=None, at=NOW)
     assert (gone["status"], gone["grants"], gone["password_hash"]) == ("left", [], None)
-    back = volunteers.standing(person(**gone), "returned", by="c", reason=None, at=NOW)
+    back = volunteers.status_changes(person(**gone), "returned", by="c", reason=None, at=NOW)
     assert [entry["step"] for entry in back["standings"]] == ["suspended", "left", "returned"]
     for status, step in (("suspended", "suspended"), ("left", "suspended"), ("active", "returned")):
         with pytest.raises(volunteers.StandingUnfit):
-            volunteers.standing(person(status=status), step, by="c", reason=None, at=NOW)
+            volunteers.status_changes(person(status=status), step, by="c", reason=None, at=NOW)
 
 
 def test_teams() -> None:

@@ -1,10 +1,10 @@
 """Mark a learner's absence from a lesson as excused."""
 
 from services.activities.context import Context
-from services.activities.domain.courses import missed
-from services.activities.domain.ending import Ending, ended
-from services.activities.domain.missing import NoSuchSignUp
-from services.activities.operations.oversee_activity import must_oversee
+from services.activities.domain.courses import has_missed_lesson
+from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.terminations import Termination, termination_fields
+from services.activities.operations.permissions import require_activity_manager
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
 from shared.refusal import Changed, Conflict
@@ -22,16 +22,16 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> Docume
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed.
     """
-    row = absent(sign_up_id, by, context=context)
+    row = get_absent_sign_up(sign_up_id, by, context=context)
     if is_repeat(row):
         return row
-    fields = ended(row, Ending("withdrawn", "organiser"))
+    fields = termination_fields(row, Termination("withdrawn", "organiser"))
     if not context.store.sign_ups.save(Change(row, fields)):
         raise Changed()
     return {**row, **fields}
 
 
-def absent(sign_up_id: str, by: Identity, *, context: Context) -> Document:
+def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Document:
     """Load the sign-up for a missed lesson, or one that this command has already updated.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent.
@@ -39,7 +39,7 @@ def absent(sign_up_id: str, by: Identity, *, context: Context) -> Document:
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:
         raise NoSuchSignUp()
-    must_oversee(by, context.store.activities.require(row["activity_id"]))
-    if not (is_repeat(row) or missed(row, context.clock())):
+    require_activity_manager(by, context.store.activities.require(row["activity_id"]))
+    if not (is_repeat(row) or has_missed_lesson(row, context.clock())):
         raise NotAbsent()
     return row

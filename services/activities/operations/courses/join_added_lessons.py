@@ -6,16 +6,19 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, eligibility, following, placing
-from services.activities.operations.sign_ups.move_up import told_of_place
-from services.activities.operations.sign_ups.save_row import row_of, save_row
+from services.activities.domain import courses, edit_effects, eligibility, sign_up_rules
+from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
-from services.activities.operations.sign_ups.take_place import Road, take_place
+from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
+from services.activities.operations.sign_ups.waitlist import placement_event_data
 from shared.ids import id_from
 from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
-_ROADS: dict[str, Road] = {"applied": "organiser_chooses", "waitlisted": "waitlist"}
+_PLACEMENT_MODES: dict[str, PlacementMode] = {
+    "applied": "organiser_chooses",
+    "waitlisted": "waitlist",
+}
 
 
 def join_added_lessons(activity_id: str, *, context: Context) -> None:
@@ -25,27 +28,27 @@ def join_added_lessons(activity_id: str, *, context: Context) -> None:
     """
     activity = context.store.activities.require(activity_id)
     if activity["status"] == "published":
-        for volunteer_id in joining(activity, context=context):
-            _join(activity_id, volunteer_id, context)
+        for volunteer_id in learners_to_enrol(activity, context=context):
+            _enrol_learner(activity_id, volunteer_id, context)
 
 
-def joining(activity: Document, *, context: Context) -> list[str]:
+def learners_to_enrol(activity: Document, *, context: Context) -> list[str]:
     """Return the ids of learners missing from an upcoming lesson, accepted learners first."""
     now = context.clock()
-    if not courses.ahead(activity, now):
+    if not courses.upcoming_lesson_ids(activity, now):
         return []
     learners: defaultdict[str, list[Document]] = defaultdict(list)
-    for row in context.store.learners.rows(activity["_id"]):
+    for row in context.store.learners.list_sign_ups(activity["_id"]):
         learners[row["volunteer_id"]].append(row)
     ranked = [
-        (courses.standing_in(rows, now) != "accepted", rows[0]["signed_up_at"], volunteer_id)
+        (courses.enrolment_status(rows, now) != "accepted", rows[0]["signed_up_at"], volunteer_id)
         for volunteer_id, rows in learners.items()
-        if courses.added(activity, rows, now)
+        if courses.lessons_added_since_enrolment(activity, rows, now)
     ]
     return [volunteer_id for *_, volunteer_id in sorted(ranked)]
 
 
-def _join(activity_id: str, volunteer_id: str, context: Context) -> None:
+def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> None:
     store, settings, now = context.store, context.settings, context.clock()
 
     def work(session: ClientSession) -> None:
@@ -56,30 +59,30 @@ def _join(activity_id: str, volunteer_id: str, context: Context) -> None:
         sign_up_ids = [
             id_from(lesson["shift_id"], volunteer_id) for lesson in courses.lessons(activity)
         ]
-        rows = store.sign_ups.those(sign_up_ids, session)
-        mode = _ROADS.get(courses.standing_in(rows, now), "first_come")
+        rows = store.sign_ups.list_by_ids(sign_up_ids, session)
+        mode = _PLACEMENT_MODES.get(courses.enrolment_status(rows, now), "first_come")
         new_sign_ups: list[tuple[Document, dict[str, Any]]] = []
-        for shift, role in courses.added(activity, rows, now):
-            row = row_of(None, activity, shift, role, person, None, now, settings)
+        for shift, role in courses.lessons_added_since_enrolment(activity, rows, now):
+            row = build_sign_up(None, activity, shift, role, person, None, now, settings)
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))
             placement = take_place(row, None, mode, store=store, session=session)
             row |= {"status": placement.status, "queue": placement.queue}
             extra: dict[str, Any] = {"done_by": "organiser"}
             extra |= {"position": placement.position} if placement.position else {}
             if placement.status == "accepted":
-                extra |= following.overlapping(row, row, person)
-                person["busy"] = placing.with_place(person["busy"], row, now)
+                extra |= edit_effects.overlap_event_data(row, row, person)
+                person["busy"] = sign_up_rules.add_busy_time(person["busy"], row, now)
             new_sign_ups.append((row, extra))
         store.people.set_busy(volunteer_id, person["busy"], session)
-        lessons = courses.told_of((row for row, _ in new_sign_ups), apart=True)
+        lessons = courses.lessons_per_notification((row for row, _ in new_sign_ups), apart=True)
         for row, extra in new_sign_ups:
             lesson_count = lessons[row["_id"]]
             if lesson_count > 1:
                 extra["lessons"] = lesson_count
-            data = told_of_place(
+            data = placement_event_data(
                 {"revision": 0, **row}, activity, settings, person["busy"], **extra
             )
             event = fact(EVENTS[row["status"]], row["_id"], data, at=now) if lesson_count else None
-            save_row(row, None, event, store=store, session=session)
+            save_sign_up(row, None, event, store=store, session=session)
 
     store.transaction(work)

@@ -11,7 +11,7 @@ from shared.ids import id_from
 
 def keep_revocation(events: Sequence[Event], *, context: Context) -> None:
     """Apply the latest decision on each course pass, then recheck the learners' sign-ups."""
-    people = context.store.people.those({event["data"]["volunteer_id"] for event in events})
+    people = context.store.people.get_many({event["data"]["volunteer_id"] for event in events})
     for event in events:
         data, revoked = event["data"], event["type"] == TrainingRevoked.type
         volunteer_id = data["volunteer_id"]

@@ -5,8 +5,8 @@ from collections.abc import Collection, Sequence
 
 from services.activities.context import Context
 from services.activities.domain import courses
-from services.activities.domain.giving import TRAINING
-from services.activities.domain.taking_back import is_over
+from services.activities.domain.edit_undo import is_over
+from services.activities.domain.role_credits import TRAINING
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.envelope import Event
@@ -47,17 +47,22 @@ def settle(activity: Document, volunteer_ids: Collection[str] = (), *, context: 
 
     An empty ``volunteer_ids`` means all learners. Raises Hold.
     """
-    if courses.terms_of(activity) is None:
+    if courses.get_course_terms(activity) is None:
         return
     rows: defaultdict[str, list[Document]] = defaultdict(list)
-    for row in context.store.learners.rows(activity["_id"], volunteer_ids):
+    for row in context.store.learners.list_sign_ups(activity["_id"], volunteer_ids):
         rows[row["volunteer_id"]].append(row)
-    people = context.store.people.those(rows)
+    people = context.store.people.get_many(rows)
     for volunteer_id, person in people.items():
         min_percent = context.settings.lesson_percent
-        result = courses.outcome(activity, rows[volunteer_id], min_percent, context.zone)
+        result = courses.course_result(activity, rows[volunteer_id], min_percent, context.zone)
         before = next(
-            (course for course in _earned(person) if course["activity_id"] == activity["_id"]), {}
+            (
+                course
+                for course in _stored_results(person)
+                if course["activity_id"] == activity["_id"]
+            ),
+            {},
         )
         stored_result = {name: value for name, value in before.items() if name in (result or {})}
         if not result or result == stored_result or (result["void"] and not before):
@@ -75,20 +80,20 @@ def settle(activity: Document, volunteer_ids: Collection[str] = (), *, context: 
             "organisation_id": activity["organisation_id"],
             "organisation_path": activity["organisation_path"],
             "unit": organisation["name"],
-            **{name: entry[name] for name in _TOLD},
+            **{name: entry[name] for name in _EVENT_FIELDS},
             **({"revoked": True} if entry.get("revoked") else {}),
         }
         event = fact(CoursePassed, volunteer_id, data, at=context.clock())
-        if not context.store.learners.earn(volunteer_id, entry, before, event):
+        if not context.store.learners.save_result(volunteer_id, entry, before, event):
             raise Hold(f"the results of course {activity['_id']} are being updated")
     recheck_people(people, context=context)
 
 
-_TOLD = (
+_EVENT_FIELDS = (
     "qualification", "date", "until", "lessons", "attended", "minutes", "void", "revision",
 )  # fmt: skip
 
 
-def _earned(person: Document) -> list[Document]:
+def _stored_results(person: Document) -> list[Document]:
     results: list[Document] = person.get("earned", [])
     return results

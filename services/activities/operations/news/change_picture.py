@@ -3,10 +3,10 @@
 from services.activities.context import Context
 from services.activities.store.news import FRONT
 from shared.auth import Identity
-from shared.pictures import small_photo
+from shared.pictures import resize_photo
 
-_SIDES = {FRONT: 1200}
-_SIDE = 640  # pixels, for an activity card
+_MAX_SIDE_BY_SLOT = {FRONT: 1200}
+_DEFAULT_MAX_SIDE = 640  # pixels, for an activity card
 
 
 def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Context) -> None:
@@ -17,5 +17,9 @@ def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Cont
     """
     root = context.store.copies.root()
     by.must_reach("coordinator", root["path"] if root else "/")
-    resized = None if data is None else small_photo(data, _SIDES.get(slot, _SIDE), "picture")[0]
+    resized = (
+        None
+        if data is None
+        else resize_photo(data, _MAX_SIDE_BY_SLOT.get(slot, _DEFAULT_MAX_SIDE), "picture")[0]
+    )
     context.store.news.put(slot, resized)

@@ -7,7 +7,7 @@ from services.activities.context import Context
 from services.activities.domain.news import NoSuchNews
 from shared.auth import Identity
 from shared.ids import command_id
-from shared.pictures import small_photo
+from shared.pictures import resize_photo
 from shared.storage.mongo import Document
 
 LONGEST_SIDE = 960
@@ -32,8 +32,10 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto.
     """
     store, now = context.store.news, context.clock()
-    picture = small_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
-    before = _mine(command.news_id, by, context) if command.news_id else _new(by)
+    picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
+    before = (
+        _get_editable_news(command.news_id, by, context) if command.news_id else _new_news_item(by)
+    )
     texts = {"title": command.title, "text": command.text, "about": command.about}
     shown_from = command.shown_from or before.get("shown_from", now)
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
@@ -43,12 +45,12 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     return str(news["_id"])
 
 
-def take_back_news(news_id: str, withdrawn: bool, *, by: Identity, context: Context) -> None:
+def set_news_withdrawn(news_id: str, withdrawn: bool, *, by: Identity, context: Context) -> None:
     """Withdraw or restore a news item. Raises NoSuchNews, OutOfScope."""
-    context.store.news.take_back(_mine(news_id, by, context)["_id"], withdrawn)
+    context.store.news.set_withdrawn(_get_editable_news(news_id, by, context)["_id"], withdrawn)
 
 
-def _mine(news_id: str, by: Identity, context: Context) -> Document:
+def _get_editable_news(news_id: str, by: Identity, context: Context) -> Document:
     news = context.store.news.get(news_id)
     if news is None:
         raise NoSuchNews
@@ -56,7 +58,7 @@ def _mine(news_id: str, by: Identity, context: Context) -> Document:
     return news
 
 
-def _new(by: Identity) -> Document:
+def _new_news_item(by: Identity) -> Document:
     path = min(by.paths("coordinator"), key=len)
     organisation_id = path.strip("/").rpartition("/")[2]
     return {

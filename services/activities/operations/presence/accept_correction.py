@@ -10,14 +10,14 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain.attendance import attendance_data
-from services.activities.domain.corrections import Correction, corrected, find_interval
+from services.activities.domain.corrections import Correction, apply_correction, find_interval
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import Refusal
 from shared.storage.outbox import fact
 
-_TRIES = 3
+_ATTEMPTS = 3
 
 
 def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outcome]:
@@ -26,15 +26,15 @@ def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outc
     An impossible correction (missing attendance, overlapping times) is dead-lettered with the
     reason.
     """
-    return [_accept(event["data"], context) for event in events]
+    return [_apply_event(event["data"], context) for event in events]
 
 
-def _accept(data: Mapping[str, Any], context: Context) -> Outcome:
+def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
     begin, end = (datetime.fromisoformat(data[name]) for name in ("check_in_at", "check_out_at"))
     correction = Correction(data["reason"], begin, end)
     key, by = data["attendance_id"], data["decided_by"]
-    for _ in range(_TRIES):
-        row = context.store.attendance.of_attendance(key)
+    for _ in range(_ATTEMPTS):
+        row = context.store.attendance.get_by_attendance_id(key)
         if row is None:
             return Poison(f"there is no attendance {key} to correct")
         applied_ids = find_interval(row, key).get("corrections", [])
@@ -42,7 +42,7 @@ def _accept(data: Mapping[str, Any], context: Context) -> Outcome:
             return Done()
         now = context.clock()
         try:
-            interval = corrected(row, key, correction, by=by, now=now, zone=context.zone)
+            interval = apply_correction(row, key, correction, by=by, now=now, zone=context.zone)
         except Refusal as error:
             return Poison(f"attendance {key} cannot be corrected: {error}")
         if interval is None:

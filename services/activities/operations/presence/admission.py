@@ -13,12 +13,12 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain.attendance import may_check_out, must_not_be_own
+from services.activities.domain.attendance import check_not_own_attendance, may_check_out
 from services.activities.domain.check_in_rules import check_in_refusal
-from services.activities.domain.entering import MoreToKnow, NumberOfNewPerson, UnclearName
-from services.activities.domain.placing import AlreadySignedUp, counter_id
+from services.activities.domain.entry_errors import MoreToKnow, NumberOfNewPerson, UnclearName
+from services.activities.domain.sign_up_rules import AlreadySignedUp, counter_id
 from services.activities.operations.presence.find_walk_in import log_search
-from services.activities.operations.presence.prove_presence import rules_of
+from services.activities.operations.presence.prove_presence import get_check_in_rules
 from services.activities.operations.sign_ups.sign_up import SignUp, sign_up_in_transaction
 from shared.auth import Identity
 from shared.context import command_key
@@ -35,7 +35,7 @@ _EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisa
 
 
 @dataclass(frozen=True, slots=True)
-class Person:
+class PersonLine:
     """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person."""
 
     written: str = ""
@@ -44,7 +44,7 @@ class Person:
 
 
 @dataclass(frozen=True, slots=True)
-class Entered:
+class LineOutcome:
     """The outcome of a line.
 
     ``word`` is done, repeated (already had a place), choose (among ``found``), unknown (nobody
@@ -63,7 +63,7 @@ class _RollBack(Exception):
     """Raised to abort the transaction of a preview."""
 
 
-class _EnteredMeanwhile(Exception):
+class _ConcurrentRegistration(Exception):
     """Raised when another request has just registered the same new person."""
 
 
@@ -83,16 +83,18 @@ class Admission:
         self._previewed_people: list[Document] = []
         self._previewed_places: Counter[str] = Counter()
 
-    def process(self, line: Person, index: int, enter: Callable[[Document], str]) -> Entered:
+    def process(
+        self, line: PersonLine, index: int, enter: Callable[[Document], str]
+    ) -> LineOutcome:
         """Identify the line's person and pass them to ``enter``, which returns the outcome."""
-        entry = Entered("refused")
+        entry = LineOutcome("refused")
         try:
             entry = self._identify(line, index)
             return replace(entry, word=enter(entry.person)) if entry.person else entry
-        except _EnteredMeanwhile:
+        except _ConcurrentRegistration:
             return self.process(line, index, enter)
         except Refusal as refusal:
-            return Entered("refused", refusal=refusal, details=entry.details)
+            return LineOutcome("refused", refusal=refusal, details=entry.details)
 
     def give_place(
         self,
@@ -102,13 +104,13 @@ class Admission:
         left_at: datetime | None = None,
     ) -> None:
         """Sign the person up, unless the sign-up or a check-in at ``came_at`` would be refused."""
-        must_not_be_own(self._by.volunteer_id, person["_id"])
+        check_not_own_attendance(self._by.volunteer_id, person["_id"])
 
         def work(session: ClientSession) -> None:
             if person["_id"] in self._unsaved:
                 self._register(person, session)
             for place_id, taken in self._previewed_places.items():
-                self._store.places.count(place_id, session, taken=taken)
+                self._store.places.adjust_counts(place_id, session, taken=taken)
             row = sign_up_in_transaction(request, self._context, session)
             if came_at:
                 self._check_attendance(row, came_at, left_at, session)
@@ -121,7 +123,7 @@ class Admission:
             with suppress(_RollBack, AlreadySignedUp):  # a concurrent request may have won
                 self._store.transaction(work, turn=request.shift_id)
 
-    def log_access(self, shift_id: str, entries: Sequence[Entered]) -> None:
+    def log_access(self, shift_id: str, entries: Sequence[LineOutcome]) -> None:
         """Log how many people the response shows without putting them on the roster."""
         count = sum(len(entry.found) for entry in entries)
         if self._dry_run:
@@ -129,29 +131,31 @@ class Admission:
         if count:
             log_search(shift_id, "", count, self._activity, self._by, self._context)
 
-    def _identify(self, line: Person, index: int) -> Entered:
+    def _identify(self, line: PersonLine, index: int) -> LineOutcome:
         if line.volunteer_id:
             if chosen := self._store.people.get(line.volunteer_id):
-                return Entered("done", chosen)
+                return LineOutcome("done", chosen)
             raise PersonNotFound(text=line.volunteer_id)
         if not line.new and (holders := self._directory.holders_of(line.written)):
-            return Entered("done", holders[0], details=PersonDetails(number=holders[0]["number"]))
+            return LineOutcome(
+                "done", holders[0], details=PersonDetails(number=holders[0]["number"])
+            )
         details = parse_person(line.written, self._context.today)
         command = command_key.get()
         person_id = id_from("entered", command, str(index)) if command else new_id()
         if registered := self._store.people.get(person_id):  # the command is being retried
-            return Entered("done", registered, details=details, is_new=True)
+            return LineOutcome("done", registered, details=details, is_new=True)
         match = Match() if line.new else self._match(details)
         if match.person:
-            return Entered("done", match.person, details=details)
+            return LineOutcome("done", match.person, details=details)
         if match.candidates:
-            return Entered("choose", found=match.candidates, details=details)
+            return LineOutcome("choose", found=match.candidates, details=details)
         try:
             person = self._new_person(person_id, details)
         except Refusal as refusal:
-            return Entered("unknown", refusal=refusal, details=details)
+            return LineOutcome("unknown", refusal=refusal, details=details)
         self._unsaved[person_id] = None if line.new else details
-        return Entered("done", person, details=details, is_new=True)
+        return LineOutcome("done", person, details=details, is_new=True)
 
     def _match(self, details: PersonDetails) -> Match:
         match = self._directory.match(details)
@@ -191,17 +195,17 @@ class Admission:
         data = {name: person[name] for name in _EVENT_FIELDS}
         data["entered_by"] = self._by.volunteer_id
         event = fact(PersonEntered, self._activity["_id"], data, at=self._context.clock())
-        self._store.activities.tell(self._activity["_id"], event, session)
+        self._store.activities.add_event(self._activity["_id"], event, session)
         # That write locked the activity, so a concurrent entry of the same person is visible now.
         details = self._unsaved[person["_id"]]
         if details and self._directory.match_exact(details).person:
-            raise _EnteredMeanwhile
+            raise _ConcurrentRegistration
 
     def _check_attendance(
         self, row: Document, came_at: datetime, left_at: datetime | None, session: ClientSession
     ) -> None:
-        rules, person_id = rules_of(self._context.settings), row["volunteer_id"]
-        pairs = self._store.attendance.pairs_on(
+        rules, person_id = get_check_in_rules(self._context.settings), row["volunteer_id"]
+        pairs = self._store.attendance.lock_and_count_check_ins(
             row["activity_id"], [person_id], rules.day(came_at), session
         )
         if refusal := check_in_refusal(row, came_at, rules, pairs=pairs[person_id]):

@@ -11,16 +11,16 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain.attendance import closed, opening
+from services.activities.domain.attendance import closed, new_check_in
 from services.activities.domain.check_in_rules import CheckInRules, shares_a_day
-from services.activities.domain.roll import Call, Outcome, must_write, refused, repeated
-from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.presence.check_in import presence
-from services.activities.operations.presence.check_out import answer, closing
-from services.activities.operations.presence.name_called import name_called
-from services.activities.operations.presence.prove_presence import rules_of
+from services.activities.domain.roll import Outcome, RollCallEntry, needs_write, refused, repeated
+from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.presence.check_in import serialise_check_in
+from services.activities.operations.presence.check_out import closing, serialise_interval
+from services.activities.operations.presence.prove_presence import get_check_in_rules
+from services.activities.operations.presence.resolve_roll_call import resolve_roll_call
 from services.activities.store import Store
-from services.activities.store.moves import Entry, Exit
+from services.activities.store.moves import CheckInUpdate, Exit
 from shared.auth import Identity
 from shared.ids import new_id
 from shared.refusal import Refusal
@@ -28,25 +28,25 @@ from shared.storage.mongo import Busy, Document
 from shared.storage.repeats import is_repeat
 
 _ATTEMPTS = 3
-Moves = dict[str, Entry | Exit]
+AttendanceWrites = dict[str, CheckInUpdate | Exit]
 
 
 @dataclass(frozen=True, slots=True)
 class Roll:
     shift_id: str
-    calls: Sequence[Call]
+    calls: Sequence[RollCallEntry]
     by: Identity
 
 
 def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
     """Return one outcome per entry, in order. Raises NoSuchShift, OutOfScope, Busy."""
-    activity = overseen(roll.shift_id, roll.by, context.store)
-    resolved_ids = name_called(roll.shift_id, roll.calls, roll.by, context=context)
+    activity = get_managed_activity(roll.shift_id, roll.by, context.store)
+    resolved_ids = resolve_roll_call(roll.shift_id, roll.calls, roll.by, context=context)
     rules, early = (
-        rules_of(context.settings),
+        get_check_in_rules(context.settings),
         timedelta(minutes=context.settings.check_in_opens_minutes),
     )
-    processor = _Reader(
+    processor = _RollCallProcessor(
         context.store, activity["_id"], roll.shift_id, roll.by.volunteer_id, context.clock(), rules
     )
     if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
@@ -57,7 +57,7 @@ def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
 
 
 @dataclass(slots=True)
-class _Reader:
+class _RollCallProcessor:
     """A processor that applies a roll call to sign-ups, retrying after concurrent changes."""
 
     store: Store
@@ -69,31 +69,31 @@ class _Reader:
 
     def read(
         self,
-        calls: Sequence[Call],
+        calls: Sequence[RollCallEntry],
         resolved_ids: Sequence[str | Refusal],
         session: ClientSession | None,
     ) -> list[Outcome]:
         """Apply the entries. With a session, the daily check-in limit spans all shifts."""
         written: set[str] = set()  # attendance ids from earlier attempts, reported as "done"
         for _ in range(_ATTEMPTS):
-            writes: Moves = {}
-            outcomes = self._round(calls, resolved_ids, writes, written, session)
+            writes: AttendanceWrites = {}
+            outcomes = self._plan_writes(calls, resolved_ids, writes, written, session)
             if not writes or self.store.attendance.write(list(writes.values()), session):
                 return outcomes
             written |= {str(outcome.attendance.get("attendance_id")) for outcome in outcomes}
         raise Busy(seconds=1)
 
-    def _round(
+    def _plan_writes(
         self,
-        calls: Sequence[Call],
+        calls: Sequence[RollCallEntry],
         resolved_ids: Sequence[str | Refusal],
-        writes: Moves,
+        writes: AttendanceWrites,
         written: set[str],
         session: ClientSession | None,
     ) -> list[Outcome]:
         ids = [resolved_id for resolved_id in resolved_ids if isinstance(resolved_id, str)]
-        rows = self.store.attendance.of_shift(self.shift_id, ids, session)
-        check_in_counts = self._pairs(rows, session)
+        rows = self.store.attendance.get_many_in_shift(self.shift_id, ids, session)
+        check_in_counts = self._count_check_ins(rows, session)
         first: dict[str, tuple[str, Outcome]] = {}
         outcomes = []
         for call, resolved_id in zip(calls, resolved_ids, strict=True):
@@ -103,61 +103,73 @@ class _Reader:
                 action, before = first[resolved_id]
                 outcomes.append(repeated(before, action == call.action))
             else:
-                outcome = self._call(call, rows.get(resolved_id), writes, check_in_counts, written)
+                outcome = self._process_entry(
+                    call, rows.get(resolved_id), writes, check_in_counts, written
+                )
                 first[resolved_id] = (call.action, outcome)
                 outcomes.append(outcome)
         return outcomes
 
-    def _pairs(
+    def _count_check_ins(
         self, rows: dict[str, Document], session: ClientSession | None
     ) -> dict[str, int] | None:
         if session is None:
             return None
         people, day = [row["volunteer_id"] for row in rows.values()], self.rules.day(self.now)
-        return dict(self.store.attendance.pairs_on(self.activity_id, people, day, session))
+        return dict(
+            self.store.attendance.lock_and_count_check_ins(self.activity_id, people, day, session)
+        )
 
-    def _call(
+    def _process_entry(
         self,
-        call: Call,
+        call: RollCallEntry,
         row: Document | None,
-        writes: Moves,
+        writes: AttendanceWrites,
         check_in_counts: dict[str, int] | None,
         written: set[str],
     ) -> Outcome:
         if row and is_repeat(row) and (row["open"] or row["intervals"]):
-            return Outcome("done", _as_it_is(row))
+            return Outcome("done", _current_attendance(row))
         check_in_count = (
             check_in_counts.get(row["volunteer_id"], 0)
             if row and check_in_counts is not None
             else None
         )
         try:
-            is_new = must_write(
+            is_new = needs_write(
                 call.action, row, self.recorder, self.now, self.rules, check_in_count
             )
         except Refusal as error:
             return refused(error)
         assert row is not None  # noqa: S101 (must_write refuses a missing row)
         if is_new:
-            write = self._move(call, row)
+            write = self._build_write(call, row)
             writes[row["_id"]] = write
-            return Outcome("done", _told(row, write))
-        attendance = _as_it_is(row)
+            return Outcome("done", _serialise_write(row, write))
+        attendance = _current_attendance(row)
         return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
-    def _move(self, call: Call, row: Document) -> Entry | Exit:
+    def _build_write(self, call: RollCallEntry, row: Document) -> CheckInUpdate | Exit:
         if call.action == "out":
             interval = closed(row["open"], self.now, call.way, self.recorder)
             return closing(row, interval, self.now)
-        opened = opening(new_id(), self.now, call.way, self.recorder)
+        opened = new_check_in(new_id(), self.now, call.way, self.recorder)
         marks = ("walk_in",) if call.walk_in else ()
         day = self.rules.day(self.now)
-        return Entry(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
+        return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
 
 
-def _told(row: Document, write: Entry | Exit) -> Document:
-    return presence(row, write.opened) if isinstance(write, Entry) else answer(row, write.interval)
+def _serialise_write(row: Document, write: CheckInUpdate | Exit) -> Document:
+    return (
+        serialise_check_in(row, write.opened)
+        if isinstance(write, CheckInUpdate)
+        else serialise_interval(row, write.interval)
+    )
 
 
-def _as_it_is(row: Document) -> Document:
-    return presence(row, row["open"]) if row["open"] else answer(row, row["intervals"][-1])
+def _current_attendance(row: Document) -> Document:
+    return (
+        serialise_check_in(row, row["open"])
+        if row["open"]
+        else serialise_interval(row, row["intervals"][-1])
+    )

@@ -12,21 +12,21 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain.attendance import opened_as, opening
+from services.activities.domain.attendance import check_in_from_interval, new_check_in
 from services.activities.domain.check_in_rules import (
     check_in_refusal,
+    lockout_refusal,
     own_code_refusal,
-    tries_refusal,
 )
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
+    get_check_in_rules,
     prove_presence,
-    rules_of,
 )
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
-from services.activities.store.moves import Entry
+from services.activities.store.moves import CheckInUpdate
 from shared.context import command_key
 from shared.ids import id_from, new_id
 from shared.refusal import Refusal
@@ -46,42 +46,49 @@ def check_in(claim: Claim, *, context: Context) -> dict[str, Any]:
     try:
         return _check_in(claim, context.clock(), context)
     except Refusal:
-        if row := context.store.sign_ups.of_command(claim.volunteer_id):
-            return presence(row, row["open"] or opened_as(row["intervals"][-1]))
+        if row := context.store.sign_ups.get_by_current_command(claim.volunteer_id):
+            return serialise_check_in(
+                row, row["open"] or check_in_from_interval(row["intervals"][-1])
+            )
         raise
 
 
 def _check_in(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
     proof = prove_presence(claim, now, context=context)
-    entry = _entry(claim, proof, now, context.settings)
+    entry = _build_check_in(claim, proof, now, context.settings)
     for _ in range(_ATTEMPTS):
         check_in_count: int | None = None
         if proof.shared_day:
-            checked_in, check_in_count = _enter_counted(entry, context.store)
+            checked_in, check_in_count = _check_in_with_lock(entry, context.store)
         else:
             checked_in = context.store.attendance.enter(entry)
         if checked_in:
-            return presence({"_id": entry.sign_up_id, "shift_id": proof.shift_id}, entry.opened)
+            return serialise_check_in(
+                {"_id": entry.sign_up_id, "shift_id": proof.shift_id}, entry.opened
+            )
         row = context.store.sign_ups.get(entry.sign_up_id)
         if (
             row
             and proof.way == "code"
-            and (error := tries_refusal(row, now, rules_of(context.settings)))
+            and (error := lockout_refusal(row, now, get_check_in_rules(context.settings)))
         ):
             raise error  # checked first, so that a locked-out caller cannot confirm a guess
         if row is not None and row["open"]:
-            return presence(row, row["open"])
-        if error := _refusal(row, proof, now, context.settings, check_in_count):
+            return serialise_check_in(row, row["open"])
+        if error := _explain_refusal(row, proof, now, context.settings, check_in_count):
             raise error
     raise Busy(seconds=1)
 
 
-def _entry(claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings) -> Entry:
-    rules = rules_of(settings)
+def _build_check_in(
+    claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings
+) -> CheckInUpdate:
+    rules = get_check_in_rules(settings)
     used_digits = proof.way == "code"
-    return Entry(
+    return CheckInUpdate(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
-        opened=opening(new_id(), now, proof.way, None) | traces(claim, proof, settings),
+        opened=new_check_in(new_id(), now, proof.way, None)
+        | build_device_data(claim, proof, settings),
         day=rules.day(now),
         pairs_a_day=rules.pairs_a_day,
         by_code=proof.by_code,
@@ -92,7 +99,7 @@ def _entry(claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings
     )
 
 
-def traces(claim: Claim, proof: Proof, settings: ActivitySettings) -> dict[str, Any]:
+def build_device_data(claim: Claim, proof: Proof, settings: ActivitySettings) -> dict[str, Any]:
     """Return the device hash and distance used for anomaly detection in the hours service.
 
     The device id is stored as a keyed hash, which only reveals whether two devices match.
@@ -106,7 +113,7 @@ def traces(claim: Claim, proof: Proof, settings: ActivitySettings) -> dict[str, 
     return data
 
 
-def _enter_counted(entry: Entry, store: Store) -> tuple[bool, int | None]:
+def _check_in_with_lock(entry: CheckInUpdate, store: Store) -> tuple[bool, int | None]:
     """Check in under the volunteer's lock, when the daily limit spans several sign-ups."""
 
     def work(session: ClientSession) -> tuple[bool, int | None]:
@@ -114,7 +121,9 @@ def _enter_counted(entry: Entry, store: Store) -> tuple[bool, int | None]:
         if row is None:
             return False, None
         volunteer_ids = [row["volunteer_id"]]
-        counts = store.attendance.pairs_on(row["activity_id"], volunteer_ids, entry.day, session)
+        counts = store.attendance.lock_and_count_check_ins(
+            row["activity_id"], volunteer_ids, entry.day, session
+        )
         check_in_count = counts[row["volunteer_id"]]
         allowed = check_in_count < entry.pairs_a_day
         return allowed and store.attendance.enter(entry, session), check_in_count
@@ -122,21 +131,21 @@ def _enter_counted(entry: Entry, store: Store) -> tuple[bool, int | None]:
     return store.transaction(work)
 
 
-def _refusal(
+def _explain_refusal(
     row: Document | None,
     proof: Proof,
     now: datetime,
     settings: ActivitySettings,
     check_in_count: int | None,
 ) -> Refusal | None:
-    rules = rules_of(settings)
+    rules = get_check_in_rules(settings)
     if error := check_in_refusal(row, now, rules, pairs=check_in_count):
         return error
     assert row is not None  # noqa: S101 (a missing row has been refused)
     return own_code_refusal(row) if proof.by_code else None
 
 
-def presence(row: Mapping[str, Any], opened: Mapping[str, Any]) -> dict[str, Any]:
+def serialise_check_in(row: Mapping[str, Any], opened: Mapping[str, Any]) -> dict[str, Any]:
     """Serialise an open check-in. ``row`` needs only ``_id`` and ``shift_id``."""
     return {
         "sign_up_id": row["_id"],

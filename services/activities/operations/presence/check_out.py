@@ -7,19 +7,19 @@ from services.activities.context import Context
 from services.activities.domain.attendance import (
     attendance_data,
     closed,
+    get_device_data,
     may_check_out,
-    traces_of,
 )
 from services.activities.domain.check_in_rules import (
     NotSignedUp,
+    lockout_refusal,
     own_code_refusal,
-    tries_refusal,
 )
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
+    get_check_in_rules,
     prove_presence,
-    rules_of,
 )
 from services.activities.store.moves import Exit
 from shared.contracts.activities import AttendanceRecorded
@@ -43,8 +43,8 @@ def check_out(claim: Claim, *, context: Context) -> dict[str, Any]:
     try:
         return _check_out(claim, context.clock(), context)
     except Refusal:
-        if row := context.store.sign_ups.of_command(claim.volunteer_id):
-            return answer(row, row["intervals"][-1])
+        if row := context.store.sign_ups.get_by_current_command(claim.volunteer_id):
+            return serialise_interval(row, row["intervals"][-1])
         raise
 
 
@@ -55,13 +55,15 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
         row = context.store.sign_ups.get(sign_up_id)
         if row is None:
             raise NotSignedUp()
-        if proof.way == "code" and (error := tries_refusal(row, now, rules_of(context.settings))):
+        if proof.way == "code" and (
+            error := lockout_refusal(row, now, get_check_in_rules(context.settings))
+        ):
             raise error
         if is_repeat(row) or not may_check_out(row, now):
-            return answer(row, row["intervals"][-1])
+            return serialise_interval(row, row["intervals"][-1])
         write = _exit(row, proof, now)
-        if context.store.attendance.leave(write):
-            return answer(write.row, write.interval)
+        if context.store.attendance.check_out(write):
+            return serialise_interval(write.row, write.interval)
     raise Busy(seconds=1)
 
 
@@ -73,11 +75,11 @@ def _exit(row: Document, proof: Proof, now: datetime) -> Exit:
 
 def closing(row: Document, interval: dict[str, Any], now: datetime, *marks: str) -> Exit:
     """Build the write that closes a sign-up's open interval, including its event."""
-    data = attendance_data(row, interval) | traces_of(row["open"])
+    data = attendance_data(row, interval) | get_device_data(row["open"])
     return Exit(row, interval, fact(AttendanceRecorded, row["_id"], data, at=now), marks)
 
 
-def answer(row: Document, interval: Any) -> dict[str, Any]:
+def serialise_interval(row: Document, interval: Any) -> dict[str, Any]:
     """Serialise a closed interval for the volunteer or organiser."""
     fields = (
         "attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "void",

@@ -3,9 +3,12 @@
 from dataclasses import dataclass
 
 from services.activities.context import Context
-from services.activities.domain.check_in_rules import tries_refusal
+from services.activities.domain.check_in_rules import lockout_refusal
 from services.activities.domain.codes import WrongDigits
-from services.activities.operations.presence.prove_presence import codes_of, rules_of
+from services.activities.operations.presence.prove_presence import (
+    get_check_in_codes,
+    get_check_in_rules,
+)
 from shared.refusal import Conflict
 
 
@@ -34,13 +37,13 @@ def choose_shift(message: ChooseShift, *, context: Context) -> str:
     Raises NoShiftNow, TooManyTries.
     """
     now = context.clock()
-    rows = context.store.mine.present(message.volunteer_id, now)
+    rows = context.store.mine.list_open_for_attendance(message.volunteer_id, now)
     if not rows:
         raise NoShiftNow()
     for row in rows:
-        if error := tries_refusal(row, now, rules_of(context.settings)):
+        if error := lockout_refusal(row, now, get_check_in_rules(context.settings)):
             raise error
-    codes = codes_of(context.settings)
+    codes = get_check_in_codes(context.settings)
     for row in rows:
         try:
             return codes.read_digits(row["shift_id"], message.digits, now).shift_id

@@ -4,10 +4,10 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain.attendance import attendance_data
-from services.activities.domain.corrections import Correction, NoSuchAttendance, corrected
+from services.activities.domain.corrections import Correction, NoSuchAttendance, apply_correction
 from services.activities.domain.corrections import find_interval as find
-from services.activities.operations.oversee_activity import must_oversee
-from services.activities.operations.presence.check_out import answer
+from services.activities.operations.permissions import require_activity_manager
+from services.activities.operations.presence.check_out import serialise_interval
 from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed
@@ -24,18 +24,18 @@ def correct_attendance(
     ``domain.corrections``.
     """
     now = context.clock()
-    row = context.store.attendance.of_attendance(attendance_id)
+    row = context.store.attendance.get_by_attendance_id(attendance_id)
     activity = row and context.store.activities.get(row["activity_id"])
     if not row or not activity:
         raise NoSuchAttendance()
-    must_oversee(identity, activity)
+    require_activity_manager(identity, activity)
     if is_repeat(row):
-        return answer(row, find(row, attendance_id))
+        return serialise_interval(row, find(row, attendance_id))
     by = identity.volunteer_id
-    interval = corrected(row, attendance_id, correction, by=by, now=now, zone=context.zone)
+    interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
     if interval is None:
-        return answer(row, find(row, attendance_id))
+        return serialise_interval(row, find(row, attendance_id))
     event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
     if not context.store.attendance.correct(row, interval, event):
         raise Changed()
-    return answer(row, interval)
+    return serialise_interval(row, interval)

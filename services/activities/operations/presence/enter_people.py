@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.activities.context import Context
-from services.activities.domain.attendance import must_not_be_own
-from services.activities.domain.roll import Call
-from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.presence.admission import Admission, Entered, Person
+from services.activities.domain.attendance import check_not_own_attendance
+from services.activities.domain.roll import RollCallEntry
+from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.presence.admission import Admission, LineOutcome, PersonLine
 from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.sign_ups.sign_up import SignUp
 from shared.auth import Identity
@@ -27,7 +27,7 @@ class EnterPeople:
     """
 
     shift_id: str
-    people: Sequence[Person]
+    people: Sequence[PersonLine]
     by: Identity
     word: str
     role_id: str | None = None
@@ -36,9 +36,9 @@ class EnterPeople:
     dry_run: bool = False
 
 
-def enter_people(message: EnterPeople, *, context: Context) -> list[Entered]:
+def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]:
     """Return one outcome per line, in order. Raises NoSuchShift, OutOfScope."""
-    activity = overseen(message.shift_id, message.by, context.store)
+    activity = get_managed_activity(message.shift_id, message.by, context.store)
     admission = Admission(activity, message.by, context, dry_run=message.dry_run)
     entered_ids: set[str] = set()
 
@@ -56,7 +56,7 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[Entered]:
 
 def _sign_up(person: Document, message: EnterPeople, admission: Admission, context: Context) -> str:
     """Sign the person up, and check them in if they are on site."""
-    must_not_be_own(message.by.volunteer_id, person["_id"])
+    check_not_own_attendance(message.by.volunteer_id, person["_id"])
     request = SignUp(
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
@@ -65,13 +65,13 @@ def _sign_up(person: Document, message: EnterPeople, admission: Admission, conte
         entered=message.word,
         over_places=message.over_places,
     )
-    before = context.store.sign_ups.of_shift(message.shift_id, person["_id"])
+    before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
     had_place = before is not None and before["status"] == "accepted" and not is_repeat(before)
     if not had_place:
         admission.give_place(person, request, context.clock() if message.here else None)
     if message.dry_run or not message.here:
         return "repeated" if had_place else "done"
-    call = Call("in", volunteer_id=person["_id"])
+    call = RollCallEntry("in", volunteer_id=person["_id"])
     [outcome] = call_roll(Roll(message.shift_id, [call], message.by), context=context)
     if outcome.refusal:
         raise outcome.refusal

@@ -3,16 +3,16 @@
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain.roster_lines import phone_as_shown
-from services.activities.operations.oversee_activity import overseen
+from services.activities.domain.roster_rows import format_phone
+from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
 from shared.identity_numbers import redact
 from shared.ids import id_from, new_id
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
-MOST_FOUND = 20
-_SHORTEST = 2
+MAX_RESULTS = 20
+_MIN_QUERY_LENGTH = 2
 
 
 class TooShort(Invalid):
@@ -32,24 +32,24 @@ def find_walk_in(
 
     Raises NoSuchShift, OutOfScope, TooShort.
     """
-    activity = overseen(shift_id, identity, context.store)
+    activity = get_managed_activity(shift_id, identity, context.store)
     query = " ".join(text.split())
-    if len(query) < _SHORTEST:
-        raise TooShort(field="q", letters=_SHORTEST)
+    if len(query) < _MIN_QUERY_LENGTH:
+        raise TooShort(field="q", letters=_MIN_QUERY_LENGTH)
     scopes = identity.paths("organiser") or [activity["organisation_path"]]
-    people = context.store.on_site.known(query, _phones(query), scopes, MOST_FOUND)
+    people = context.store.on_site.known(query, _phone_variants(query), scopes, MAX_RESULTS)
     ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
-    rows = context.store.attendance.of_shift(shift_id, ids.values())
+    rows = context.store.attendance.get_many_in_shift(shift_id, ids.values())
     log_search(shift_id, query, len(people), activity, identity, context)
-    return [_found(person, rows.get(ids[person["_id"]])) for person in people]
+    return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
 
 
-def _found(person: Document, row: Document | None) -> dict[str, Any]:
+def _serialise_match(person: Document, row: Document | None) -> dict[str, Any]:
     return {
         "volunteer_id": person["_id"],
         "name": person["name"],
         "number": person["number"],
-        "phone": phone_as_shown(person["phone"], whole=False),
+        "phone": format_phone(person["phone"], whole=False),
         "status": row["status"] if row else None,
         "there": bool(row and row["open"]),
     }
@@ -79,7 +79,7 @@ def log_search(
     )
 
 
-def _phones(text: str) -> list[str]:
+def _phone_variants(text: str) -> list[str]:
     """Return the possible stored forms of a phone number, or [] if the text is not one."""
     digits = text.replace(" ", "").replace("-", "").removeprefix("+")
     if not (digits.isascii() and digits.isdigit() and 7 <= len(digits) <= 15):

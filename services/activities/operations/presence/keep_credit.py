@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.domain import facts, voiding
-from services.activities.domain.credits import Credit, with_back_entry
+from services.activities.domain import payloads, voiding
+from services.activities.domain.credits import Credit, back_entry_changes
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.ids import id_from
@@ -23,15 +23,15 @@ def keep_credit(events: Sequence[Event], *, context: Context) -> None:
     volunteer is not replicated yet.
     """
     latest: dict[str, Credit] = {}
-    for credit in map(_credit, events):
+    for credit in map(_parse_credit, events):
         before = latest.get(credit.attendance_id)
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
-    for credit in context.store.credits.note(latest.values()):
-        _enter(credit, context)
+    for credit in context.store.credits.apply_credits(latest.values()):
+        _apply_back_entry(credit, context)
 
 
-def _credit(event: Event) -> Credit:
+def _parse_credit(event: Event) -> Credit:
     data = event["data"]
     names = ("attendance_id", "journal_id", "shift_id", "activity_id", "volunteer_id", "minutes")
     is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
@@ -43,19 +43,19 @@ def _credit(event: Event) -> Credit:
     )
 
 
-def _enter(credit: Credit, context: Context) -> None:
+def _apply_back_entry(credit: Credit, context: Context) -> None:
     """Add a back-entry to the volunteer's sign-up, creating the sign-up if needed."""
     row = context.store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
     if row is None:
-        row = _new_row(credit, context)
+        row = _new_sign_up(credit, context)
     if row is None:
         return
-    changes = with_back_entry(row, credit)
+    changes = back_entry_changes(row, credit)
     if changes and not context.store.credits.enter(row, changes):
         raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
 
 
-def _new_row(credit: Credit, context: Context) -> Document | None:
+def _new_sign_up(credit: Credit, context: Context) -> Document | None:
     """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
     activity = context.store.activities.get(credit.activity_id)
     shifts: Iterable[Document] = activity["shifts"] if activity else ()
@@ -69,8 +69,10 @@ def _new_row(credit: Credit, context: Context) -> Document | None:
         raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
     row: Document = {
         "_id": id_from(credit.shift_id, credit.volunteer_id),
-        **facts.place_of(activity, shift, shift["roles"][0], context.settings.window),
-        **facts.person_of(person),
+        **payloads.fields_from_activity(
+            activity, shift, shift["roles"][0], context.settings.window
+        ),
+        **payloads.fields_from_volunteer(person),
         "status": "accepted",
         "queue": None,
         "marks": [],

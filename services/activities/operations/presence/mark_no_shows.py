@@ -3,29 +3,29 @@
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.domain.facts import sign_up_data
+from services.activities.domain.payloads import sign_up_data
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import NoShowMarked
 from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
-BATCH = 200
-_ROUNDS = 50  # at most 10,000 rows per run, so that the job releases its lease
+BATCH_SIZE = 200
+_MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
 
 
-def mark_no_shows(*, context: Context, batch: int = BATCH) -> int:
+def mark_no_shows(*, context: Context, batch: int = BATCH_SIZE) -> int:
     """Mark the no-shows, publish an event for each and return the count."""
     now, marked = context.clock(), 0
-    for _ in range(_ROUNDS):
-        rows = context.store.attendance.never_came(now, batch)
-        changed = context.store.sign_ups.save_many(_mark(row, now) for row in rows)
+    for _ in range(_MAX_BATCHES):
+        rows = context.store.attendance.list_no_shows(now, batch)
+        changed = context.store.sign_ups.save_many(_no_show_change(row, now) for row in rows)
         marked += changed
         if not changed:
             break
     return marked
 
 
-def _mark(row: Document, now: datetime) -> Change:
+def _no_show_change(row: Document, now: datetime) -> Change:
     after = row | {"status": "no_show", "revision": row["revision"] + 1}
     event = fact(NoShowMarked, row["_id"], sign_up_data(after), at=now)
     return Change(row, {"status": "no_show"}, [event])

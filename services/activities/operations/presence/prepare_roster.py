@@ -5,17 +5,17 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
 from services.activities.domain.personal_codes import PersonalCodes
-from services.activities.domain.preparations import Preparation, note_of
-from services.activities.domain.roster_lines import VISIBLE_TAIL
-from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.presence.prove_presence import rules_of
-from services.activities.operations.rosters.look_at_roster import note_look
-from services.activities.operations.rosters.see_roster import Criteria, see_roster
+from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
+from services.activities.domain.roster_tokens import RosterDownload, sign_roster_token
+from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.presence.prove_presence import get_check_in_rules
+from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
+from services.activities.operations.rosters.read_roster import log_roster_access
 from services.activities.settings import ActivitySettings
 from shared.auth import Identity
 from shared.storage.mongo import Document
 
-MOST_PEOPLE = 5000
+MAX_ROSTER_SIZE = 5000
 _STATUSES = ("accepted", "waitlisted", "applied", "no_show")
 
 
@@ -28,18 +28,18 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> di
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
     now = context.clock()
-    activity = overseen(shift_id, identity, context.store)
+    activity = get_managed_activity(shift_id, identity, context.store)
     check_status(activity, "published", "ended")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    access = see_roster(criteria, identity, store=context.store)
-    rows = context.store.on_site.taken_along(shift_id, _STATUSES, MOST_PEOPLE)
-    note_look(criteria, access, identity, "offline", len(rows), 0, context)
-    download = Preparation(shift_id, identity.volunteer_id, now)
+    access = authorise_roster(criteria, identity, store=context.store)
+    rows = context.store.on_site.list_for_offline(shift_id, _STATUSES, MAX_ROSTER_SIZE)
+    log_roster_access(criteria, access, identity, "offline", len(rows), 0, context)
+    download = RosterDownload(shift_id, identity.volunteer_id, now)
     codes = personal_codes(context.settings)
     opens, closes = context.settings.window_of(shift)
     return {
-        "prepared": note_of(download, context.settings.code_keys[0]),
+        "prepared": sign_roster_token(download, context.settings.code_keys[0]),
         "at": now,
         "shift_id": shift_id,
         "title": activity["title"],
@@ -47,9 +47,12 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> di
         "start": shift["start"],
         "end": shift["end"],
         "opens_at": opens,
-        "until": context.settings.kept_until(shift),
-        "day": rules_of(context.settings).day(shift["start"]),
-        "people": [_person(row, codes.marks(row["volunteer_id"], opens, closes)) for row in rows],
+        "until": context.settings.offline_deadline(shift),
+        "day": get_check_in_rules(context.settings).day(shift["start"]),
+        "people": [
+            _serialise_volunteer(row, codes.marks(row["volunteer_id"], opens, closes))
+            for row in rows
+        ],
     }
 
 
@@ -58,13 +61,13 @@ def personal_codes(settings: ActivitySettings) -> PersonalCodes:
     return PersonalCodes(settings.code_keys[0], settings.zone)
 
 
-def _person(row: Document, code_hashes: list[str]) -> dict[str, Any]:
+def _serialise_volunteer(row: Document, code_hashes: list[str]) -> dict[str, Any]:
     return {
         "id": row["_id"],
         "name": row["name"],
         "pinyin": row["pinyin"],
         "number": row["number"],
-        "tail": (row["phone"] or "")[-VISIBLE_TAIL:],
+        "tail": (row["phone"] or "")[-VISIBLE_PHONE_DIGITS:],
         "role": row["role"],
         "status": row["status"],
         "marks": code_hashes,

@@ -8,13 +8,13 @@ from services.activities.domain.attendance import OwnAttendance
 from services.activities.domain.check_in_rules import (
     CheckInRules,
     NotSignedUp,
+    lockout_refusal,
     shares_a_day,
-    tries_refusal,
 )
 from services.activities.domain.codes import Codes, WrongDigits
-from services.activities.domain.location import LocationNotAllowed, Point, must_be_near
-from services.activities.domain.missing import NoSuchShift
-from services.activities.operations.oversee_activity import oversees
+from services.activities.domain.location import LocationNotAllowed, Point, check_distance
+from services.activities.domain.not_found import NoSuchShift
+from services.activities.operations.permissions import can_manage_activity
 from services.activities.settings import ActivitySettings
 from shared.auth import Identity
 from shared.ids import id_from
@@ -62,7 +62,7 @@ def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
     Raises CodeNotOurs, CodeExpired, NotSignedUp, WrongDigits, TooManyTries, NoSuchShift,
     OwnAttendance, LocationNotAllowed, LocationTooVague, TooFarAway.
     """
-    codes = codes_of(context.settings)
+    codes = get_check_in_codes(context.settings)
     if claim.token is not None:
         code = codes.read_token(claim.token, now)
         return Proof(code.shift_id, "qr", code.shared_day)
@@ -71,34 +71,34 @@ def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
         try:
             code = codes.read_digits(shift_id, claim.digits, now)
         except WrongDigits:
-            if context.store.sign_ups.of_command(claim.volunteer_id):
+            if context.store.sign_ups.get_by_current_command(claim.volunteer_id):
                 raise  # a retry of a successful request does not count as a guess
-            _count_try(id_from(shift_id, claim.volunteer_id), now, context)
+            _record_failed_attempt(id_from(shift_id, claim.volunteer_id), now, context)
             raise
         return Proof(shift_id, "code", code.shared_day)
-    return _by_location(claim, shift_id, context)
+    return _verify_location(claim, shift_id, context)
 
 
-def _count_try(sign_up_id: str, now: datetime, context: Context) -> None:
+def _record_failed_attempt(sign_up_id: str, now: datetime, context: Context) -> None:
     """Count a wrong code on the sign-up itself, so that check-in needs no extra read."""
-    rules = rules_of(context.settings)
-    row = context.store.attendance.count_try(sign_up_id, now, rules.tries_window)
+    rules = get_check_in_rules(context.settings)
+    row = context.store.attendance.record_failed_attempt(sign_up_id, now, rules.tries_window)
     if row is None:  # same error as for a correct code, so that uncounted guesses reveal nothing
         raise NotSignedUp()
-    if error := tries_refusal(row, now, rules):
+    if error := lockout_refusal(row, now, rules):
         raise error
 
 
-def _by_location(claim: Claim, shift_id: str, context: Context) -> Proof:
-    activity = context.store.activities.of_shift(shift_id)
+def _verify_location(claim: Claim, shift_id: str, context: Context) -> Proof:
+    activity = context.store.activities.get_by_shift(shift_id)
     if activity is None:
         raise NoSuchShift()
-    if claim.by is not None and oversees(claim.by, activity):
+    if claim.by is not None and can_manage_activity(claim.by, activity):
         raise OwnAttendance()  # managers can edit the location, so it proves nothing for them
     if not activity["check_in"]["location"] or claim.phone is None:
         raise LocationNotAllowed(field="shift_id")
     longitude, latitude = activity["point"]["coordinates"]
-    distance = must_be_near(
+    distance = check_distance(
         claim.phone,
         claim.accuracy,
         Point(latitude, longitude),
@@ -106,15 +106,17 @@ def _by_location(claim: Claim, shift_id: str, context: Context) -> Proof:
         vaguest=context.settings.location_accuracy_metres,
     )
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
-    shared_day = shares_a_day(shift_id, activity["shifts"], early, rules_of(context.settings))
+    shared_day = shares_a_day(
+        shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
+    )
     return Proof(shift_id, "location", shared_day, round(distance))
 
 
-def codes_of(settings: ActivitySettings) -> Codes:
+def get_check_in_codes(settings: ActivitySettings) -> Codes:
     return Codes(settings.code_secret.encode(), settings.code_seconds)
 
 
-def rules_of(settings: ActivitySettings) -> CheckInRules:
+def get_check_in_rules(settings: ActivitySettings) -> CheckInRules:
     return CheckInRules(
         zone=settings.zone,
         pairs_a_day=settings.pairs_a_day,

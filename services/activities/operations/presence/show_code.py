@@ -6,8 +6,11 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain.check_in_rules import ShiftCancelled, shares_a_day
 from services.activities.domain.lifecycle import check_status, find_shift
-from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.presence.prove_presence import codes_of, rules_of
+from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.presence.prove_presence import (
+    get_check_in_codes,
+    get_check_in_rules,
+)
 from shared.auth import Identity
 from shared.ids import id_from
 
@@ -18,15 +21,17 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> dict[st
     Raises NoSuchShift, OutOfScope, WrongStatus, ShiftCancelled.
     """
     now = context.clock()
-    activity = overseen(shift_id, identity, context.store)
+    activity = get_managed_activity(shift_id, identity, context.store)
     check_status(activity, "published", "ended")
     if find_shift(activity, shift_id)["cancelled"] is not None:
         raise ShiftCancelled()
     context.store.people.note_shower(identity.volunteer_id, shift_id)
-    context.store.attendance.mark_shower(id_from(shift_id, identity.volunteer_id))
-    codes = codes_of(context.settings)
+    context.store.attendance.mark_code_presenter(id_from(shift_id, identity.volunteer_id))
+    codes = get_check_in_codes(context.settings)
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
-    shared_day = shares_a_day(shift_id, activity["shifts"], early, rules_of(context.settings))
+    shared_day = shares_a_day(
+        shift_id, activity["shifts"], early, get_check_in_rules(context.settings)
+    )
     code = codes.at(shift_id, now, shared_day=shared_day)
     next_at = codes.next_at(code)
     return {

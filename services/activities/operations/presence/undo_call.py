@@ -9,11 +9,15 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.activities.context import Context
-from services.activities.domain.attendance import attendance_data, must_not_be_own, opening
+from services.activities.domain.attendance import (
+    attendance_data,
+    check_not_own_attendance,
+    new_check_in,
+)
 from services.activities.domain.check_in_rules import NotSignedUp
-from services.activities.domain.undoing import NothingToUndo, taken_back, undoable
-from services.activities.operations.oversee_activity import must_oversee
-from services.activities.operations.presence.prove_presence import rules_of
+from services.activities.domain.roll_call_undo import NothingToUndo, undoable_action, void_interval
+from services.activities.operations.permissions import require_activity_manager
+from services.activities.operations.presence.prove_presence import get_check_in_rules
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
@@ -40,16 +44,16 @@ def undo_call(message: UndoCall, *, context: Context) -> Document:
     activity = row and context.store.activities.get(row["activity_id"])
     if not row or not activity:
         raise NotSignedUp()
-    must_oversee(message.by, activity)
-    must_not_be_own(recorder, row["volunteer_id"])
+    require_activity_manager(message.by, activity)
+    check_not_own_attendance(recorder, row["volunteer_id"])
     if is_repeat(row):
         return row
-    action = undoable(row, now, context.settings.undo_minutes)
+    action = undoable_action(row, now, context.settings.undo_minutes)
     if action is None:
         raise NothingToUndo(minutes=context.settings.undo_minutes)
-    day = rules_of(context.settings).day(row["open"]["at"]) if action == "in" else ""
+    day = get_check_in_rules(context.settings).day(row["open"]["at"]) if action == "in" else ""
     saved = (
-        context.store.on_site.take_back(row, day)
+        context.store.on_site.undo_check_in(row, day)
         if day
         else _reopen(row, recorder, now, context.store)
     )
@@ -60,8 +64,8 @@ def undo_call(message: UndoCall, *, context: Context) -> Document:
 
 def _reopen(row: Document, recorder: str, now: datetime, store: Store) -> bool:
     last = row["intervals"][-1]
-    voided = taken_back(last, recorder, now)
-    opened = opening(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
+    voided = void_interval(last, recorder, now)
+    opened = new_check_in(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
     opened["until"] = last["check_out_at"]
     event = fact(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
-    return store.on_site.reopen(row, voided, opened, event)
+    return store.on_site.undo_check_out(row, voided, opened, event)

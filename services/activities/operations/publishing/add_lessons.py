@@ -6,7 +6,7 @@ from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
 )
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.repeat_weekly import RepeatWeekly
 from shared.refusal import Conflict
 from shared.storage.mongo import Document
@@ -25,7 +25,7 @@ def add_lessons(message: RepeatWeekly, *, context: Context) -> Document:
 
     Raises LessonsThere and the errors of change_activity.
     """
-    old = in_scope(message.activity_id, message.by, context.store)
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
     shifts = [shift for shift in old["shifts"] if shift["cancelled"] is None]
     mondays = [weeks.monday_of(shift["start"], context.zone) for shift in shifts]
     first_week = [
@@ -35,7 +35,7 @@ def add_lessons(message: RepeatWeekly, *, context: Context) -> Document:
     added = [
         lesson
         for number in message.only or range(1, message.times + 1)
-        for lesson in weeks.shifts_later(first_week, number, context.zone)
+        for lesson in weeks.copy_shifts_to_week(first_week, number, context.zone)
         if lesson["start"] not in existing_starts
     ]
     if not added and not is_repeat(old):

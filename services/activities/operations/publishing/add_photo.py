@@ -7,10 +7,10 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import photos
-from services.activities.operations.publishing.keep_file import file_of
+from services.activities.operations.publishing.edit_archive import get_editable_archive
 from shared.auth import Identity
 from shared.ids import command_id, id_from
-from shared.pictures import small_photo
+from shared.pictures import resize_photo
 from shared.refusal import Changed
 from shared.storage.mongo import Document
 
@@ -34,25 +34,27 @@ def add_photo(message: AddPhoto, *, context: Context) -> Document:
     PhotosFull.
     """
     now = context.clock()
-    file_of(message.activity_id, message.by, now, store=context.store)
+    get_editable_archive(message.activity_id, message.by, now, store=context.store)
     digest = hashlib.sha256(message.data).hexdigest()
-    if existing := context.store.photos.same(message.activity_id, digest):
+    if existing := context.store.photos.get_by_digest(message.activity_id, digest):
         return existing
-    data, (width, height) = small_photo(message.data, photos.LONGEST_SIDE)
+    data, (width, height) = resize_photo(message.data, photos.LONGEST_SIDE)
     picture = {"digest": digest, "data": data, "width": width, "height": height}
     for _ in range(_ATTEMPTS):
-        photo = _record(message, picture, now, context)
+        photo = _build_photo_record(message, picture, now, context)
         if context.store.photos.insert(photo):
             return {name: value for name, value in photo.items() if name != "data"}
-        if existing := context.store.photos.same(message.activity_id, digest):
+        if existing := context.store.photos.get_by_digest(message.activity_id, digest):
             return existing
     raise Changed()
 
 
-def _record(
+def _build_photo_record(
     message: AddPhoto, picture: dict[str, Any], now: datetime, context: Context
 ) -> Document:
-    used_slots = {photo["place"] for photo in context.store.photos.of_activity(message.activity_id)}
+    used_slots = {
+        photo["place"] for photo in context.store.photos.list_for_activity(message.activity_id)
+    }
     free_slot = next(
         (slot for slot in range(context.settings.photos) if slot not in used_slots), None
     )

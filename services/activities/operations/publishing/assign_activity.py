@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.activities.context import Context
-from services.activities.domain import facts, lifecycle
-from services.activities.operations.again import again
-from services.activities.operations.publishing.draft_activity import check_known
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.domain import lifecycle, payloads
+from services.activities.operations.publishing.draft_activity import check_references
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.operations.retries import again
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.refusal import Changed
@@ -28,14 +28,14 @@ class AssignActivity:
 @again
 def assign_activity(message: AssignActivity, *, context: Context) -> Document:
     """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
-    old = in_scope(message.activity_id, message.by, context.store)
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
     if is_repeat(old):
         return old
     lifecycle.check_status(old, "published", "ended", "closed")
     changes = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
     new = {**old, **changes, "revision": old["revision"] + 1}
-    check_known(new, message.by, context.store, before=old)
-    data = facts.activity_data(new, changes=["belongs_to"])
+    check_references(new, message.by, context.store, before=old)
+    data = payloads.activity_data(new, changes=["belongs_to"])
     event = fact(ActivityChanged, old["_id"], data, at=context.clock())
     if not context.store.activities.save(old, changes, [event]):
         raise Changed()

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import drafting, facts, lifecycle, taking_back
-from services.activities.domain.missing import NoSuchShift
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.domain import drafting, edit_undo, lifecycle, payloads
+from services.activities.domain.not_found import NoSuchShift
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
@@ -36,20 +36,25 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver, CoordinatorNeeded.
     """
-    if in_scope(message.activity_id, message.by, context.store)["published_at"] is None:
+    if (
+        get_activity_in_scope(message.activity_id, message.by, context.store)["published_at"]
+        is None
+    ):
         request = VoidActivity(message.activity_id, message.reason, message.by)
         return void_activity(request, context=context)
 
     def work(session: ClientSession) -> Document:
         now = context.clock()
-        activity = in_scope(message.activity_id, message.by, context.store, session)
+        activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(activity):
             return activity
         lifecycle.check_cancellable(activity, now)
         changes = {"status": "cancelled", "reason": message.reason, "cancelled_at": now}
-        changes |= taking_back.remember(activity, changes, now, context.settings.take_back_minutes)
+        changes |= edit_undo.undo_snapshot(
+            activity, changes, now, context.settings.take_back_minutes
+        )
         cancelled = {**activity, **changes, "revision": activity["revision"] + 1}
-        data = facts.activity_data(cancelled, reason=message.reason)
+        data = payloads.activity_data(cancelled, reason=message.reason)
         event = fact(ActivityCancelled, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
@@ -67,20 +72,22 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Document:
 
     def work(session: ClientSession) -> Document | None:
         now = context.clock()
-        activity = context.store.activities.of_shift(message.shift_id, session)
+        activity = context.store.activities.get_by_shift(message.shift_id, session)
         if activity is None:
             raise NoSuchShift()
         message.by.must_reach("organiser", activity["organisation_path"])
         if is_repeat(activity):
             return activity
-        shifts = lifecycle.without_shift(activity, message.shift_id, message.reason, now)
+        shifts = lifecycle.with_shift_cancelled(activity, message.shift_id, message.reason, now)
         span = drafting.span(shifts)
         if span["starts_at"] is None:
             return None
         changes = {"shifts": shifts, **span}
-        changes |= taking_back.remember(activity, changes, now, context.settings.take_back_minutes)
+        changes |= edit_undo.undo_snapshot(
+            activity, changes, now, context.settings.take_back_minutes
+        )
         changed = {**activity, **changes, "revision": activity["revision"] + 1}
-        data = facts.activity_data(changed, changes=["shifts"])
+        data = payloads.activity_data(changed, changes=["shifts"])
         event = fact(ActivityChanged, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
@@ -90,6 +97,6 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Document:
     updated = context.store.transaction(work)
     if updated is not None:
         return updated
-    activity = context.store.activities.of_shift(message.shift_id) or {}
+    activity = context.store.activities.get_by_shift(message.shift_id) or {}
     command = CancelActivity(activity["_id"], message.reason, message.by)
     return cancel_activity(command, context=context)

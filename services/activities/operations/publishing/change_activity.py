@@ -9,33 +9,33 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import (
-    changing,
     drafting,
-    facts,
+    edit_rules,
+    edit_undo,
     lifecycle,
+    payloads,
     series_edits,
-    taking_back,
 )
 from services.activities.operations.publishing.draft_activity import (
     as_point,
-    at_place,
-    check_known,
+    check_references,
     organisation_path,
+    with_venue_details,
 )
 from services.activities.operations.publishing.follow_closures import check_organisation_open
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.store import Store
-from services.activities.store.titles import searchable
+from services.activities.store.titles import title_search_keys
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
-from shared.contracts.activity_fields import BY_NAME
+from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
-NOTHING: list[Document] = []
+NO_EVENTS: list[Document] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,43 +61,43 @@ def apply_change(
 ) -> Document:
     """Change an activity in an open transaction. Refusals are raised before any write."""
     now, settings = context.clock(), context.settings
-    old = in_scope(message.activity_id, message.by, context.store, session)
+    old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
     if is_repeat(old):
         return old
-    new = checked_change(old, message, context)
+    new = validate_edit(old, message, context)
     if "exceptions" in old:
         new["exceptions"] = series_edits.exceptions_after(old, new, whole_series=whole_series)
     if old["status"] == "draft":
-        changes, events = _difference(old, new), NOTHING
+        changes, events = _changed_fields(old, new), NO_EVENTS
     else:
-        changes, events = _public_change(old, new, context.store, now, session)
+        changes, events = _apply_published_edit(old, new, context.store, now, session)
     if not changes:
         return old
     if old["status"] == "published":
-        changes |= taking_back.remember(old, changes, now, settings.take_back_minutes)
+        changes |= edit_undo.undo_snapshot(old, changes, now, settings.take_back_minutes)
     if whole_series:
-        edited = changes.keys() & old.keys() & {*BY_NAME, "starts_at"}
+        edited = changes.keys() & old.keys() & {*FIELDS_BY_NAME, "starts_at"}
         changes["before_series_edit"] = {name: old[name] for name in edited}
     if not context.store.activities.save(old, changes, events, session):
         raise Changed()
     return {**old, **changes, "revision": old["revision"] + 1}
 
 
-def checked_change(old: Document, message: ChangeActivity, context: Context) -> Document:
+def validate_edit(old: Document, message: ChangeActivity, context: Context) -> Document:
     """Return the activity as it would be saved. Raises Changed, WrongStatus and field refusals."""
     if old["revision"] != message.revision:
         raise Changed()
     lifecycle.check_status(old, "draft", "published")
-    new = merged(old, message, context.store)
-    new |= changing.window_follows(old, new, context.clock())
+    new = merge_edit(old, message, context.store)
+    new |= edit_rules.move_sign_up_window(old, new, context.clock())
     check_organisation_open(new, context)
     drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
     return new
 
 
-def merged(old: Document, message: ChangeActivity, store: Store) -> Document:
+def merge_edit(old: Document, message: ChangeActivity, store: Store) -> Document:
     """Return ``old`` with the edit applied, checking any records that it refers to."""
-    fields = at_place(message.fields, old, store)
+    fields = with_venue_details(message.fields, old, store)
     if "point" in fields:
         fields["point"] = as_point(fields["point"])
     if "organisation_id" in fields:
@@ -105,30 +105,30 @@ def merged(old: Document, message: ChangeActivity, store: Store) -> Document:
         message.by.must_reach("organiser", path)
         fields["organisation_path"] = path
     if "title" in fields:
-        fields["search"] = searchable(fields["title"])
+        fields["search"] = title_search_keys(fields["title"])
     if fields.get("person_in_charge_id", old["person_in_charge_id"]) != old["person_in_charge_id"]:
         fields["in_charge_gone"] = False
-    new = changing.merge(old, fields, new_id)
+    new = edit_rules.merge(old, fields, new_id)
     if {"person_in_charge_id", "team_ids", "belongs_to", "place_id"} & set(fields):
-        check_known(new, message.by, store, before=old)
+        check_references(new, message.by, store, before=old)
     return new
 
 
-def _public_change(
+def _apply_published_edit(
     old: Document, new: Document, store: Store, now: datetime, session: ClientSession
 ) -> tuple[Document, list[Document]]:
     """Update a published activity's capacity counters; return the changes and events to save."""
-    counters = store.places.of_activity(old["_id"], session)
-    names = changing.check_change(old, new, counters, now)
-    changes = _difference(old, new)
+    counters = store.places.get_for_activity(old["_id"], session)
+    names = edit_rules.check_change(old, new, counters, now)
+    changes = _changed_fields(old, new)
     if not changes:
         return {}, []
     new = {**new, "revision": old["revision"] + 1}
     store.places.set_places(new, new["revision"], session)
-    store.places.remove(changing.removed(new, counters), session)
-    data = facts.activity_data(new, changes=names)
+    store.places.remove(edit_rules.removed_counter_ids(new, counters), session)
+    data = payloads.activity_data(new, changes=names)
     return changes, [fact(ActivityChanged, old["_id"], data, at=now)]
 
 
-def _difference(old: Document, new: Document) -> Document:
+def _changed_fields(old: Document, new: Document) -> Document:
     return {name: value for name, value in new.items() if old.get(name) != value}

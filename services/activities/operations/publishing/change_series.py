@@ -14,51 +14,51 @@ from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     apply_change,
 )
-from services.activities.operations.publishing.publish_activity import in_scope
-from services.activities.operations.publishing.repeat_weekly import Repeated
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.operations.publishing.repeat_weekly import WeekOutcome
 from services.activities.store import Store
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
-_AHEAD = ("draft", "published")
+_EDITABLE_STATUSES = ("draft", "published")
 
 
-def change_series(message: ChangeActivity, *, context: Context) -> list[Repeated]:
+def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutcome]:
     """Change the activity and its later weeks in one transaction; return an outcome for each.
 
     Raises what change_activity raises for the first. A later week's refusal is in its outcome.
     """
 
-    def work(session: ClientSession) -> list[Repeated]:
-        old = in_scope(message.activity_id, message.by, context.store, session)
+    def work(session: ClientSession) -> list[WeekOutcome]:
+        old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(old):
             old = {**old, **old.get("before_series_edit", {})}
         new = apply_change(message, context, session, whole_series=True)
-        outcomes = [Repeated(new["starts_at"], "done", new)]
+        outcomes = [WeekOutcome(new["starts_at"], "done", new)]
         if new["revision"] == message.revision:
             return outcomes
-        for later in following(old, context.store):
+        for later in list_later_weeks(old, context.store):
             week = context.store.activities.get(later["_id"], session) or later
             edit = series_edits.carry_over(message.fields, old, new, week, context.zone)
             change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
             try:
                 changed = apply_change(change, context, session, whole_series=True)
-                outcomes.append(Repeated(changed["starts_at"], "done", changed, kept=edit.kept))
+                outcomes.append(WeekOutcome(changed["starts_at"], "done", changed, kept=edit.kept))
             except Refusal as refusal:
-                outcomes.append(Repeated(week["starts_at"], "refused", week, refusal))
+                outcomes.append(WeekOutcome(week["starts_at"], "refused", week, refusal))
         return outcomes
 
     return context.store.transaction(work)
 
 
-def cancel_series(message: CancelActivity, *, context: Context) -> list[Repeated]:
+def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutcome]:
     """Cancel the activity and its later published weeks; return an outcome for each.
 
     Raises the errors of cancel_activity for the first only.
     """
-    old = in_scope(message.activity_id, message.by, context.store)
-    later = [week for week in following(old, context.store) if week["status"] != "draft"]
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
+    later = [week for week in list_later_weeks(old, context.store) if week["status"] != "draft"]
     first = cancel_activity(message, context=context)
 
     def cancel(other: Document) -> Document:
@@ -66,24 +66,28 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[Repeated
             CancelActivity(other["_id"], message.reason, message.by), context=context
         )
 
-    return [Repeated(first["starts_at"], "done", first), *(_each(later, cancel))]
+    return [WeekOutcome(first["starts_at"], "done", first), *(_apply_to_each(later, cancel))]
 
 
-def following(activity: Document, store: Store) -> list[Document]:
+def list_later_weeks(activity: Document, store: Store) -> list[Document]:
     """Return the series' later weeks that are editable or were already changed by this command."""
     if activity["starts_at"] is None:
         return []
-    weeks = store.series.of(store.series.first(activity), activity["starts_at"])
+    weeks = store.series.list_activities(
+        store.series.find_series_id(activity), activity["starts_at"]
+    )
     others = [week for week in weeks if week["_id"] != activity["_id"]]
-    return [week for week in others if week["status"] in _AHEAD or is_repeat(week)]
+    return [week for week in others if week["status"] in _EDITABLE_STATUSES or is_repeat(week)]
 
 
-def _each(weeks: list[Document], work: Callable[[Document], Document]) -> list[Repeated]:
+def _apply_to_each(
+    weeks: list[Document], work: Callable[[Document], Document]
+) -> list[WeekOutcome]:
     outcomes = []
     for week in weeks:
         try:
             updated = work(week)
-            outcomes.append(Repeated(updated["starts_at"], "done", updated))
+            outcomes.append(WeekOutcome(updated["starts_at"], "done", updated))
         except Refusal as error:
-            outcomes.append(Repeated(week["starts_at"], "refused", week, error))
+            outcomes.append(WeekOutcome(week["starts_at"], "refused", week, error))
     return outcomes

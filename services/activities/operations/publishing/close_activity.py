@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain import facts, lifecycle
-from services.activities.operations.again import again
-from services.activities.operations.publishing.keep_file import news
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.domain import lifecycle, payloads
+from services.activities.operations.publishing.edit_archive import archive_changes
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.operations.retries import again
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
@@ -39,11 +39,14 @@ def close_activity(message: CloseActivity, *, context: Context) -> Document:
 
     Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed.
     """
-    activity, now = in_scope(message.activity_id, message.by, context.store), context.clock()
+    activity, now = (
+        get_activity_in_scope(message.activity_id, message.by, context.store),
+        context.clock(),
+    )
     if is_repeat(activity):
         return activity
     lifecycle.check_closable(activity, now)
-    archive_fields = news(activity, message.results, message.summary, message.seen)
+    archive_fields = archive_changes(activity, message.results, message.summary, message.seen)
     closed = _close(activity, context.store, now, archive_fields)
     if closed is None:
         raise Changed()
@@ -56,14 +59,14 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Docu
 
     Raises NoSuchActivity, OutOfScope, WrongStatus.
     """
-    activity, now = in_scope(activity_id, by, context.store), context.clock()
+    activity, now = get_activity_in_scope(activity_id, by, context.store), context.clock()
     if is_repeat(activity):
         return activity
     lifecycle.check_status(activity, "closed")
     changes = {"status": "ended", "reopened_at": now}
     reopened = {**activity, **changes, "revision": activity["revision"] + 1}
     event = fact(
-        ActivityChanged, activity_id, facts.activity_data(reopened, changes=["status"]), at=now
+        ActivityChanged, activity_id, payloads.activity_data(reopened, changes=["status"]), at=now
     )
     if not context.store.activities.save(activity, changes, [event]):
         raise Changed()
@@ -88,5 +91,5 @@ def _close(
     ended_at = activity["ended_at"] or activity["ends_at"]
     changes = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
     closed = {**activity, **changes, "revision": activity["revision"] + 1}
-    event = fact(ActivityClosed, activity["_id"], facts.activity_data(closed), at=now)
+    event = fact(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
     return closed if store.activities.save(activity, changes, [event]) else None

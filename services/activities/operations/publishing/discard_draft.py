@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from services.activities.domain import lifecycle
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.refusal import Changed
@@ -20,7 +20,7 @@ def discard_draft(message: DiscardDraft, *, store: Store) -> str:
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, and Changed after a concurrent edit.
     """
-    draft = in_scope(message.activity_id, message.by, store)
+    draft = get_activity_in_scope(message.activity_id, message.by, store)
     lifecycle.check_status(draft, "draft")
     if not store.activities.discard(draft):
         raise Changed()

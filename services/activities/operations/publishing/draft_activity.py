@@ -7,13 +7,13 @@ from typing import Any
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
-from services.activities.domain import belonging, drafting
-from services.activities.domain.missing import NoSuchActivity
+from services.activities.domain import case_links, drafting
+from services.activities.domain.not_found import NoSuchActivity
 from services.activities.store import Store
-from services.activities.store.titles import searchable
+from services.activities.store.titles import title_search_keys
 from shared.auth import Identity
 from shared.context import command_key
-from shared.contracts.activity_fields import whole
+from shared.contracts.activity_fields import with_defaults
 from shared.ids import command_id, new_id
 from shared.refusal import Invalid, NotYet
 from shared.storage.mongo import Document
@@ -68,19 +68,19 @@ def draft_activity(message: DraftActivity, *, context: Context) -> Document:
 
     Raises OutOfScope, the validation errors in ``domain.drafting`` and the Unknown… errors.
     """
-    return _insert(completed(message, context), context=context)
+    return _insert(with_draft_defaults(message, context), context=context)
 
 
-def completed(message: DraftActivity, context: Context) -> DraftActivity:
+def with_draft_defaults(message: DraftActivity, context: Context) -> DraftActivity:
     """Fill in default values and the venue's address and coordinates."""
-    fields = whole(
+    fields = with_defaults(
         {
             "person_in_charge_id": message.by.volunteer_id,
             "withdrawal_minutes": context.settings.withdrawal_minutes,
             **message.fields,
         }
     )
-    fields = at_place(fields, {}, context.store)
+    fields = with_venue_details(fields, {}, context.store)
     if fields["point"] and "latitude" in fields["point"]:
         fields["point"] = as_point(fields["point"])
     return replace(message, fields=fields)
@@ -92,23 +92,23 @@ def copy_activity(message: CopyActivity, *, context: Context) -> Document:
     if old is None:
         raise NoSuchActivity()
     message.by.must_reach("organiser", old["organisation_path"])
-    draft = DraftActivity(drafting.as_copy(old), message.by, copied=old)
+    draft = DraftActivity(drafting.fields_for_copy(old), message.by, copied=old)
     return _insert(draft, context=context)
 
 
-def composed(message: DraftActivity, context: Context) -> Document:
+def build_draft(message: DraftActivity, context: Context) -> Document:
     """Validate complete fields and build the record. Raises the errors of draft_activity."""
     fields, by, copied = message.fields, message.by, message.copied
     path = organisation_path(fields["organisation_id"], by, context.store)
     by.must_reach("organiser", path)
-    check_known(fields, by, context.store, before=copied)
+    check_references(fields, by, context.store, before=copied)
     activity = drafting.compose(fields, new_id)
     drafting.check(activity, context.settings.longest_shift_hours, context.settings.location_people)
     activity |= {
         "_id": message.key or command_id(),
         "status": "draft",
         "organisation_path": path,
-        "search": searchable(activity["title"]),
+        "search": title_search_keys(activity["title"]),
         "reason": None,
         "copied_from": copied and copied["_id"],
         "created_by": by.volunteer_id,
@@ -125,7 +125,7 @@ def composed(message: DraftActivity, context: Context) -> Document:
 
 
 def _insert(message: DraftActivity, *, context: Context) -> Document:
-    activity = composed(message, context)
+    activity = build_draft(message, context)
     try:
         context.store.activities.insert(activity)
     except DuplicateKeyError:
@@ -133,12 +133,12 @@ def _insert(message: DraftActivity, *, context: Context) -> Document:
     return activity
 
 
-def at_place(fields: Mapping[str, Any], before: Document, store: Store) -> dict[str, Any]:
+def with_venue_details(fields: Mapping[str, Any], before: Document, store: Store) -> dict[str, Any]:
     """Return the fields with the venue's details applied, if the venue has changed."""
     place_id: str | None = fields.get("place_id")
     has_changed = place_id != before.get("place_id")
     venue = store.copies.case(place_id) if place_id and has_changed else None
-    return belonging.held_at(venue, fields, before) if venue else dict(fields)
+    return case_links.apply_venue(venue, fields, before) if venue else dict(fields)
 
 
 def as_point(coordinates: Mapping[str, float] | None) -> Document | None:
@@ -161,7 +161,7 @@ def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
     return path
 
 
-def check_known(
+def check_references(
     fields: Mapping[str, Any], by: Identity, store: Store, *, before: Document | None
 ) -> None:
     """Validate the person in charge, teams, plan items, projects and venue.
@@ -200,6 +200,6 @@ def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: 
         case_id for case_id in ids_by_field.values() if case_id not in existing_ids
     )
     for field, case_id in ids_by_field.items():
-        kinds = [belonging.PLACE] if field == "place_id" else [belonging.TASK, belonging.PROJECT]
+        kinds = [case_links.PLACE] if field == "place_id" else [case_links.TASK, case_links.PROJECT]
         if case_id not in existing_ids:
-            belonging.check_case(cases.get(case_id), kinds, by.paths("organiser"), field)
+            case_links.check_case(cases.get(case_id), kinds, by.paths("organiser"), field)

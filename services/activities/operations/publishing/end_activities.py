@@ -1,7 +1,7 @@
 """Mark activities as ended after their last shift, and record course results."""
 
 from services.activities.context import Context
-from services.activities.domain.taking_back import is_over
+from services.activities.domain.edit_undo import is_over
 from services.activities.operations.courses.settle_course import settle
 
 

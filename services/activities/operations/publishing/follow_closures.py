@@ -9,7 +9,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import closure, facts
+from services.activities.domain import closure, payloads
 from services.activities.domain.eligibility import OrganisationClosed
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
@@ -28,7 +28,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
         if _is_closed(organisations.get(activity["organisation_id"])) != bool(
             activity.get("by_closure")
         ):
-            store.transaction(partial(_follow, activity["_id"], context))
+            store.transaction(partial(_cancel_or_restore, activity["_id"], context))
 
 
 def check_organisation_open(activity: Document, context: Context) -> None:
@@ -42,7 +42,7 @@ def _is_closed(organisation: Document | None) -> bool:
     return organisation is not None and organisation["status"] == "closed"
 
 
-def _follow(activity_id: str, context: Context, session: ClientSession) -> None:
+def _cancel_or_restore(activity_id: str, context: Context, session: ClientSession) -> None:
     store, now = context.store, context.clock()
     old = store.activities.require(activity_id, session)
     is_closed = _is_closed(store.copies.organisation(old["organisation_id"]))
@@ -51,9 +51,9 @@ def _follow(activity_id: str, context: Context, session: ClientSession) -> None:
         return
     new = {**old, **changes, "revision": old["revision"] + 1}
     if is_closed:
-        data = facts.activity_data(new, reason=closure.REASON)
+        data = payloads.activity_data(new, reason=closure.REASON)
     else:
-        data = facts.activity_data(new, changes=["status"])
+        data = payloads.activity_data(new, changes=["status"])
     event = fact(ActivityCancelled if is_closed else ActivityChanged, activity_id, data, at=now)
     if not store.activities.save(old, changes, [event], session):
         raise Changed()

@@ -10,20 +10,20 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import drafting, facts
-from services.activities.domain.imported import activity_of
+from services.activities.domain import drafting, payloads
+from services.activities.domain.import_rows import activity_from_rows
 from services.activities.operations.publishing.draft_activity import UnknownOrganisation, as_point
 from services.activities.operations.publishing.import_columns import COLUMNS
-from services.activities.store.titles import searchable
+from services.activities.store.titles import title_search_keys
 from shared.contracts.activities import ActivityClosed
-from shared.contracts.activity_fields import whole
+from shared.contracts.activity_fields import with_defaults
 from shared.coordinates import to_wgs84
 from shared.ids import id_from, new_id
-from shared.imports.importer import Entry, Given
-from shared.imports.working import run_next
+from shared.imports.importer import Entry, ParsedRow
+from shared.imports.processing import run_next
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact, fact
+from shared.storage.outbox import OutboxEntry, fact
 
 
 def import_activities(*, context: Context) -> None:
@@ -45,18 +45,18 @@ class ImportActivities:
         self._store, self._clock, self._settings = context.store, context.clock, context.settings
         self._units: dict[str, Document] = {}
 
-    def look_up(self, rows: Sequence[Given]) -> None:
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Prefetch nothing: organisations are few and are cached on first use."""
 
-    def entry(self, rows: Sequence[Given], job: Document) -> Entry:
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build one activity from its rows. Raises parsing and validation errors."""
         values, settings, now = [row.values for row in rows], self._settings, self._clock()
-        fields = activity_of(values, settings.zone, now)
+        fields = activity_from_rows(values, settings.zone, now)
         system = fields.pop("map", None)
         if point := fields.get("point"):
             point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
-        organisation = self._unit(values[0]["organisation"] or "", job)
-        activity = self._composed(whole(fields))
+        organisation = self._cached_organisation(values[0]["organisation"] or "", job)
+        activity = self._build_activity(with_defaults(fields))
         external_id = values[0]["external_id"]
         key = external_id or f"{activity['title']}|{activity['starts_at']:%Y-%m-%dT%H:%M%z}"
         source = values[0]["source"] or ""
@@ -66,7 +66,7 @@ class ImportActivities:
             "organisation_path": organisation["path"],
             "person_in_charge_id": job["by"],
             "withdrawal_minutes": settings.withdrawal_minutes,
-            "search": searchable(activity["title"]),
+            "search": title_search_keys(activity["title"]),
             "reason": None,
             "copied_from": None,
             "created_by": job["by"],
@@ -80,7 +80,7 @@ class ImportActivities:
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ids that already exist."""
-        return self._store.activities.existing(keys)
+        return self._store.activities.existing_ids(keys)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Insert the activities, with an ActivityClosed event for each archived one."""
@@ -95,7 +95,7 @@ class ImportActivities:
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return data
 
-    def _composed(self, fields: Document) -> Document:
+    def _build_activity(self, fields: Document) -> Document:
         """Normalise and validate an activity, attributing shift errors to spreadsheet columns."""
         span = {name: fields[name] for name in ("starts_at", "ends_at") if name in fields}
         settings = self._settings
@@ -108,12 +108,12 @@ class ImportActivities:
             raise
         return activity
 
-    def _unit(self, text: str, job: Document) -> Document:
+    def _cached_organisation(self, text: str, job: Document) -> Document:
         if text not in self._units:
-            self._units[text] = self._find(text, job)
+            self._units[text] = self._find_organisation(text, job)
         return self._units[text]
 
-    def _find(self, text: str, job: Document) -> Document:
+    def _find_organisation(self, text: str, job: Document) -> Document:
         """Find the named organisation within the job's scope. Raises UnknownOrganisation."""
         replicas, scope = self._store.copies, job["organisation_path"]
         matches = (
@@ -131,7 +131,7 @@ class ImportActivities:
         return active[0]
 
 
-def _events(activity: Document, now: datetime) -> list[Fact]:
+def _events(activity: Document, now: datetime) -> list[OutboxEntry]:
     if activity["status"] != "closed":
         return []
-    return [fact(ActivityClosed, activity["_id"], facts.activity_data(activity), at=now)]
+    return [fact(ActivityClosed, activity["_id"], payloads.activity_data(activity), at=now)]

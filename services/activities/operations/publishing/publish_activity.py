@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import drafting, facts, lifecycle
-from services.activities.domain.missing import NoSuchActivity
+from services.activities.domain import drafting, lifecycle, payloads
+from services.activities.domain.not_found import NoSuchActivity
 from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.store import Store
 from shared.auth import Identity
@@ -31,7 +31,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
 
     def work(session: ClientSession) -> Document:
         now = context.clock()
-        activity = in_scope(message.activity_id, message.by, context.store, session)
+        activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(activity):
             return activity
         lifecycle.check_publishable(activity, now)
@@ -41,7 +41,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
         changes = {"status": "published", "published_at": now}
         published = {**activity, **changes, "revision": activity["revision"] + 1}
         check_organisation_open(published, context)
-        event = fact(ActivityPublished, activity["_id"], facts.activity_data(published), at=now)
+        event = fact(ActivityPublished, activity["_id"], payloads.activity_data(published), at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
         context.store.places.set_places(published, published["revision"], session)
@@ -50,7 +50,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
     return context.store.transaction(work)
 
 
-def in_scope(
+def get_activity_in_scope(
     activity_id: str, by: Identity, store: Store, session: ClientSession | None = None
 ) -> Document:
     """Return the activity if the caller is its organiser. Raises NoSuchActivity, OutOfScope."""

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.activities.context import Context
-from services.activities.domain import changing, drafting, lifecycle
+from services.activities.domain import drafting, edit_rules, lifecycle
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
@@ -16,12 +16,12 @@ from services.activities.operations.publishing.change_activity import (
 from services.activities.operations.publishing.draft_activity import DraftActivity, draft_activity
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
-    in_scope,
+    get_activity_in_scope,
     publish_activity,
 )
 from shared.auth import Identity
 from shared.context import command_key
-from shared.contracts.activity_fields import whole
+from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Document
 
@@ -44,22 +44,22 @@ class PublishDraft:
 def publish_draft(message: PublishDraft, *, context: Context) -> Document:
     """Return the published activity. Raises the errors of drafting, editing and publishing."""
     if message.activity_id is None:
-        draft = drafting.compose(whole(message.fields), new_id)
+        draft = drafting.compose(with_defaults(message.fields), new_id)
         lifecycle.check_publishable(draft | {"status": "draft"}, context.clock())
         draft = draft_activity(
             DraftActivity(message.fields, message.by, message.copied), context=context
         )
     else:
-        old = in_scope(message.activity_id, message.by, context.store)
+        old = get_activity_in_scope(message.activity_id, message.by, context.store)
         if old["status"] == "draft":
             fields = dict(message.fields)
-            lifecycle.check_publishable(changing.merge(old, fields, new_id), context.clock())
+            lifecycle.check_publishable(edit_rules.merge(old, fields, new_id), context.clock())
         change = ChangeActivity(message.activity_id, message.revision, message.fields, message.by)
         draft = change_activity(change, context=context)
-    return _published(draft, message, context)
+    return _publish(draft, message, context)
 
 
-def _published(draft: Document, message: PublishDraft, context: Context) -> Document:
+def _publish(draft: Document, message: PublishDraft, context: Context) -> Document:
     """Publish under a derived idempotency key, because the save has used the command's own."""
     key = command_key.get()
     token = command_key.set(id_from(key, "publish") if key else "")

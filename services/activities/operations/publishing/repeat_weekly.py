@@ -10,7 +10,7 @@ from services.activities.domain import drafting, series_edits, weeks
 from services.activities.operations.publishing.draft_activity import DraftActivity, draft_activity
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
-    in_scope,
+    get_activity_in_scope,
     publish_activity,
 )
 from services.activities.settings import ActivitySettings
@@ -33,7 +33,7 @@ class RepeatWeekly:
 
 
 @dataclass(frozen=True, slots=True)
-class Repeated:
+class WeekOutcome:
     """The outcome for one week: "done", "repeated" (already exists) or "refused".
 
     ``activity`` is None if no draft was created. ``kept`` names the fields in which a series edit
@@ -61,18 +61,18 @@ class Week:
     cancelled: Document | None
 
 
-def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[Repeated]:
+def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[WeekOutcome]:
     """Create the weekly copies and return one outcome per week, in order.
 
     Weeks that already have an activity in the series get no second one, unless it was cancelled.
 
     Raises NoSuchActivity, OutOfScope, NothingToRepeat.
     """
-    old = in_scope(message.activity_id, message.by, context.store)
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
     week_numbers = range(1, message.times + 1) if message.only is None else message.only
     later_weeks = weeks_ahead(old, message.times, context=context)
     return [
-        _repeated(old, week, message, context)
+        _repeat_in_week(old, week, message, context)
         for week in later_weeks
         if week.number in week_numbers
     ]
@@ -82,9 +82,9 @@ def weeks_ahead(activity: Document, times: int, *, context: Context) -> list[Wee
     """List the following weeks with their existing activities. Raises NothingToRepeat."""
     if activity["starts_at"] is None:
         raise weeks.NothingToRepeat()
-    series = context.store.series.first(activity)
+    series = context.store.series.find_series_id(activity)
     by_monday: dict[Any, list[Document]] = {}
-    for occurrence in context.store.series.of(series):
+    for occurrence in context.store.series.list_activities(series):
         if occurrence["starts_at"] is not None:
             monday = weeks.monday_of(occurrence["starts_at"], context.zone)
             by_monday.setdefault(monday, []).append(occurrence)
@@ -92,11 +92,11 @@ def weeks_ahead(activity: Document, times: int, *, context: Context) -> list[Wee
     for number in range(1, times + 1):
         starts_at = weeks.later(activity["starts_at"], number, context.zone)
         occurrences = by_monday.get(weeks.monday_of(starts_at, context.zone), [])
-        later_weeks.append(_week(number, starts_at, series, occurrences, context.settings))
+        later_weeks.append(_build_week(number, starts_at, series, occurrences, context.settings))
     return later_weeks
 
 
-def _week(
+def _build_week(
     number: int,
     starts_at: datetime,
     series: str,
@@ -112,27 +112,27 @@ def _week(
     return Week(number, starts_at, key, active, cancelled[-1] if cancelled else None)
 
 
-def _repeated(old: Document, week: Week, message: RepeatWeekly, context: Context) -> Any:
+def _repeat_in_week(old: Document, week: Week, message: RepeatWeekly, context: Context) -> Any:
     existing = week.held or context.store.activities.get(week.key)
     try:
-        activity = existing or _drafted(old, week, message.by, context)
+        activity = existing or _draft_for_week(old, week, message.by, context)
     except Refusal as error:
-        return Repeated(week.starts_at, "refused", None, error)
+        return WeekOutcome(week.starts_at, "refused", None, error)
     if not message.publish or activity["status"] != "draft":
         already_existed = existing is not None and existing.get("drafted_under") != (
             command_key.get() or None
         )
-        return Repeated(week.starts_at, "repeated" if already_existed else "done", activity)
+        return WeekOutcome(week.starts_at, "repeated" if already_existed else "done", activity)
     try:
         published = publish_activity(PublishActivity(activity["_id"], message.by), context=context)
     except Refusal as error:
-        return Repeated(week.starts_at, "refused", activity, error)
-    return Repeated(week.starts_at, "done", published)
+        return WeekOutcome(week.starts_at, "refused", activity, error)
+    return WeekOutcome(week.starts_at, "done", published)
 
 
-def _drafted(old: Document, week: Week, by: Identity, context: Context) -> Document:
-    fields = drafting.as_copy(old)
+def _draft_for_week(old: Document, week: Week, by: Identity, context: Context) -> Document:
+    fields = drafting.fields_for_copy(old)
     fields["shifts"] = series_edits.repeated_shifts(old, week.number, context.zone)
-    fields |= weeks.window_later(old, week.number, context.zone)
-    series = context.store.series.first(old)
+    fields |= weeks.move_window(old, week.number, context.zone)
+    series = context.store.series.find_series_id(old)
     return draft_activity(DraftActivity(fields, by, old, week.key, series), context=context)

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 
 from services.activities.context import Context
-from services.activities.domain import facts, voiding
-from services.activities.operations.again import again
-from services.activities.operations.publishing.publish_activity import in_scope
+from services.activities.domain import payloads, voiding
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.operations.retries import again
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
@@ -31,18 +31,18 @@ def void_activity(message: VoidActivity, *, context: Context) -> Document:
     Raises NoSuchActivity, OutOfScope, WrongStatus, StillAhead, NotVoided, CoordinatorNeeded.
     """
     store, now, key = context.store, context.clock(), message.activity_id
-    activity = in_scope(key, message.by, store)
+    activity = get_activity_in_scope(key, message.by, store)
     if is_repeat(activity):
         return activity
     transition = voiding.restore if message.undo else voiding.void
     changes = transition(activity, message.reason, message.by.volunteer_id, now)
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
-    if not is_coordinator and store.voiding.attendees(key):
+    if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding.CoordinatorNeeded
     updated = {**activity, **changes, "revision": activity["revision"] + 1}
-    data = facts.activity_data(updated, voided=not message.undo)
+    data = payloads.activity_data(updated, voided=not message.undo)
     if updated["status"] == "cancelled":
-        since = facts.instant(updated["cancelled_at"] or now)
+        since = payloads.format_timestamp(updated["cancelled_at"] or now)
         data |= {"reason": updated["reason"], "cancelled_at": since}
         event = fact(ActivityCancelled, key, data, at=now)
     else:

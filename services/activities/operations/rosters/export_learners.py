@@ -4,9 +4,9 @@ from datetime import date
 
 from services.activities.context import Context
 from services.activities.domain.eligibility import age_on
-from services.activities.domain.roster_lines import phone_as_shown
-from services.activities.operations.rosters.look_at_roster import note_look
-from services.activities.operations.rosters.see_roster import Criteria, see_roster
+from services.activities.domain.roster_rows import format_phone
+from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
+from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
 from shared.storage.mongo import Document
 from shared.tables import write_xlsx
@@ -16,7 +16,7 @@ _COLUMNS = (
     ("身份证号码", "Identity number"), ("联系电话", "Phone"), ("户口所在地", "Household"),
 )  # fmt: skip
 """Columns that this service has no data for are left blank, to be filled in by hand."""
-_LEARNING = ("accepted", "no_show")
+_ENROLLED_STATUSES = ("accepted", "no_show")
 
 
 def export_learners(activity_id: str, by: Identity, language: str, *, context: Context) -> bytes:
@@ -24,17 +24,17 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
 
     Raises NoSuchRoster, OutOfScope.
     """
-    criteria = Criteria(activity_id=activity_id, statuses=_LEARNING)
-    access, label_index = see_roster(criteria, by, store=context.store), int(language == "en")
+    criteria = Criteria(activity_id=activity_id, statuses=_ENROLLED_STATUSES)
+    access, label_index = authorise_roster(criteria, by, store=context.store), int(language == "en")
     rows: dict[str, Document] = {}
-    for row in context.store.learners.rows(activity_id):
-        if row["status"] in _LEARNING:
+    for row in context.store.learners.list_sign_ups(activity_id):
+        if row["status"] in _ENROLLED_STATUSES:
             rows.setdefault(row["volunteer_id"], row)
-    people, table_rows, unmasked_phones = context.store.people.those(rows), [], 0
+    people, table_rows, unmasked_phones = context.store.people.get_many(rows), [], 0
     for number, (volunteer_id, row) in enumerate(rows.items(), 1):
         born, day = people[volunteer_id]["birth_date"], row["start"].astimezone(context.zone).date()
         age = age_on(date.fromisoformat(born), day) if born else ""
-        phone = phone_as_shown(row["phone"], access.whole_phone(row))
+        phone = format_phone(row["phone"], access.whole_phone(row))
         unmasked_phones += access.whole_phone(row)
         table_rows.append([number, row["name"], "", "", age, "", phone or "", ""])
     workbook = write_xlsx(
@@ -42,5 +42,5 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
         table_rows,
         ("学员花名册", "Learners")[label_index],
     )
-    note_look(criteria, access, by, "xlsx", len(table_rows), unmasked_phones, context)
+    log_roster_access(criteria, access, by, "xlsx", len(table_rows), unmasked_phones, context)
     return workbook

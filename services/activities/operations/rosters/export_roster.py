@@ -3,9 +3,13 @@
 from collections.abc import Iterator
 
 from services.activities.context import Context
-from services.activities.domain.roster_lines import COLUMNS, cells
-from services.activities.operations.rosters.look_at_roster import note_look
-from services.activities.operations.rosters.see_roster import Criteria, Sight, see_roster
+from services.activities.domain.roster_rows import COLUMNS, export_cells
+from services.activities.operations.rosters.authorise_roster import (
+    AuthorisedRoster,
+    Criteria,
+    authorise_roster,
+)
+from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
 from shared.refusal import Conflict
 from shared.tables import write_csv, write_xlsx
@@ -22,30 +26,30 @@ def export_roster(
     criteria: Criteria, sort: str, form: str, identity: Identity, language: str, *, context: Context
 ) -> bytes:
     """Return the file; ``form`` is "csv" or "xlsx". Raises RosterTooLong and access errors."""
-    access = see_roster(criteria, identity, store=context.store)
+    access = authorise_roster(criteria, identity, store=context.store)
     row_count = context.store.rosters.count(access.query, context.settings.export_rows + 1)
     if row_count > context.settings.export_rows:
         raise RosterTooLong(most=context.settings.export_rows)
-    counts = _Seen()
+    counts = _ExportCounts()
     columns = [labels[0 if language == "zh" else 1] for labels in COLUMNS]
-    table_rows = _lines(access, sort, language, counts, context)
+    table_rows = _export_rows(access, sort, language, counts, context)
     if form == "csv":
         table = write_csv(columns, table_rows)
     else:
         table = write_xlsx(columns, table_rows, "花名册" if language == "zh" else "Roster")
-    note_look(criteria, access, identity, form, counts.rows, counts.whole_phones, context)
+    log_roster_access(criteria, access, identity, form, counts.rows, counts.whole_phones, context)
     return table
 
 
-class _Seen:
+class _ExportCounts:
     """Counts of exported rows and unmasked phone numbers, for the access log."""
 
     rows = 0
     whole_phones = 0
 
 
-def _lines(
-    access: Sight, sort: str, language: str, counts: _Seen, context: Context
+def _export_rows(
+    access: AuthorisedRoster, sort: str, language: str, counts: _ExportCounts, context: Context
 ) -> Iterator[list[object]]:
     teams = context.store.copies.teams(context.store.rosters.team_ids(access.query))
     names = {team_id: team["name"] for team_id, team in teams.items()}
@@ -53,4 +57,4 @@ def _lines(
         is_unmasked = access.whole_phone(row)
         counts.rows += 1
         counts.whole_phones += is_unmasked
-        yield list(cells(row, is_unmasked, names, language, context.zone))
+        yield list(export_cells(row, is_unmasked, names, language, context.zone))

@@ -8,14 +8,14 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
-from services.activities.domain.roster_lines import VISIBLE_TAIL
-from services.activities.operations.oversee_activity import overseen
-from services.activities.operations.rosters.look_at_roster import note_look
-from services.activities.operations.rosters.see_roster import Criteria, see_roster
+from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
+from services.activities.operations.permissions import get_managed_activity
+from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
+from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
 
 PAPER = "paper"
-MOST_PEOPLE = 2000
+MAX_SHEET_ROWS = 2000
 _STATUSES = ("accepted", "no_show")
 
 
@@ -29,15 +29,15 @@ def print_sheet(
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
-    activity = overseen(shift_id, identity, context.store)
+    activity = get_managed_activity(shift_id, identity, context.store)
     check_status(activity, "published", "ended", "closed")
     shift = find_shift(activity, shift_id)
     criteria = Criteria(shift_id=shift_id, statuses=_STATUSES)
-    access = see_roster(criteria, identity, store=context.store)
-    rows = context.store.on_site.on_paper(shift_id, _STATUSES, MOST_PEOPLE)
+    access = authorise_roster(criteria, identity, store=context.store)
+    rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
     form = PAPER if printed else "page"
-    note_look(criteria, access, identity, form, len(rows), 0, context)
-    people = [_person(row, row_number) for row_number, row in enumerate(rows, 1)]
+    log_roster_access(criteria, access, identity, form, len(rows), 0, context)
+    people = [_sheet_row(row, row_number) for row_number, row in enumerate(rows, 1)]
     organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
     return {
         **{name: activity[name] for name in ("title", "address")},
@@ -52,13 +52,13 @@ def print_sheet(
     }
 
 
-def _person(row: dict[str, Any], row_number: int) -> dict[str, Any]:
+def _sheet_row(row: dict[str, Any], row_number: int) -> dict[str, Any]:
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
     return {
         "sign_up_id": row["_id"],
         "at": row_number,
         "name": row["name"],
-        "tail": (row["phone"] or "")[-VISIBLE_TAIL:],
+        "tail": (row["phone"] or "")[-VISIBLE_PHONE_DIGITS:],
         "open": bool(row["open"]),
         "came": row["open"]["at"]
         if row["open"]

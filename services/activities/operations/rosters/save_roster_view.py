@@ -6,7 +6,7 @@ from services.activities.store import Store
 from shared.refusal import Conflict
 from shared.storage.mongo import Document
 
-MOST_VIEWS = 30
+MAX_VIEWS = 30
 
 
 class TooManyViews(Conflict):
@@ -20,7 +20,7 @@ def save_roster_view(
     name: str, filters: Mapping[str, str], owner: str, *, store: Store
 ) -> Document:
     """Save and return the view, replacing any with the same name. Raises TooManyViews."""
-    names = {view["name"] for view in store.roster_views.of(owner)}
-    if name not in names and len(names) >= MOST_VIEWS:
-        raise TooManyViews(field="name", most=MOST_VIEWS)
+    names = {view["name"] for view in store.roster_views.list_for_owner(owner)}
+    if name not in names and len(names) >= MAX_VIEWS:
+        raise TooManyViews(field="name", most=MAX_VIEWS)
     return store.roster_views.save(owner, name, filters)

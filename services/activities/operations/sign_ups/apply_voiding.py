@@ -11,7 +11,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import voiding
 from services.activities.domain.attendance import attendance_data
-from services.activities.operations.sign_ups.reschedule_sign_ups import ROWS_AT_ONCE, recount
+from services.activities.operations.sign_ups.reschedule_sign_ups import BATCH_SIZE, recount
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.storage.outbox import fact
@@ -31,7 +31,7 @@ def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> 
     activity = store.activities.require(activity_id, session)
     transition = voiding.void_sign_up if activity["voided"] else voiding.restore_sign_up
     updates = []
-    for row in store.voiding.outdated(activity, ROWS_AT_ONCE, session):
+    for row in store.voiding.list_outdated(activity, BATCH_SIZE, session):
         update = transition(row, activity, now)
         events = [
             fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)

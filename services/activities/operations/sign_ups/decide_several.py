@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.activities.context import Context
-from services.activities.domain.missing import NoSuchSignUp
+from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.store import Store
@@ -39,7 +39,8 @@ def decide_several(
     not in this activity.
     """
     rows = [
-        _row(key, message.activity_id, context.store) for key in dict.fromkeys(message.sign_up_ids)
+        _get_sign_up(key, message.activity_id, context.store)
+        for key in dict.fromkeys(message.sign_up_ids)
     ]
     failures = []
     for row in sorted(rows, key=lambda row: (row["signed_up_at"], row["name"])):
@@ -55,7 +56,7 @@ def decide_several(
     return len(rows) - len(failures), failures
 
 
-def _row(sign_up_id: str, activity_id: str, store: Store) -> Document:
+def _get_sign_up(sign_up_id: str, activity_id: str, store: Store) -> Document:
     row = store.sign_ups.get(sign_up_id)
     if row is None or row["activity_id"] != activity_id:
         raise NoSuchSignUp()

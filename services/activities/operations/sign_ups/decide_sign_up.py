@@ -7,14 +7,17 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, eligibility, placing
-from services.activities.domain.ending import Ending, was_removed
-from services.activities.domain.giving import TRAINING, gives
+from services.activities.domain import courses, eligibility, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
-from services.activities.domain.missing import NoSuchSignUp
-from services.activities.operations import Means
-from services.activities.operations.oversee_activity import by_organiser, must_oversee
-from services.activities.operations.sign_ups.move_up import told_of_place
+from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.role_credits import TRAINING, get_credit_type
+from services.activities.domain.terminations import Termination, was_removed
+from services.activities.operations import TransactionContext
+from services.activities.operations.permissions import (
+    organiser_attribution,
+    require_activity_manager,
+)
+from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.operations.sign_ups.withdraw import release
 from services.activities.store import Store
 from services.activities.store.sign_ups import Change
@@ -57,11 +60,11 @@ def accept(message: Accept, *, context: Context) -> Document:
     """
 
     def work(session: ClientSession) -> Document:
-        transaction = Means(context.store, context.settings, context.clock(), session)
-        row, activity = _in_scope(message, context.store, session)
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row, activity = _get_managed_sign_up(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "accepted"):
             return row
-        placing.check_application(row)
+        sign_up_rules.check_application(row)
         lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
         return _accept(row, activity, lessons, transaction, context.zone)
 
@@ -69,7 +72,7 @@ def accept(message: Accept, *, context: Context) -> Document:
 
 
 def _accept_other_lessons(
-    row: Document, activity: Document, transaction: Means, zone: tzinfo
+    row: Document, activity: Document, transaction: TransactionContext, zone: tzinfo
 ) -> int:
     """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
     others, refusals = _other_lessons(row, activity, transaction), []
@@ -80,35 +83,37 @@ def _accept_other_lessons(
             raise
         except Refusal as refusal:  # this lesson stays an application
             refusals.append(refusal)
-    if refusals and (terms := courses.terms_of(activity)):
-        rows = transaction.store.learners.rows(
+    if refusals and (terms := courses.get_course_terms(activity)):
+        rows = transaction.store.learners.list_sign_ups(
             activity["_id"], [row["volunteer_id"]], transaction.session
         )
-        if 1 + courses.places_held(rows) < courses.needed(terms, len(courses.lessons(activity))):
+        if 1 + courses.count_accepted_lessons(rows) < courses.required_lesson_count(
+            terms, len(courses.lessons(activity))
+        ):
             raise refusals[0]
     return len(others) - len(refusals)
 
 
 def _accept(
-    row: Document, activity: Document, lessons: int, transaction: Means, zone: tzinfo
+    row: Document, activity: Document, lessons: int, transaction: TransactionContext, zone: tzinfo
 ) -> Document:
     """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     store, session, now = transaction.store, transaction.session, transaction.now
     shift = find_shift(activity, row["shift_id"])
-    eligibility.check_held(activity, shift)
-    eligibility.check_ahead(shift, now)
+    eligibility.check_shift_active(activity, shift)
+    eligibility.check_not_started(shift, now)
     person = store.people.require(row["volunteer_id"], session)
     transaction.settings.requirements_of(activity).check(person, row)
-    busy = placing.occupy(person["busy"], row, now, zone)
-    place_id = placing.counter_id(row["shift_id"], row["role_id"])
+    busy = sign_up_rules.reserve_busy_time(person["busy"], row, now, zone)
+    place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     decrement = {"applied": -1} if row["status"] == "applied" else {}
     if not store.places.take(place_id, session, **decrement):
-        raise placing.ShiftFull(role=row["role"])
+        raise sign_up_rules.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
     fields = {"status": "accepted", "bound_at": now, "reason": None, "ended": None, "unmet": []}
     extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
     extra |= {"lessons": lessons} if lessons > 1 else {}
-    data = told_of_place({**row, **fields}, activity, transaction.settings, **extra)
+    data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
     events = [fact(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
     if not store.sign_ups.save(Change(row, fields, events), session):
         raise Changed()
@@ -122,14 +127,14 @@ def decline(message: Decline, *, context: Context) -> Document:
     """
 
     def work(session: ClientSession) -> Document:
-        transaction = Means(context.store, context.settings, context.clock(), session)
-        row, activity = _in_scope(message, context.store, session)
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
+        row, activity = _get_managed_sign_up(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "declined"):
             return row
-        placing.check_live(row)
+        sign_up_rules.check_releasable(row)
         may_reapply = row["status"] != "applied" if message.again is None else message.again
-        name = by_organiser(message.by.volunteer_id, context.store).get("done_by_name")
-        termination = Ending("declined", "organiser", message.reason, name, may_reapply)
+        name = organiser_attribution(message.by.volunteer_id, context.store).get("done_by_name")
+        termination = Termination("declined", "organiser", message.reason, name, may_reapply)
         return release(
             [row, *_other_lessons(row, activity, transaction)], termination, transaction
         )[0]
@@ -139,18 +144,20 @@ def decline(message: Decline, *, context: Context) -> Document:
 
 def _is_decided(row: Document, status: str) -> bool:
     """Return whether a decision on another lesson of the course has already covered this one."""
-    return row["status"] == status and gives(row) == TRAINING
+    return row["status"] == status and get_credit_type(row) == TRAINING
 
 
-def _other_lessons(row: Document, activity: Document, transaction: Means) -> list[Document]:
+def _other_lessons(
+    row: Document, activity: Document, transaction: TransactionContext
+) -> list[Document]:
     """Return the learner's other applications for this course."""
-    if not _is_application(row) or gives(row) != TRAINING:
+    if not _is_application(row) or get_credit_type(row) != TRAINING:
         return []
     sign_up_ids = [
         id_from(shift_id, row["volunteer_id"])
-        for shift_id in courses.ahead(activity, transaction.now)
+        for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
     ]
-    rows = transaction.store.sign_ups.those(sign_up_ids, transaction.session)
+    rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
     same_status = (other for other in rows if other["status"] == row["status"])
     return [other for other in same_status if _is_application(other) and other["_id"] != row["_id"]]
 
@@ -160,7 +167,7 @@ def _is_application(row: Document) -> bool:
     return row["status"] in ("applied", "declined") and not was_removed(row)
 
 
-def _in_scope(
+def _get_managed_sign_up(
     message: Accept | Decline, store: Store, session: ClientSession
 ) -> tuple[Document, Document]:
     """Return the sign-up and its activity, if the caller manages it."""
@@ -168,5 +175,5 @@ def _in_scope(
     if row is None:
         raise NoSuchSignUp()
     activity = store.activities.require(row["activity_id"], session)
-    must_oversee(message.by, activity)
+    require_activity_manager(message.by, activity)
     return row, activity

@@ -4,9 +4,14 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain import facts
-from services.activities.domain.attendance import attendance_data, traces_of
-from services.activities.domain.ending import Ending, cut_short, ended, told
+from services.activities.domain import payloads
+from services.activities.domain.attendance import attendance_data, get_device_data
+from services.activities.domain.terminations import (
+    Termination,
+    close_interval_early,
+    termination_event_data,
+    termination_fields,
+)
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import (
@@ -16,7 +21,7 @@ from shared.contracts.activities_sign_ups import (
     SignUpWithdrawn,
 )
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact, fact
+from shared.storage.outbox import OutboxEntry, fact
 
 _EVENTS: dict[str, type[SignUpFact]] = {
     "declined": SignUpDeclined,
@@ -27,7 +32,7 @@ _EVENTS: dict[str, type[SignUpFact]] = {
 
 def end_sign_up(
     row: Document,
-    termination: Ending,
+    termination: Termination,
     now: datetime,
     *,
     at: datetime | None = None,
@@ -39,22 +44,24 @@ def end_sign_up(
     ``at`` is the check-out time, if before ``now``. The notification covers ``lessons`` lessons; 0
     sends none.
     """
-    interval = cut_short(row, at or now, termination.reason)
-    fields = {**extra_fields, **ended(row, termination)}
+    interval = close_interval_early(row, at or now, termination.reason)
+    fields = {**extra_fields, **termination_fields(row, termination)}
     after = {**row, **fields, "revision": row["revision"] + 1}
-    extra = told(row, termination, interval)
+    extra = termination_event_data(row, termination, interval)
     if termination.status != "withdrawn" or termination.reason:
         extra["reason"] = termination.reason
     if lessons > 1:
         extra["lessons"] = lessons
-    data = facts.sign_up_data(after, **extra)
+    data = payloads.sign_up_data(after, **extra)
     events = [fact(_EVENTS[termination.status], row["_id"], data, at=now)] if lessons else []
-    return Change(row, fields, [*events, *presence_ended(after, interval, now)], interval)
+    return Change(row, fields, [*events, *auto_check_out_events(after, interval, now)], interval)
 
 
-def presence_ended(row: Document, interval: Mapping[str, Any] | None, now: datetime) -> list[Fact]:
+def auto_check_out_events(
+    row: Document, interval: Mapping[str, Any] | None, now: datetime
+) -> list[OutboxEntry]:
     """Return the attendance event for an interval closed by the system, if there is one."""
     if interval is None:
         return []
-    data = attendance_data(row, interval) | traces_of(row["open"])
+    data = attendance_data(row, interval) | get_device_data(row["open"])
     return [fact(AttendanceRecorded, row["_id"], data, at=now)]

@@ -11,7 +11,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import eligibility, facts, placing
+from services.activities.domain import eligibility, payloads, sign_up_rules
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
@@ -21,11 +21,13 @@ from shared.storage.outbox import fact
 
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
     if volunteer_ids:
-        _recheck(context.store.followers.live_of_people(volunteer_ids, context.clock()), context)
+        _recheck(
+            context.store.followers.list_live_for_people(volunteer_ids, context.clock()), context
+        )
 
 
 def recheck_activity(activity_id: str, *, context: Context) -> None:
-    _recheck(context.store.followers.live(activity_id), context)
+    _recheck(context.store.followers.list_live(activity_id), context)
 
 
 def recheck_everyone(*, context: Context) -> None:
@@ -39,7 +41,7 @@ def _recheck(sign_ups: Iterable[Document], context: Context) -> None:
     store, rows = context.store, list(sign_ups)
     if not rows:
         return
-    people = store.people.those({row["volunteer_id"] for row in rows})
+    people = store.people.get_many({row["volunteer_id"] for row in rows})
     activities = store.activities.get_many({row["activity_id"] for row in rows})
     outdated: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for row in rows:
@@ -52,12 +54,12 @@ def _recheck(sign_ups: Iterable[Document], context: Context) -> None:
 
 def _corrections(row: Document, person: Document, activity: Document, context: Context) -> Document:
     """Return the fields of the row that are out of date."""
-    is_current = row["status"] in placing.LIVE and row["end"] > context.clock()
+    is_current = row["status"] in sign_up_rules.ACTIVE_STATUSES and row["end"] > context.clock()
     if not is_current or activity["status"] != "published":
         return {}
     settings = context.settings
     marks = [mark for mark in row["marks"] if mark != "accompanied"]
-    marks += eligibility.marks(row, person, settings.zone, settings.accompanied_below_age)
+    marks += eligibility.initial_flags(row, person, settings.zone, settings.accompanied_below_age)
     fields = {"unmet": settings.requirements_of(activity).unmet(person, row), "marks": marks}
     return {name: value for name, value in fields.items() if {*value} != {*row.get(name, ())}}
 
@@ -75,11 +77,11 @@ def _update(
     activity = store.activities.require(activity_id, session)
     store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
     requirements, notified = context.settings.requirements_of(activity), []
-    for row in store.sign_ups.those(sign_up_ids, session):
+    for row in store.sign_ups.list_by_ids(sign_up_ids, session):
         fields, events = _corrections(row, person, activity, context), []
         if "unmet" in fields and fields["unmet"] not in notified:
             notified.append(fields["unmet"])
-            data = facts.sign_up_data(
+            data = payloads.sign_up_data(
                 {**row, "revision": row["revision"] + 1},
                 status=row["status"],
                 unmet=fields["unmet"],

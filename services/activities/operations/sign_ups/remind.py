@@ -1,22 +1,22 @@
 """Send accepted volunteers a reminder with the location, what to bring and when to cancel by."""
 
 from services.activities.context import Context
-from services.activities.operations.sign_ups.move_up import told_of_place
+from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpReminded
 from shared.storage.outbox import fact
 
-BATCH = 200
-_ROUNDS = 50  # at most 10,000 rows per run, so that the job releases its lease
+BATCH_SIZE = 200
+_MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
 
 
-def remind(*, context: Context, batch: int = BATCH) -> int:
+def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
     """Send due reminders and return the count, skipping anyone accepted after theirs was due."""
     now, sent_count = context.clock(), 0
-    for _ in range(_ROUNDS):
-        rows = context.store.reminders.due(now, batch)
+    for _ in range(_MAX_BATCHES):
+        rows = context.store.reminders.list_due(now, batch)
         activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-        people = context.store.people.those({row["volunteer_id"] for row in rows})
+        people = context.store.people.get_many({row["volunteer_id"] for row in rows})
         changes = []
         for row in rows:
             fields = {"remind_at": None}
@@ -29,7 +29,7 @@ def remind(*, context: Context, batch: int = BATCH) -> int:
             activity = activities[row["activity_id"]]
             busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
             bring = {"bring": activity["bring"]} if activity.get("bring") else {}
-            data = told_of_place(
+            data = placement_event_data(
                 {"bound_at": now, **row}, activity, context.settings, busy, **bring
             )
             changes.append(Change(row, fields, [fact(SignUpReminded, row["_id"], data, at=now)]))

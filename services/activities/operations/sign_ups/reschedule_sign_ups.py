@@ -11,20 +11,23 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, facts, following, lifecycle, placing
-from services.activities.domain.ending import ACTIVITY, Ending, cut_short
-from services.activities.operations.sign_ups.end_sign_up import end_sign_up, presence_ended
-from services.activities.operations.sign_ups.move_up import move_up, told_of_place
+from services.activities.domain import courses, edit_effects, lifecycle, payloads, sign_up_rules
+from services.activities.domain.terminations import ACTIVITY, Termination, close_interval_early
+from services.activities.operations.sign_ups.end_sign_up import auto_check_out_events, end_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
+from services.activities.operations.sign_ups.waitlist import (
+    placement_event_data,
+    promote_waitlisted,
+)
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.messaging.outcomes import Hold
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact, fact
+from shared.storage.outbox import OutboxEntry, fact
 
-ROWS_AT_ONCE = 200
+BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
 Rows = Sequence[tuple[Document, Document]]
 """Pairs of a sign-up and its target field values."""
@@ -38,19 +41,19 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
     """
     stalled_rounds = 0
     while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":
-        rows = context.store.followers.behind(activity, ROWS_AT_ONCE)
+        rows = context.store.followers.list_outdated(activity, BATCH_SIZE)
         if not rows:
             break
-        saved_count = _follow(rows, activity, context, context.clock())
+        saved_count = _update_batch(rows, activity, context, context.clock())
         stalled_rounds = 0 if saved_count else stalled_rounds + 1
         if stalled_rounds > _ROUNDS_WITHOUT_PROGRESS:
             raise Hold(f"sign-ups of {activity_id} keep changing")
     if activity is None or activity["status"] == "draft":
         return
     recount(activity_id, context.store)
-    for counter in context.store.places.of_activities([activity_id]):
+    for counter in context.store.places.list_for_activities([activity_id]):
         if counter["waiting"]:
-            move_up(counter["_id"], context=context)
+            promote_waitlisted(counter["_id"], context=context)
 
 
 def recount(activity_id: str, store: Store) -> None:
@@ -63,33 +66,39 @@ def recount(activity_id: str, store: Store) -> None:
     store.transaction(work)
 
 
-def _follow(rows: Sequence[Document], activity: Document, context: Context, now: datetime) -> int:
+def _update_batch(
+    rows: Sequence[Document], activity: Document, context: Context, now: datetime
+) -> int:
     """Update one batch and return how many sign-ups were saved without a conflict."""
     people = _move_busy_times(rows, activity, context.store)
     by_outcome: dict[str, list[tuple[Document, Document]]] = {}
     for row in rows:
-        target = _target(row, activity, context.settings)
-        outcome = following.fate(row, activity, target, people.get(row["volunteer_id"]))
+        target = _target_fields(row, activity, context.settings)
+        outcome = edit_effects.decide_outcome(
+            row, activity, target, people.get(row["volunteer_id"])
+        )
         by_outcome.setdefault(outcome, []).append((row, target))
     cancelled, restored = (
-        by_outcome.get(following.CANCELLED, []),
-        by_outcome.get(following.RESTORED, []),
+        by_outcome.get(edit_effects.CANCELLED, []),
+        by_outcome.get(edit_effects.RESTORED, []),
     )
-    changes = [*_cancelled(cancelled, activity, context.store, now)]
-    changes += _restored(restored, activity, context, now)
-    updated = by_outcome.get(following.FOLLOWS, [])
-    lesson_counts = courses.told_of(row for row, target in updated if following.of_all(row, target))
+    changes = [*_cancel_rows(cancelled, activity, context.store, now)]
+    changes += _restore_rows(restored, activity, context, now)
+    updated = by_outcome.get(edit_effects.UPDATED, [])
+    lesson_counts = courses.lessons_per_notification(
+        row for row, target in updated if edit_effects.affects_all_lessons(row, target)
+    )
     for row, target in updated:
         lessons = lesson_counts.get(row["_id"], 1)
-        changes.append(_changed(row, target, lessons, people, activity, now, context.settings))
+        changes.append(_update_row(row, target, lessons, people, activity, now, context.settings))
     return context.store.sign_ups.save_many(changes)
 
 
-def _target(row: Document, activity: Document, settings: ActivitySettings) -> Document:
+def _target_fields(row: Document, activity: Document, settings: ActivitySettings) -> Document:
     """Return the sign-up's field values according to the current activity."""
     shift = lifecycle.find_shift(activity, row["shift_id"])
     role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
-    target = facts.place_of(activity, shift, role, settings.window)
+    target = payloads.fields_from_activity(activity, shift, role, settings.window)
     if shift["start"] != row["start"]:
         minutes = activity["withdrawal_minutes"]
         target["remind_at"] = settings.remind_at(shift["start"], minutes)
@@ -99,45 +108,48 @@ def _target(row: Document, activity: Document, settings: ActivitySettings) -> Do
 def _move_busy_times(rows: Sequence[Document], activity: Document, store: Store) -> People:
     """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
     ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
-    people = store.people.those(ids)
+    people = store.people.get_many(ids)
     moved = {
         key: busy
         for key, person in people.items()
-        if (busy := following.moved(person["busy"], activity)) != person["busy"]
+        if (busy := edit_effects.reschedule_busy_times(person["busy"], activity)) != person["busy"]
     }
     if not moved:
         return people
     store.people.move((people[key], busy) for key, busy in moved.items())
-    return store.people.those(ids)
+    return store.people.get_many(ids)
 
 
-def _cancelled(rows: Rows, activity: Document, store: Store, now: datetime) -> Iterable[Change]:
+def _cancel_rows(rows: Rows, activity: Document, store: Store, now: datetime) -> Iterable[Change]:
     """Yield changes that cancel the sign-ups and check volunteers out at the cancellation time.
 
     Busy times are freed first, so that an interrupted run still finds the sign-ups.
     """
     store.people.free((row["volunteer_id"], row["_id"]) for row, _ in rows)
-    lessons = courses.told_of(row for row, _ in rows)
+    lessons = courses.lessons_per_notification(row for row, _ in rows)
     for row, _ in rows:
         shift = lifecycle.find_shift(activity, row["shift_id"])
-        reason, since = following.called_off(activity, shift) or ("", None)
+        reason, since = edit_effects.get_cancellation(activity, shift) or ("", None)
         extra = {"activity_revision": activity["revision"], "lessons": lessons[row["_id"]]}
-        yield end_sign_up(row, Ending("cancelled", ACTIVITY, reason), now, at=since, **extra)
+        yield end_sign_up(row, Termination("cancelled", ACTIVITY, reason), now, at=since, **extra)
 
 
-def _restored(rows: Rows, activity: Document, context: Context, now: datetime) -> Iterable[Change]:
+def _restore_rows(
+    rows: Rows, activity: Document, context: Context, now: datetime
+) -> Iterable[Change]:
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
 
     A volunteer who has since taken a clashing shift keeps both and is asked to choose.
     """
     accepted = [(row, target) for row, target in rows if row["ended"]["was"] == "accepted"]
     entries = [
-        (row["volunteer_id"], placing.busy_entry({**row, **target})) for row, target in accepted
+        (row["volunteer_id"], sign_up_rules.busy_entry({**row, **target}))
+        for row, target in accepted
     ]
     context.store.people.occupy(entries)
-    people = context.store.people.those({row["volunteer_id"] for row, _ in rows})
+    people = context.store.people.get_many({row["volunteer_id"] for row, _ in rows})
     previous_rows = ({**row, "status": row["ended"]["was"]} for row, _ in rows)
-    lessons = courses.told_of(previous_rows, apart=True)
+    lessons = courses.lessons_per_notification(previous_rows, apart=True)
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
@@ -152,12 +164,15 @@ def _restored(rows: Rows, activity: Document, context: Context, now: datetime) -
         }
         fields |= {"ended": None, "bound_at": now}
         after = {**row, **fields}
-        extra: dict[str, Any] = {"restored": True, **following.overlapping(after, target, person)}
+        extra: dict[str, Any] = {
+            "restored": True,
+            **edit_effects.overlap_event_data(after, target, person),
+        }
         if previous_status == "waitlisted":
-            extra["position"] = context.store.followers.position(after)
+            extra["position"] = context.store.followers.waitlist_position(after)
         lesson_count = lessons[row["_id"]]
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
-        data = told_of_place(after, activity, context.settings, person["busy"], **extra)
+        data = placement_event_data(after, activity, context.settings, person["busy"], **extra)
         yield Change(
             row,
             fields,
@@ -165,7 +180,7 @@ def _restored(rows: Rows, activity: Document, context: Context, now: datetime) -
         )
 
 
-def _changed(
+def _update_row(
     row: Document,
     target: Document,
     lessons: int,
@@ -179,21 +194,21 @@ def _changed(
     A volunteer stays checked in unless the shift is postponed. The notification covers ``lessons``
     lessons; 0 sends none.
     """
-    names = following.changes(row, target)
+    names = edit_effects.changes_to_notify(row, target)
     interval = None
-    if following.put_off(row, target, now):
-        interval = cut_short(row, now, following.PUT_OFF)
-    fields = {**target, **({} if interval else following.presence(row, target))}
+    if edit_effects.is_postponed_after_check_in(row, target, now):
+        interval = close_interval_early(row, now, edit_effects.POSTPONED_REASON)
+    fields = {**target, **({} if interval else edit_effects.preserve_original_end(row, target))}
     if names:
         fields["bound_at"] = now
-    events: list[Fact] = []
+    events: list[OutboxEntry] = []
     if names and lessons:
         person = people.get(row["volunteer_id"])
-        extra: dict[str, Any] = following.overlapping(row, target, person)
+        extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
         extra |= {"lessons": lessons} if lessons > 1 else {}
         after = {**row, **fields, **({"open": None} if interval else {})}
         busy = person["busy"] if person else ()
-        data = told_of_place(after, activity, settings, busy, changes=names, **extra)
+        data = placement_event_data(after, activity, settings, busy, changes=names, **extra)
         events.append(fact(SignUpRescheduled, row["_id"], data, at=now))
-    events += presence_ended({**row, **target}, interval, now)
+    events += auto_check_out_events({**row, **target}, interval, now)
     return Change(row, fields, events, interval)

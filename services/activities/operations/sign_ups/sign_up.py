@@ -14,13 +14,16 @@ from typing import Any
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, eligibility, placing
+from services.activities.domain import courses, eligibility, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
-from services.activities.domain.missing import NoSuchShift
-from services.activities.operations.oversee_activity import by_organiser
-from services.activities.operations.sign_ups.move_up import move_up, told_of_place
-from services.activities.operations.sign_ups.save_row import row_of, save_row
-from services.activities.operations.sign_ups.take_place import Road, take_place
+from services.activities.domain.not_found import NoSuchShift
+from services.activities.operations.permissions import organiser_attribution
+from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
+from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
+from services.activities.operations.sign_ups.waitlist import (
+    placement_event_data,
+    promote_waitlisted,
+)
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from shared.contracts.activities_sign_ups import (
@@ -80,20 +83,22 @@ def sign_up(message: SignUp, *, context: Context) -> Document:
         return sign_up_in_transaction(message, context, session)
 
     row = context.store.transaction(work, turn=message.shift_id)
-    return _moved_up(row, context) if row["status"] == "waitlisted" else row
+    return _promote_and_reload(row, context) if row["status"] == "waitlisted" else row
 
 
 def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSession) -> Document:
     """Write the sign-up within the caller's transaction."""
-    activity, now = _activity(message.shift_id, context.store, session), context.clock()
+    activity, now = _get_activity(message.shift_id, context.store, session), context.clock()
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
     if old and is_repeat(old):
         return old
-    requests = [message, *_lessons(message, activity, context.store, now, session)]
-    mode = _road(activity, requests, context.store, session)
-    unsaved = [_place(request, mode, activity, context, now, session) for request in requests]
+    requests = [message, *_other_lesson_requests(message, activity, context.store, now, session)]
+    mode = _choose_placement_mode(activity, requests, context.store, session)
+    unsaved = [
+        _prepare_sign_up(request, mode, activity, context, now, session) for request in requests
+    ]
     rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
-    lessons = courses.told_of(rows, apart=True)
+    lessons = courses.lessons_per_notification(rows, apart=True)
     first, *_ = [
         _save(pending, lessons[pending.row["_id"]], activity, context, session)
         for pending in unsaved
@@ -101,7 +106,7 @@ def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSes
     return first
 
 
-def _lessons(
+def _other_lesson_requests(
     message: SignUp, activity: Document, store: Store, now: datetime, session: ClientSession
 ) -> list[SignUp]:
     """Return requests for the course's other upcoming lessons.
@@ -112,26 +117,26 @@ def _lessons(
     if message.walk_in or shift not in courses.lessons(activity):
         return []
     role = eligibility.choose_role(shift, message.role_id)
-    others = courses.further(activity, message.shift_id, role, now)
+    others = courses.other_upcoming_lessons(activity, message.shift_id, role, now)
     sign_up_ids = [id_from(shift_id, message.volunteer_id) for shift_id, _ in others]
-    existing = store.sign_ups.those(sign_up_ids, session)
-    if any(row["status"] in placing.LIVE for row in existing):
+    existing = store.sign_ups.list_by_ids(sign_up_ids, session)
+    if any(row["status"] in sign_up_rules.ACTIVE_STATUSES for row in existing):
         return []
     return [replace(message, shift_id=shift_id, role_id=role_id) for shift_id, role_id in others]
 
 
-def _moved_up(row: Document, context: Context) -> Document:
+def _promote_and_reload(row: Document, context: Context) -> Document:
     """Fill any free places from the waitlist and return the refreshed sign-up."""
     try:
-        place_id = placing.counter_id(row["shift_id"], row["role_id"])
-        promoted = move_up(place_id, context=context)
+        place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
+        promoted = promote_waitlisted(place_id, context=context)
     except Busy:  # the periodic job will retry
         promoted = 0
     return (context.store.sign_ups.get(row["_id"]) or row) if promoted else row
 
 
 @dataclass(frozen=True, slots=True)
-class _Placed:
+class _UnsavedSignUp:
     """An unsaved sign-up, its previous version and extra event data."""
 
     row: Document
@@ -139,31 +144,39 @@ class _Placed:
     more: dict[str, Any]
 
 
-def _place(
+def _prepare_sign_up(
     message: SignUp,
-    mode: Road,
+    mode: PlacementMode,
     activity: Document,
     context: Context,
     now: datetime,
     session: ClientSession,
-) -> _Placed:
+) -> _UnsavedSignUp:
     person = context.store.people.get(message.volunteer_id, session)
     if person is None:
         raise PersonNotYet()
     shift = find_shift(activity, message.shift_id)
     old = context.store.sign_ups.get(id_from(message.shift_id, person["_id"]), session)
-    current_role_id = old["role_id"] if old and old["status"] in placing.LIVE else None
+    current_role_id = (
+        old["role_id"] if old and old["status"] in sign_up_rules.ACTIVE_STATUSES else None
+    )
     role = eligibility.choose_role(shift, message.role_id or current_role_id)
     _check_time(message, activity, shift, message.came_at or now, context.settings)
-    row = row_of(message.signed_up_by, activity, shift, role, person, old, now, context.settings)
+    row = build_sign_up(
+        message.signed_up_by, activity, shift, role, person, old, now, context.settings
+    )
     is_admitted = message.walk_in or message.entered is not None
     row["team_waived"] = is_admitted and not eligibility.is_in_team(activity, person)
     context.settings.requirements_of(activity).check(person, row)
-    placing.check_again(old, walk_in=is_admitted)
+    sign_up_rules.check_can_sign_up_again(old, walk_in=is_admitted)
     row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
     placement = take_place(row, old, mode, store=context.store, session=session)
     is_accepted = placement.status == "accepted"
-    busy = placing.occupy(person["busy"], row, now, context.zone) if is_accepted else person["busy"]
+    busy = (
+        sign_up_rules.reserve_busy_time(person["busy"], row, now, context.zone)
+        if is_accepted
+        else person["busy"]
+    )
     context.store.people.set_busy(person["_id"], busy, session)
     row |= {"status": placement.status, "queue": placement.queue}
     row |= {"word": message.entered} if message.entered else {}
@@ -171,19 +184,25 @@ def _place(
         mark for mark in placement.marks if not (message.entered and mark == "walk_in")
     ]
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
-    extra |= by_organiser(message.signed_up_by, context.store) if message.signed_up_by else {}
-    return _Placed(row, old, extra)
+    extra |= (
+        organiser_attribution(message.signed_up_by, context.store) if message.signed_up_by else {}
+    )
+    return _UnsavedSignUp(row, old, extra)
 
 
 def _save(
-    pending: _Placed, lessons: int, activity: Document, context: Context, session: ClientSession
+    pending: _UnsavedSignUp,
+    lessons: int,
+    activity: Document,
+    context: Context,
+    session: ClientSession,
 ) -> Document:
     """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     row, state = pending.row, {"revision": 0, **(pending.old or {}), **pending.row}
     extra = pending.more | ({"lessons": lessons} if lessons > 1 else {})
-    data = told_of_place(state, activity, context.settings, **extra)
+    data = placement_event_data(state, activity, context.settings, **extra)
     event = fact(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
-    return save_row(
+    return save_sign_up(
         row, pending.old, event if lessons else None, store=context.store, session=session
     )
 
@@ -197,8 +216,8 @@ def _check_time(
 ) -> None:
     """Check that the shift currently accepts this kind of sign-up."""
     if message.entered:
-        eligibility.check_held(activity, shift)
-        eligibility.check_goes_on(shift, now)
+        eligibility.check_shift_active(activity, shift)
+        eligibility.check_not_ended(shift, now)
     elif message.walk_in:
         early = timedelta(minutes=settings.check_in_opens_minutes)
         eligibility.check_walk_in(activity, shift, now, early)
@@ -206,15 +225,17 @@ def _check_time(
         eligibility.check_window(activity, shift, now, settings.zone)
 
 
-def _activity(shift_id: str, store: Store, session: ClientSession) -> Document:
+def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Document:
     """Return the shift's activity. Raises NoSuchShift if it is unknown or a draft."""
-    activity = store.activities.of_shift(shift_id, session)
+    activity = store.activities.get_by_shift(shift_id, session)
     if activity is None or activity["status"] == "draft":
         raise NoSuchShift()
     return activity
 
 
-def _road(activity: Document, requests: list[SignUp], store: Store, session: ClientSession) -> Road:
+def _choose_placement_mode(
+    activity: Document, requests: list[SignUp], store: Store, session: ClientSession
+) -> PlacementMode:
     """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
     message = requests[0]
     if message.walk_in or message.entered:
@@ -226,5 +247,5 @@ def _road(activity: Document, requests: list[SignUp], store: Store, session: Cli
     place_ids = []
     for lesson in requests:
         role = eligibility.choose_role(find_shift(activity, lesson.shift_id), lesson.role_id)
-        place_ids.append(placing.counter_id(lesson.shift_id, role["role_id"]))
+        place_ids.append(sign_up_rules.counter_id(lesson.shift_id, role["role_id"]))
     return "first_come" if store.places.can_claim_all(place_ids, session) else "waitlist"

@@ -11,13 +11,13 @@ from operator import itemgetter
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain import courses, placing
-from services.activities.domain.ending import Ending
-from services.activities.domain.missing import NoSuchSignUp
-from services.activities.operations import Means
-from services.activities.operations.oversee_activity import by_organiser, oversees
+from services.activities.domain import courses, sign_up_rules
+from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.terminations import Termination
+from services.activities.operations import TransactionContext
+from services.activities.operations.permissions import can_manage_activity, organiser_attribution
 from services.activities.operations.sign_ups.end_sign_up import end_sign_up
-from services.activities.operations.sign_ups.move_up import fill
+from services.activities.operations.sign_ups.waitlist import promote_next
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Changed, Conflict
@@ -50,25 +50,25 @@ def withdraw(message: Withdraw, *, context: Context) -> Document:
     """
 
     def work(session: ClientSession) -> Document:
-        transaction = Means(context.store, context.settings, context.clock(), session)
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row = context.store.sign_ups.get(message.sign_up_id, session)
         if row is None:
             raise NoSuchSignUp()
         activity = context.store.activities.require(row["activity_id"], session)
         is_own = row["volunteer_id"] == message.by.volunteer_id
-        if not is_own and not oversees(message.by, activity):
+        if not is_own and not can_manage_activity(message.by, activity):
             raise NoSuchSignUp()
         if is_repeat(row):
             return row
         if not is_own:
-            placing.check_live(row)
-            name = by_organiser(message.by.volunteer_id, context.store).get("done_by_name")
+            sign_up_rules.check_releasable(row)
+            name = organiser_attribution(message.by.volunteer_id, context.store).get("done_by_name")
             [withdrawn] = release(
-                [row], Ending("withdrawn", "organiser", message.reason, name), transaction
+                [row], Termination("withdrawn", "organiser", message.reason, name), transaction
             )
             return withdrawn
-        _check_time(row, activity, transaction, context.zone)
-        [withdrawn] = release([row], Ending("withdrawn", "volunteer"), transaction)
+        _check_deadline(row, activity, transaction, context.zone)
+        [withdrawn] = release([row], Termination("withdrawn", "volunteer"), transaction)
         return withdrawn
 
     return context.store.transaction(work)
@@ -81,31 +81,34 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
     """
 
     def work(session: ClientSession) -> list[Document]:
-        transaction = Means(context.store, context.settings, context.clock(), session)
+        transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         activity = context.store.activities.require(activity_id, session)
         sign_up_ids = [
-            id_from(shift_id, volunteer_id) for shift_id in courses.ahead(activity, transaction.now)
+            id_from(shift_id, volunteer_id)
+            for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
         ]
-        rows = context.store.sign_ups.those(sign_up_ids, session)
+        rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
         if already_withdrawn := [row for row in rows if is_repeat(row)]:
             return already_withdrawn
         cancellable, deadline_error = [], None
         for row in rows:
-            if not placing.may_be_released(row):
+            if not sign_up_rules.may_be_released(row):
                 continue
             try:
-                _check_time(row, activity, transaction, context.zone)
+                _check_deadline(row, activity, transaction, context.zone)
                 cancellable.append(row)
-            except placing.TooLateToWithdraw as error:
+            except sign_up_rules.TooLateToWithdraw as error:
                 deadline_error = error
         if not cancellable:
             raise deadline_error or NotLearning()
-        return release(cancellable, Ending("withdrawn", "volunteer"), transaction)
+        return release(cancellable, Termination("withdrawn", "volunteer"), transaction)
 
     return context.store.transaction(work)
 
 
-def _check_time(row: Document, activity: Document, transaction: Means, zone: tzinfo) -> None:
+def _check_deadline(
+    row: Document, activity: Document, transaction: TransactionContext, zone: tzinfo
+) -> None:
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
     store, session = transaction.store, transaction.session
     in_charge = store.people.to_call([activity])[activity["_id"]]
@@ -113,31 +116,37 @@ def _check_time(row: Document, activity: Document, transaction: Means, zone: tzi
         organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
         in_charge["name"] = organisation["name"]
     busy = store.people.require(row["volunteer_id"], session)["busy"]
-    until = placing.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)
-    placing.check_withdrawal(row, until, in_charge, transaction.now, zone)
+    until = sign_up_rules.withdraw_until(activity, row, transaction.settings.withdrawal_grace, busy)
+    sign_up_rules.check_withdrawal(row, until, in_charge, transaction.now, zone)
 
 
-def release(rows: Sequence[Document], termination: Ending, transaction: Means) -> list[Document]:
+def release(
+    rows: Sequence[Document], termination: Termination, transaction: TransactionContext
+) -> list[Document]:
     """End a volunteer's active sign-ups in one activity and promote from the waitlists.
 
     A course causes one notification per person. Raises Changed on a concurrent write.
     """
-    lessons = courses.told_of(sorted(rows, key=itemgetter("start")))
-    ended_rows = [_end(row, termination, lessons[row["_id"]], transaction) for row in rows]
+    lessons = courses.lessons_per_notification(sorted(rows, key=itemgetter("start")))
+    ended_rows = [_release_one(row, termination, lessons[row["_id"]], transaction) for row in rows]
     for row in rows:
         if row["status"] == "accepted":
-            fill(placing.counter_id(row["shift_id"], row["role_id"]), transaction)
+            promote_next(sign_up_rules.counter_id(row["shift_id"], row["role_id"]), transaction)
     return ended_rows
 
 
-def _end(row: Document, termination: Ending, lessons: int, transaction: Means) -> Document:
+def _release_one(
+    row: Document, termination: Termination, lessons: int, transaction: TransactionContext
+) -> Document:
     store, session = transaction.store, transaction.session
-    place_id = placing.counter_id(row["shift_id"], row["role_id"])
+    place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     change = end_sign_up(row, termination, transaction.now, lessons=lessons)
     if not store.sign_ups.save(change, session):
         raise Changed()
     person = store.people.get(row["volunteer_id"], session)
     if person is not None:
-        store.people.set_busy(person["_id"], placing.vacate(person["busy"], row), session)
-    store.places.count(place_id, session, **{placing.counted(row): -1})
+        store.people.set_busy(
+            person["_id"], sign_up_rules.remove_busy_time(person["busy"], row), session
+        )
+    store.places.adjust_counts(place_id, session, **{sign_up_rules.counter_field(row): -1})
     return {**row, **change.fields, "revision": row["revision"] + bool(change.events)}

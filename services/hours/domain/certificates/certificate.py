@@ -20,7 +20,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from services.hours.domain.certificates.services import Line
+from services.hours.domain.certificates.services import ServiceLine
 
 Certificate = dict[str, Any]
 
@@ -46,11 +46,11 @@ class Issuer(NamedTuple):
     contact: str
 
 
-def draft(
+def draft_certificate(
     request: CertificateRequest,
     person: Mapping[str, Any],
     issuer: Issuer,
-    lines: Sequence[Line],
+    lines: Sequence[ServiceLine],
     left_out: int,
     *,
     issued_on: date,
@@ -86,18 +86,18 @@ def draft(
     }
 
 
-def journals_under(certificate: Mapping[str, Any]) -> list[str]:
+def certified_journal_ids(certificate: Mapping[str, Any]) -> list[str]:
     """Return the ids of the credits that a certificate is based on."""
     return [key for line in certificate["services"] for key in line["journals"]]
 
 
-def reversals_of(journals: Sequence[str]) -> list[str]:
+def reversal_ids_for(journals: Sequence[str]) -> list[str]:
     """Return the ids that reversals of these credits would have: the next in each chain."""
     split = (key.rpartition("-") for key in journals)
     return [f"{attendance}-{int(entry) + 1:03d}" for attendance, _, entry in split]
 
 
-def state_of(certificate: Mapping[str, Any], reversed_at: datetime | None) -> str:
+def certificate_state(certificate: Mapping[str, Any], reversed_at: datetime | None) -> str:
     """Return "stands" (valid), "superseded" or "revoked".
 
     ``reversed_at`` is when one of the certified credits was reversed, if any was.

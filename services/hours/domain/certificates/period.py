@@ -5,13 +5,13 @@ from datetime import UTC, date, datetime, time, timedelta, tzinfo
 
 from services.hours.domain.certificates.refusals import CertificatePeriodInvalid
 
-LONGEST_YEARS = 10
-_FIRST = date(2000, 1, 1)  # nothing is recorded before (domain/claims.py)
+MAX_YEARS = 10
+_EARLIEST_DATE = date(2000, 1, 1)  # nothing is recorded before (domain/claims.py)
 _SLACK = timedelta(days=2)
 
 
 @dataclass(frozen=True, slots=True)
-class Days:
+class DateRange:
     """An inclusive range of local dates."""
 
     first: date
@@ -19,14 +19,14 @@ class Days:
 
     def must_be_certifiable(self, today: date) -> None:
         """Raise CertificatePeriodInvalid if the range is reversed, too long or in the future."""
-        longest = _years_before(self.last, LONGEST_YEARS)
+        longest = _years_before(self.last, MAX_YEARS)
         if not longest < self.first <= self.last <= today:
-            raise CertificatePeriodInvalid(field="to", years=LONGEST_YEARS)
+            raise CertificatePeriodInvalid(field="to", years=MAX_YEARS)
 
     def around(self, zone: tzinfo) -> tuple[datetime, datetime]:
         """Return UTC bounds, with a margin, that contain every check-in of these dates."""
-        begin = datetime.combine(max(self.first, _FIRST), time(), zone) - _SLACK
-        end = datetime.combine(max(self.last, _FIRST), time(), zone) + _SLACK
+        begin = datetime.combine(max(self.first, _EARLIEST_DATE), time(), zone) - _SLACK
+        end = datetime.combine(max(self.last, _EARLIEST_DATE), time(), zone) + _SLACK
         return begin.astimezone(UTC), end.astimezone(UTC)
 
 

@@ -18,25 +18,25 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple
 
-from services.hours.domain.certificates.period import Days
+from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.journals import Journal, minutes_of
 from services.hours.domain.times import local
 
-Line = dict[str, Any]
+ServiceLine = dict[str, Any]
 BACK_ENTRY = "back_entry"
 
 
-class Place(NamedTuple):
+class ActivityDetails(NamedTuple):
     """The activity details that journals do not store."""
 
     address: str | None
     in_charge: str | None
 
 
-NOWHERE = Place(None, None)
+NO_DETAILS = ActivityDetails(None, None)
 
 
-def standing_credits(journals: Iterable[Journal], days: Days, zone: tzinfo) -> list[Journal]:
+def active_credits(journals: Iterable[Journal], days: DateRange, zone: tzinfo) -> list[Journal]:
     """Return the credits in the date range that are neither reversed nor void."""
     all_journals = list(journals)
     reversed_ids = {
@@ -48,49 +48,49 @@ def standing_credits(journals: Iterable[Journal], days: Days, zone: tzinfo) -> l
         if journal["kind"] == "credit"
         and journal["_id"] not in reversed_ids
         and not journal["void"]
-        and days.first <= _day(journal, zone) <= days.last
+        and days.first <= _local_date(journal, zone) <= days.last
     ]
 
 
-def times_served(lines: Sequence[Line]) -> int:
+def count_attendances(lines: Sequence[ServiceLine]) -> int:
     """Count the attendances (人次) in these lines, as the volunteer's account does."""
     return len({line.get("turnout", place) for place, line in enumerate(lines)})
 
 
-def lines_of(
+def build_service_lines(
     credits_: Iterable[Journal],
-    places: Mapping[str, Place],
+    places: Mapping[str, ActivityDetails],
     units: Mapping[str, str],
     zone: tzinfo,
-) -> list[Line]:
+) -> list[ServiceLine]:
     """Return one line per shift attended, in time order, merging repeated check-ins.
 
     ``places`` is keyed by activity id; ``units`` maps organisation ids to names.
     """
-    lines: dict[tuple[Any, ...], Line] = {}
-    for journal in sorted(credits_, key=_when):
+    lines: dict[tuple[Any, ...], ServiceLine] = {}
+    for journal in sorted(credits_, key=_sort_key):
         is_back_entry = journal["checked_in_by"] == BACK_ENTRY
         line = lines.get(key := (journal["shift_id"], journal["day"], is_back_entry))
         if line is None:
-            line = lines[key] = _line(journal, is_back_entry, places, units, zone)
+            line = lines[key] = _new_line(journal, is_back_entry, places, units, zone)
         line["journals"].append(journal["_id"])
         line["spans"].append([journal["window"]["start"], journal["window"]["end"]])
         line["minutes"] += minutes_of(journal)
     return list(lines.values())
 
 
-def _line(
+def _new_line(
     credit: Journal,
     is_back_entry: bool,
-    places: Mapping[str, Place],
+    places: Mapping[str, ActivityDetails],
     units: Mapping[str, str],
     zone: tzinfo,
-) -> Line:
-    place = places.get(credit["activity_id"], NOWHERE)
+) -> ServiceLine:
+    place = places.get(credit["activity_id"], NO_DETAILS)
     return {
         "journals": [],
         "turnout": f"{credit['shift_id']} {credit['day']}",
-        "date": _day(credit, zone).isoformat(),
+        "date": _local_date(credit, zone).isoformat(),
         "spans": [],
         "title": credit["activity_title"],
         "role": credit["role"],
@@ -104,9 +104,9 @@ def _line(
     }
 
 
-def _day(credit: Journal, zone: tzinfo) -> date:
+def _local_date(credit: Journal, zone: tzinfo) -> date:
     return local(credit["day"], zone)[0]
 
 
-def _when(credit: Journal) -> tuple[datetime, str]:
+def _sort_key(credit: Journal) -> tuple[datetime, str]:
     return credit["window"]["start"], credit["_id"]

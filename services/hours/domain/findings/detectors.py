@@ -3,34 +3,34 @@
 from collections.abc import Collection, Iterator, Sequence
 from datetime import tzinfo
 
-from services.hours.domain.findings.at_night import at_night
-from services.hours.domain.findings.friends import friends
-from services.hours.domain.findings.limits import Limits
-from services.hours.domain.findings.lines import Line
-from services.hours.domain.findings.many_back_entries import many_back_entries
-from services.hours.domain.findings.nobody_came import nobody_came
-from services.hours.domain.findings.outside_place import outside_place
-from services.hours.domain.findings.shared_device import shared_device
-from services.hours.domain.findings.suspicion import Suspicion
-from services.hours.domain.findings.too_far_apart import too_far_apart
+from services.hours.domain.findings.anomaly import Anomaly
+from services.hours.domain.findings.bulk_back_entries import detect_bulk_back_entries
+from services.hours.domain.findings.credit_rows import CreditRow
+from services.hours.domain.findings.favouritism import detect_favouritism
+from services.hours.domain.findings.impossible_travel import detect_impossible_travel
+from services.hours.domain.findings.night_hours import detect_night_hours
+from services.hours.domain.findings.outside_radius import detect_outside_radius
+from services.hours.domain.findings.shared_device import detect_shared_device
+from services.hours.domain.findings.thresholds import Thresholds
+from services.hours.domain.findings.unattended import detect_unattended
 
 
-def suspicions(
-    lines: Sequence[Line],
-    limits: Limits,
+def run_detectors(
+    lines: Sequence[CreditRow],
+    limits: Thresholds,
     zone: tzinfo,
     *,
     attended: Collection[str] = (),
     objected: Collection[str] = (),
-) -> Iterator[Suspicion]:
+) -> Iterator[Anomaly]:
     """Yield the anomalies from every detector.
 
     ``attended`` and ``objected`` are the ids of activities with a check-in and with an objection.
     """
-    yield from many_back_entries(lines, limits, zone)
-    yield from nobody_came(lines, limits, attended=attended, objected=objected)
-    yield from at_night(lines, limits, zone)
-    yield from friends(lines, limits)
-    yield from shared_device(lines, limits, zone)
-    yield from too_far_apart(lines, limits)
-    yield from outside_place(lines, limits)
+    yield from detect_bulk_back_entries(lines, limits, zone)
+    yield from detect_unattended(lines, limits, attended=attended, objected=objected)
+    yield from detect_night_hours(lines, limits, zone)
+    yield from detect_favouritism(lines, limits)
+    yield from detect_shared_device(lines, limits, zone)
+    yield from detect_impossible_travel(lines, limits)
+    yield from detect_outside_radius(lines, limits)

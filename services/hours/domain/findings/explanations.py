@@ -68,7 +68,7 @@ _TEXTS = {
 KINDS = tuple(_TEXTS)
 
 
-def explained(kind: str, facts: Mapping[str, Any]) -> dict[str, str]:
+def describe_anomaly(kind: str, facts: Mapping[str, Any]) -> dict[str, str]:
     """Return {zh, en}: the figures and what to check, worded without accusation."""
     zh, en = _TEXTS[kind]
     return {"zh": zh.format_map(facts), "en": en.format_map(facts)}

@@ -3,17 +3,24 @@
 from collections.abc import Iterable, Iterator
 from datetime import tzinfo
 
-from services.hours.domain.findings.limits import Limits
-from services.hours.domain.findings.lines import Line, grouped, local_day, people_of
-from services.hours.domain.findings.suspicion import Suspicion, suspicion
+from services.hours.domain.findings.anomaly import Anomaly, build_anomaly
+from services.hours.domain.findings.credit_rows import (
+    CreditRow,
+    distinct_volunteers,
+    group_by,
+    local_day,
+)
+from services.hours.domain.findings.thresholds import Thresholds
 
 
-def shared_device(lines: Iterable[Line], limits: Limits, zone: tzinfo) -> Iterator[Suspicion]:
+def detect_shared_device(
+    lines: Iterable[CreditRow], limits: Thresholds, zone: tzinfo
+) -> Iterator[Anomaly]:
     """Flag devices that checked in many volunteers on one local day."""
 
-    def key(line: Line) -> tuple[str, str] | None:
+    def key(line: CreditRow) -> tuple[str, str] | None:
         return (line.device, local_day(line.came, zone).isoformat()) if line.device else None
 
-    for (device, day), group in grouped(lines, key).items():
-        if (people_count := len(people_of(group))) >= limits.device_people:
-            yield suspicion("shared_device", (device, day), group, day=day, people=people_count)
+    for (device, day), group in group_by(lines, key).items():
+        if (people_count := len(distinct_volunteers(group))) >= limits.device_people:
+            yield build_anomaly("shared_device", (device, day), group, day=day, people=people_count)

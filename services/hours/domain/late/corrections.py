@@ -10,14 +10,14 @@ from typing import Any, NamedTuple
 
 from services.hours.domain.late.refusals import NothingToCorrect
 
-_OF_THE_LINE = (
+_JOURNAL_FIELDS = (
     "volunteer_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
     "organisation_path", "shift_id", "shift_start", "shift_end", "role",
 )  # fmt: skip
-_TOLD = ("activity_id", "activity_title", "shift_id")
+_EVENT_FIELDS = ("activity_id", "activity_title", "shift_id")
 
 
-class Asked(NamedTuple):
+class CorrectionInput(NamedTuple):
     """The correct times for a wrong entry (``journal_id``) or a missing one (``shift_id``)."""
 
     journal_id: str | None
@@ -36,12 +36,12 @@ class Verdict(NamedTuple):
     check_out_at: datetime | None = None
 
 
-def about_line(
+def corrected_fields(
     journal: Mapping[str, Any], check_in_at: datetime, check_out_at: datetime
 ) -> dict[str, Any]:
     """Return the journal's attendance fields with new check-in and check-out times."""
     times = {"check_in_at": check_in_at, "check_out_at": check_out_at}
-    return {name: journal[name] for name in _OF_THE_LINE} | times
+    return {name: journal[name] for name in _JOURNAL_FIELDS} | times
 
 
 def must_differ(record: Mapping[str, Any], last: Mapping[str, Any]) -> None:
@@ -51,12 +51,12 @@ def must_differ(record: Mapping[str, Any], last: Mapping[str, Any]) -> None:
         raise NothingToCorrect
 
 
-def told(request: Mapping[str, Any], volunteer_id: str) -> dict[str, Any]:
+def correction_event_data(request: Mapping[str, Any], volunteer_id: str) -> dict[str, Any]:
     """Return the fields common to all correction events."""
     return {
         "correction_id": request["_id"],
         "volunteer_id": volunteer_id,
-        **{name: request[name] for name in _TOLD},
+        **{name: request[name] for name in _EVENT_FIELDS},
         "check_in_at": request["check_in_at"].isoformat(),
         "check_out_at": request["check_out_at"].isoformat(),
     }

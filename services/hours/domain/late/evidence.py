@@ -9,33 +9,33 @@ from datetime import tzinfo
 from typing import Any
 
 from services.hours.domain.claims import BACK_ENTRY as BACK_ENTRY
-from services.hours.domain.claims import Claim, claim_of
+from services.hours.domain.claims import Claim, build_claim
 from services.hours.domain.rules import Source
 
-_ALIKE = (
+_COPIED_FIELDS = (
     "volunteer_id", "activity_id", "activity_title", "organisation_id", "organisation_path",
     "shift_id", "role",
 )  # fmt: skip
-_TIMES = ("shift_start", "shift_end", "check_in_at", "check_out_at")
+_TIME_FIELDS = ("shift_start", "shift_end", "check_in_at", "check_out_at")
 
 
-def claim_of_back_entry(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
+def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     """Build the claim for an approved back-entry, using its id as the attendance id.
 
     Raises Impossible.
     """
-    data = {name: entry[name] for name in _ALIKE} | {
+    data = {name: entry[name] for name in _COPIED_FIELDS} | {
         "attendance_id": entry["_id"],
         "revision": 1,
         "kind": entry["activity_kind"],
-        **{name: entry[name].isoformat() for name in _TIMES},
+        **{name: entry[name].isoformat() for name in _TIME_FIELDS},
         "checked_in_by": BACK_ENTRY,
         "checked_out_by": BACK_ENTRY,
         "recorded_by": entry["filed_by"],
         "reason": None,
         "void": False,
     }
-    claim = claim_of(data, source, zone)
+    claim = build_claim(data, source, zone)
     claim.record["evidence"] = {
         "back_entry_id": entry["_id"],
         "filed_by": entry["filed_by"],

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from services.hours.domain.late import refusals
 from services.hours.domain.rules import Rules
 
-DAYS_BACK = 366
-_TOOK_PLACE = ("published", "ended", "closed")
+MAX_AGE_DAYS = 366
+_ELIGIBLE_STATUSES = ("published", "ended", "closed")
 
 
 class Presence(NamedTuple):
@@ -31,7 +31,7 @@ class Presence(NamedTuple):
         return ":".join((self.volunteer_id, self.shift_id, *times))
 
 
-def about(activity: Mapping[str, Any], presence: Presence) -> dict[str, Any]:
+def attendance_fields(activity: Mapping[str, Any], presence: Presence) -> dict[str, Any]:
     """Return the attendance's fields, named as in journals."""
     shift = next(
         candidate for candidate in activity["shifts"] if candidate["shift_id"] == presence.shift_id
@@ -61,7 +61,7 @@ def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: dateti
     shift = next(candidate for candidate in activity["shifts"] if candidate["shift_id"] == shift_id)
     if "service" not in shift.get("gives", () if activity.get("course") else ("service",)):
         raise refusals.LearningEarnsNone
-    if activity["status"] not in _TOOK_PLACE:
+    if activity["status"] not in _ELIGIBLE_STATUSES:
         raise refusals.NotTakenPlace
     if activity["end"] > now:
         raise refusals.NotEndedYet
@@ -70,11 +70,11 @@ def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: dateti
 
 def must_be_recent(record: Mapping[str, Any], now: datetime) -> None:
     """Raise TooLongAgo if the shift is too old for a back-entry or correction."""
-    if record["shift_end"] < now - timedelta(days=DAYS_BACK):
-        raise refusals.TooLongAgo(days=DAYS_BACK)
+    if record["shift_end"] < now - timedelta(days=MAX_AGE_DAYS):
+        raise refusals.TooLongAgo(days=MAX_AGE_DAYS)
 
 
-def must_lie_within(
+def must_be_within_shift(
     record: Mapping[str, Any],
     rules: Rules,
     *,
@@ -95,11 +95,11 @@ def must_lie_within(
     closes = record["shift_end"] + timedelta(minutes=rules.grace_after)
     for field in ("check_in_at", "check_out_at"):
         if record[field] not in stood and not opens <= record[field] <= closes:
-            times = {"opens": _clock(opens, zone), "closes": _clock(closes, zone)}
+            times = {"opens": _format_time(opens, zone), "closes": _format_time(closes, zone)}
             raise refusals.IntervalOutside(field=field, **times)
 
 
-def must_not_be_longer(record: Mapping[str, Any]) -> None:
+def must_not_exceed_shift(record: Mapping[str, Any]) -> None:
     """Raise IntervalTooLong if the interval is longer than the shift."""
     shift = record["shift_end"] - record["shift_start"]
     if record["check_out_at"] - record["check_in_at"] > shift:
@@ -107,5 +107,5 @@ def must_not_be_longer(record: Mapping[str, Any]) -> None:
         raise refusals.IntervalTooLong(field="check_out_at", minutes=minutes)
 
 
-def _clock(moment: datetime, zone: tzinfo) -> str:
+def _format_time(moment: datetime, zone: tzinfo) -> str:
     return f"{moment.astimezone(zone):%Y-%m-%d %H:%M}"

@@ -4,24 +4,24 @@ from typing import NamedTuple
 
 from services.hours.domain.late.refusals import ProofKindWrong, ProofTooLarge
 
-MEGABYTES = 10
-LARGEST = MEGABYTES * 1024 * 1024
+MAX_MEGABYTES = 10
+MAX_BYTES = MAX_MEGABYTES * 1024 * 1024
 STATEMENT = "text/plain"
 """The media type of a written statement, which serves as proof when there is no file."""
-_BEGINNINGS = {
+_MAGIC_BYTES = {
     b"%PDF-": "application/pdf",
     b"\xff\xd8\xff": "image/jpeg",
     b"\x89PNG\r\n\x1a\n": "image/png",
 }
-_NAMES = {
+_EXTENSIONS = {
     "application/pdf": ("pdf",),
     "image/jpeg": ("jpg", "jpeg"),
     "image/png": ("png",),
     STATEMENT: ("txt",),
 }
-KINDS = (*_NAMES,)
+MEDIA_TYPES = (*_EXTENSIONS,)
 _ALIASES = {"image/jpg": "image/jpeg", "image/pjpeg": "image/jpeg"}
-_SAYS_NOTHING = ("", "application/octet-stream")
+_GENERIC_TYPES = ("", "application/octet-stream")
 
 
 class Upload(NamedTuple):
@@ -32,29 +32,29 @@ class Upload(NamedTuple):
     said: str
 
 
-def kind_of(upload: Upload) -> str:
+def detect_media_type(upload: Upload) -> str:
     """Detect the media type from the file's first bytes.
 
     Raises ProofTooLarge, or ProofKindWrong if the type is unsupported or differs from the declared
     name or type.
     """
-    if len(upload.data) > LARGEST:
-        raise ProofTooLarge(field="file", megabytes=MEGABYTES)
+    if len(upload.data) > MAX_BYTES:
+        raise ProofTooLarge(field="file", megabytes=MAX_MEGABYTES)
     detected = next(
-        (kind for magic, kind in _BEGINNINGS.items() if upload.data.startswith(magic)), None
+        (kind for magic, kind in _MAGIC_BYTES.items() if upload.data.startswith(magic)), None
     )
     extension = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
     declared = _ALIASES.get(upload.said, upload.said)
     if (
         detected is None
-        or (declared not in _SAYS_NOTHING and declared != detected)
-        or (extension and extension not in _NAMES[detected])
+        or (declared not in _GENERIC_TYPES and declared != detected)
+        or (extension and extension not in _EXTENSIONS[detected])
     ):
         description = ", ".join(part[:60] for part in (upload.name, upload.said) if part)
         raise ProofKindWrong(field="file", found=detected or "?", said=description or "?")
     return detected
 
 
-def ending_of(kind: str) -> str:
+def extension_for(kind: str) -> str:
     """Return the file extension for a media type."""
-    return _NAMES[kind][0]
+    return _EXTENSIONS[kind][0]

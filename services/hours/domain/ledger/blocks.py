@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 
 Block = dict[str, Any]
 BLOCK = "page"
-MARK_BYTES = 4
-_LARGEST = 2**24
+FINGERPRINT_BYTES = 4
+_MAX_UNCOMPRESSED_BYTES = 2**24
 
 
 class Head(NamedTuple):
@@ -31,12 +31,12 @@ def block_id(chain: str, number: int) -> str:
     return f"page:{chain}:{number:012d}"
 
 
-def digest_of(journal: bytes) -> bytes:
+def journal_digest(journal: bytes) -> bytes:
     """Return the SHA-256 of a journal's stored BSON."""
     return hashlib.sha256(journal).digest()
 
 
-def block_after(
+def build_next_block(
     head: Head, chain: str, ids: Sequence[str], digests: Sequence[bytes], at: datetime
 ) -> Block:
     """Build the block that follows ``head`` and covers these journals.
@@ -54,7 +54,7 @@ def block_after(
         "count": len(ids),
         "at": at.replace(microsecond=at.microsecond // 1000 * 1000),
         "names": zlib.compress(names.encode(), 1),
-        "marks": b"".join(digest[:MARK_BYTES] for digest in digests),
+        "marks": b"".join(digest[:FINGERPRINT_BYTES] for digest in digests),
     }
     return block | {"digest": block_digest(block, names, digests)}
 
@@ -66,9 +66,14 @@ def block_digest(block: Mapping[str, Any], names: str, digests: Sequence[bytes])
     return hashlib.sha256(b"".join((block["previous"], header.encode(), *digests))).digest()
 
 
-def names_of(block: Mapping[str, Any]) -> list[str]:
+def block_journal_ids(block: Mapping[str, Any]) -> list[str]:
     """Return the block's journal ids in order. Raises ValueError if they are corrupt."""
     try:
-        return zlib.decompressobj().decompress(block["names"], _LARGEST).decode().split("\n")
+        return (
+            zlib.decompressobj()
+            .decompress(block["names"], _MAX_UNCOMPRESSED_BYTES)
+            .decode()
+            .split("\n")
+        )
     except zlib.error as error:
         raise ValueError(str(error)) from None

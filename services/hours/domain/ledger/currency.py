@@ -13,8 +13,8 @@ CurrencyJournal = dict[str, Any]
 
 EARN, EARN_REVERSAL = "earn", "earn_reversal"
 DONATE, TRANSFER, CAP, EXPIRE = "donate", "transfer", "cap", "expire"
-REDEEM, GIVE_BACK = "redeem", "give_back"
-KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, GIVE_BACK, CAP, EXPIRE)
+REDEEM, REFUND = "redeem", "give_back"
+KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE)
 
 
 class Unbalanced(ValueError):
@@ -53,7 +53,7 @@ def expired_wallet(organisation_id: str) -> str:
     return f"expired:{organisation_id}"
 
 
-def entry(
+def build_currency_journal(
     key: str,
     kind: str,
     lines: Mapping[str, int],

@@ -10,7 +10,7 @@ from services.hours.domain.ledger.currency import (
     EARN_REVERSAL,
     EXPIRE,
     CurrencyJournal,
-    entry,
+    build_currency_journal,
     expired_wallet,
     minted_wallet,
     pool_wallet,
@@ -18,7 +18,7 @@ from services.hours.domain.ledger.currency import (
 )
 
 
-def earned(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJournal:
+def build_earning(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJournal:
     """Build the journal that mints time credits for an hours credit, from its organisation and
     month.
 
@@ -29,10 +29,10 @@ def earned(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJou
         volunteer_wallet(credit["volunteer_id"]): minutes,
         minted_wallet(organisation_id, month): -minutes,
     }
-    return entry(f"earn:{credit['_id']}", EARN, lines, at=at, refers=credit["_id"])
+    return build_currency_journal(f"earn:{credit['_id']}", EARN, lines, at=at, refers=credit["_id"])
 
 
-def unearned(
+def build_earning_reversal(
     earn: CurrencyJournal, reason: str | None, at: datetime, cap: CurrencyJournal | None = None
 ) -> CurrencyJournal:
     """Build the journal that reverses an earning after its hours credit was reversed.
@@ -44,26 +44,30 @@ def unearned(
     for line in cap["lines"] if cap else ():
         lines[line["purse"]] = lines.get(line["purse"], 0) - line["minutes"]
     key = f"earn_reversal:{earn['refers']}"
-    return entry(key, EARN_REVERSAL, lines, at=at, reason=reason, refers=earn["refers"])
+    return build_currency_journal(
+        key, EARN_REVERSAL, lines, at=at, reason=reason, refers=earn["refers"]
+    )
 
 
-def capped(
+def build_cap_donation(
     earn: CurrencyJournal, minutes: int, organisation_id: str, at: datetime
 ) -> CurrencyJournal:
     """Build the journal that donates ``minutes`` over the wallet cap to an organisation's pool."""
     lines = {earn["lines"][0]["purse"]: -minutes, pool_wallet(organisation_id): minutes}
-    return entry(f"cap:{earn['refers']}", CAP, lines, at=at, refers=earn["refers"])
+    return build_currency_journal(f"cap:{earn['refers']}", CAP, lines, at=at, refers=earn["refers"])
 
 
-def expired(
+def build_expiry(
     volunteer_id: str, minutes: int, organisation_id: str, month: str, at: datetime
 ) -> CurrencyJournal:
     """Build the journal that expires unused minutes, at most one per volunteer and ``month``."""
     lines = {volunteer_wallet(volunteer_id): -minutes, expired_wallet(organisation_id): minutes}
-    return entry(f"expire:{volunteer_id}:{month}", EXPIRE, lines, at=at, refers=month)
+    return build_currency_journal(
+        f"expire:{volunteer_id}:{month}", EXPIRE, lines, at=at, refers=month
+    )
 
 
-def excess(wallet_minutes: int, minutes: int, cap: int) -> int:
+def minutes_over_cap(wallet_minutes: int, minutes: int, cap: int) -> int:
     """Return how many newly earned ``minutes`` exceed ``cap`` (typically 1,500 h; 0 means no cap).
 
     The result never exceeds ``minutes``, so lowering the cap does not reduce existing balances.
@@ -71,6 +75,6 @@ def excess(wallet_minutes: int, minutes: int, cap: int) -> int:
     return min(minutes, max(0, wallet_minutes + minutes - cap)) if cap else 0
 
 
-def overdue(received_before_cutoff: int, total_spent: int) -> int:
+def minutes_to_expire(received_before_cutoff: int, total_spent: int) -> int:
     """Return the minutes received before the cutoff and still unspent, spending oldest first."""
     return max(0, received_before_cutoff - total_spent)

@@ -33,18 +33,18 @@ _TEXTS = {
         "en": "{minutes} received before {month} expired",
     },
 }
-_OTHERWISE = {
+_FALLBACK_TEXTS = {
     True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
     False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
 }
 
 
-def minutes_in(journal: Mapping[str, Any], wallet: str) -> int:
+def wallet_change(journal: Mapping[str, Any], wallet: str) -> int:
     """Return the minutes a journal adds to a wallet; negative for a debit."""
     return sum(line["minutes"] for line in journal["lines"] if line["purse"] == wallet)
 
 
-def others_in(journal: Mapping[str, Any], wallet: str) -> list[str]:
+def counterparty_wallets(journal: Mapping[str, Any], wallet: str) -> list[str]:
     """Return the ids of the journal's other wallets."""
     return [line["purse"] for line in journal["lines"] if line["purse"] != wallet]
 
@@ -57,18 +57,18 @@ def explain(
     ``details`` may hold the service's ``title`` and ``day``, and the counterparty's name as
     ``other``.
     """
-    minutes = minutes_in(journal, wallet)
-    texts = _TEXTS.get((journal["kind"], minutes > 0)) or _OTHERWISE[minutes > 0]
+    minutes = wallet_change(journal, wallet)
+    texts = _TEXTS.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
     sentence = texts[language].format_map(
         {"title": "—", "day": "—", "other": "—", "month": journal["refers"], **details}
-        | {"minutes": _minutes(abs(minutes), language)}
+        | {"minutes": _format_minutes(abs(minutes), language)}
     )
     if journal["reason"]:
         sentence += ("：" if language == "zh" else ": ") + journal["reason"]
     return sentence
 
 
-def _minutes(number: int, language: str) -> str:
+def _format_minutes(number: int, language: str) -> str:
     if language == "zh":
         return f"{number} 分钟"
     return f"{number} minute{'' if number == 1 else 's'}"

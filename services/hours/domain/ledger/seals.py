@@ -12,14 +12,14 @@ from typing import Any
 from services.hours.domain.ledger.blocks import Head
 
 Seal = dict[str, Any]
-FIRST = bytes(32)
+INITIAL_DIGEST = bytes(32)
 
 
 def seal_id(chain: str, day: date) -> str:
     return f"{chain}:{day.isoformat()}"
 
 
-def seal_of(
+def build_seal(
     chain: str,
     day: date,
     head: Head,
@@ -39,7 +39,7 @@ def seal_of(
         "page": head.number,
         "digest": head.digest,
         "journals": journals + (before["journals"] if before else 0),
-        "previous": before["seal"] if before else FIRST,
+        "previous": before["seal"] if before else INITIAL_DIGEST,
         "at": at,
     }
     return seal | {"seal": seal_digest(seal)}

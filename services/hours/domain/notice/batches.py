@@ -26,7 +26,7 @@ class Deadline(TypedDict):
     calendar: str
 
 
-def batches_of(
+def build_batches(
     block: Mapping[str, Any],
     journals: Iterable[Mapping[str, Any]],
     rules: Source,
@@ -55,10 +55,10 @@ def batches_of(
         }
         for (organisation_id, path), lines in lines_by_organisation.items()
     ]
-    return [{**batch, **deadline_of(batch, rules, days, zone)} for batch in batches]
+    return [{**batch, **compute_deadline(batch, rules, days, zone)} for batch in batches]
 
 
-def deadline_of(batch: Batch, rules: Source, days: WorkingDays, zone: tzinfo) -> Deadline:
+def compute_deadline(batch: Batch, rules: Source, days: WorkingDays, zone: tzinfo) -> Deadline:
     """Compute when a batch becomes final: at the end of its last working day in local time, or
     at once where there is no notice. A batch keeps the notice length it was opened with."""
     due = batch["at"]
@@ -71,7 +71,7 @@ def deadline_of(batch: Batch, rules: Source, days: WorkingDays, zone: tzinfo) ->
     return {"due": due, "notice_days": length, "calendar": days.fingerprint()}
 
 
-def earns(credit: Mapping[str, Any], rules: Source, zone: tzinfo) -> int:
+def weighted_minutes(credit: Mapping[str, Any], rules: Source, zone: tzinfo) -> int:
     """Return the time credits earned by a final credit, rounded down to whole minutes.
 
     The weight of the activity kind on the date of the shift applies.

@@ -3,14 +3,14 @@
 from collections.abc import Iterable, Mapping
 
 
-def last_of(organisation_id: str, successors: Mapping[str, str]) -> str:
+def final_successor(organisation_id: str, successors: Mapping[str, str]) -> str:
     """Return the organisation at the end of a line of successors."""
     while organisation_id in successors:
         organisation_id = successors[organisation_id]
     return organisation_id
 
 
-def keeper_of(
+def find_custodian(
     recorder: str, transfers: Iterable[tuple[str, str]], successors: Mapping[str, str]
 ) -> str:
     """Replay a volunteer's accepted transfers, given as (from, to) with the oldest first.
@@ -19,12 +19,12 @@ def keeper_of(
     """
     custodian = recorder
     for source, receiver in transfers:
-        if source in (recorder, custodian) or source in _heirs(custodian, successors):
+        if source in (recorder, custodian) or source in _successor_chain(custodian, successors):
             custodian = receiver
-    return last_of(custodian, successors)
+    return final_successor(custodian, successors)
 
 
-def _heirs(organisation_id: str, successors: Mapping[str, str]) -> Iterable[str]:
+def _successor_chain(organisation_id: str, successors: Mapping[str, str]) -> Iterable[str]:
     while organisation_id in successors:
         organisation_id = successors[organisation_id]
         yield organisation_id

@@ -21,8 +21,8 @@ CLOSE, APPROVE, CHECK, DECIDE, LONG_DAY, OBJECTION = (
     "approve_long_day",
     "decide_objection",
 )
-_TURN = {CLOSE: "organiser", CHECK: "organiser"}
-REMINDED_BEFORE = 3
+_RESPONSIBLE_ROLES = {CLOSE: "organiser", CHECK: "organiser"}
+REMINDER_DAYS = 3
 """Working days before the deadline at which a reminder is sent."""
 
 
@@ -52,11 +52,11 @@ class Duty:
         """Return the reminder stage: "late", "soon" or None."""
         if self.late:
             return "late"
-        return "soon" if self.left <= REMINDED_BEFORE else None
+        return "soon" if self.left <= REMINDER_DAYS else None
 
 
 @dataclass(frozen=True, slots=True)
-class Count:
+class DeadlineCalendar:
     """The rules, calendar and current date needed to compute deadlines."""
 
     rules: Source
@@ -69,7 +69,9 @@ class Count:
         return cls(rules, days, zone, now.astimezone(zone).date())
 
 
-def duty(kind: str, row: Mapping[str, Any], since: datetime, calendar: Count) -> Duty:
+def build_duty(
+    kind: str, row: Mapping[str, Any], since: datetime, calendar: DeadlineCalendar
+) -> Duty:
     """Build the duty for a record that has been pending from ``since``.
 
     ``row`` has _id, title or activity_title, organisation_id, organisation_path and optionally
@@ -84,7 +86,7 @@ def duty(kind: str, row: Mapping[str, Any], since: datetime, calendar: Count) ->
         row.get("title") or row.get("activity_title") or "",
         row["organisation_id"],
         path,
-        _TURN.get(kind, "coordinator"),
+        _RESPONSIBLE_ROLES.get(kind, "coordinator"),
         row.get("person_in_charge_id"),
         since,
         due,

@@ -26,7 +26,7 @@ class WorkingDays:
     years: Collection[int] = frozenset()
     overrides: Mapping[date, bool] = field(default_factory=dict)
 
-    def works(self, day: date) -> bool:
+    def is_working_day(self, day: date) -> bool:
         override = self.overrides.get(day)
         if override is not None:
             return override
@@ -38,7 +38,7 @@ class WorkingDays:
         """Return the date ``working_days`` working days after ``day``; 0 returns ``day``."""
         while working_days > 0:
             day += _ONE_DAY
-            working_days -= self.works(day)
+            working_days -= self.is_working_day(day)
         return day
 
     def between(self, day: date, later: date) -> int:
@@ -46,9 +46,9 @@ class WorkingDays:
         if later < day:
             return -self.between(later, day)
         span = (later - day).days
-        return sum(self.works(day + timedelta(days=step)) for step in range(1, span + 1))
+        return sum(self.is_working_day(day + timedelta(days=step)) for step in range(1, span + 1))
 
-    def unknown(self, first: date, last: date) -> list[int]:
+    def unscheduled_years(self, first: date, last: date) -> list[int]:
         """Return the years from ``first`` to ``last`` that have no installed schedule."""
         return [year for year in range(first.year, last.year + 1) if year not in self.years]
 

@@ -22,29 +22,29 @@ TITLES = {
     AWARD: ("表彰奖励", "awards"),
     EVALUATION: ("服务评价", "evaluations"),
 }
-_WHO: Columns = (("志愿者编号", "number"), ("姓名", "name"))
+_VOLUNTEER_COLUMNS: Columns = (("志愿者编号", "number"), ("姓名", "name"))
 _UNIT, _DATE, _ACTIVITY = ("单位", "unit"), ("日期", "date"), ("活动名称", "activity")
 COLUMNS: Mapping[str, Columns] = {
     PERSON: (
-        *_WHO, ("性别", "sex"), ("出生日期", "birth date"), ("联系电话", "phone"),
+        *_VOLUNTEER_COLUMNS, ("性别", "sex"), ("出生日期", "birth date"), ("联系电话", "phone"),
         ("所属组织", "organisation"), ("状态", "status"),
     ),
     SERVICE: (
-        *_WHO, _DATE, _ACTIVITY, ("活动类别", "kind"), ("服务内容", "content"), _UNIT,
+        *_VOLUNTEER_COLUMNS, _DATE, _ACTIVITY, ("活动类别", "kind"), ("服务内容", "content"), _UNIT,
         ("签到", "check-in"), ("签退", "check-out"), ("签到时长（分钟）", "minutes checked in"),
         ("补录时长（分钟）", "minutes entered afterwards"),
     ),
     TRAINING: (
-        *_WHO, ("培训名称", "title"), ("培训内容", "content"), ("时长（分钟）", "minutes"), _UNIT,
+        *_VOLUNTEER_COLUMNS, ("培训名称", "title"), ("培训内容", "content"), ("时长（分钟）", "minutes"), _UNIT,
         _DATE,
     ),
-    AWARD: (*_WHO, ("荣誉名称", "honour"), _UNIT, _DATE),
+    AWARD: (*_VOLUNTEER_COLUMNS, ("荣誉名称", "honour"), _UNIT, _DATE),
     EVALUATION: (
-        *_WHO, _ACTIVITY, ("评价方", "evaluated by"), ("评价人", "said by"), ("评分", "score"),
+        *_VOLUNTEER_COLUMNS, _ACTIVITY, ("评价方", "evaluated by"), ("评价人", "said by"), ("评分", "score"),
         ("评价内容", "text"), _DATE, ("逾期", "late"),
     ),
 }  # fmt: skip
-_WORDS = {
+_VALUE_LABELS = {
     "female": ("女", "female"),
     "male": ("男", "male"),
     "active": ("在册", "active"),
@@ -55,7 +55,7 @@ _WORDS = {
     True: ("是", "yes"),
     False: ("否", "no"),
 }
-LONGEST_DAYS, MOST_ROWS = 366, 200_000
+MAX_DAYS, MAX_ROWS = 366, 200_000
 
 
 class ExportPeriodInvalid(Invalid):
@@ -68,20 +68,20 @@ class TooManyRows(Invalid):
     en = "There are more than {most} entries. Choose a shorter period or a sub-organisation."
 
 
-def must_be_a_year_at_most(first: date, last: date) -> None:
+def validate_export_period(first: date, last: date) -> None:
     """Raise ExportPeriodInvalid if the period is reversed or longer than a year."""
-    if not timedelta() <= last - first < timedelta(days=LONGEST_DAYS):
-        raise ExportPeriodInvalid(field="to", days=LONGEST_DAYS)
+    if not timedelta() <= last - first < timedelta(days=MAX_DAYS):
+        raise ExportPeriodInvalid(field="to", days=MAX_DAYS)
 
 
-def title_of(kind: str, language: str) -> str:
+def sheet_title(kind: str, language: str) -> str:
     return TITLES[kind][language != "zh"]
 
 
-def columns_of(kind: str, language: str) -> list[str]:
+def column_headings(kind: str, language: str) -> list[str]:
     return [names[language != "zh"] for names in COLUMNS[kind]]
 
 
-def word(value: Any, language: str) -> Any:
+def value_label(value: Any, language: str) -> Any:
     """Return the display label of an enum or boolean value."""
-    return _WORDS[value][language != "zh"] if value in _WORDS else value
+    return _VALUE_LABELS[value][language != "zh"] if value in _VALUE_LABELS else value

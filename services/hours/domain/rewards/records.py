@@ -5,7 +5,7 @@ from datetime import date
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 ORGANISER, SERVED = "organiser", "served"
-_FIRST = date(1950, 1, 1)
+_EARLIEST_DATE = date(1950, 1, 1)
 
 
 class NoSuchRecord(NotFound):
@@ -84,7 +84,7 @@ class SpeakerMissing(Invalid):
     )
 
 
-def must_be_possible(day: date, today: date) -> None:
+def validate_record_date(day: date, today: date) -> None:
     """Raise DateImpossible if the date is in the future or before 1950."""
-    if not _FIRST <= day <= today:
+    if not _EARLIEST_DATE <= day <= today:
         raise DateImpossible(field="date")

@@ -8,7 +8,7 @@ from typing import Any
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 RESERVED, HANDED_OVER, GIVEN_BACK = "reserved", "handed_over", "given_back"
-_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no look-alike characters
+_CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no look-alike characters
 
 
 class NoSuchOffer(NotFound):
@@ -93,7 +93,7 @@ class ReasonMissing(Invalid):
     en = "Enter a reason for the refund."
 
 
-def must_open_first(opens: datetime, closes: datetime | None) -> None:
+def must_close_after_opening(opens: datetime, closes: datetime | None) -> None:
     """Raise ClosesBeforeItOpens unless the closing time is unset or after the opening time."""
     if closes is not None and closes <= opens:
         raise ClosesBeforeItOpens(field="closes_at")
@@ -106,7 +106,7 @@ def must_be_open(offer: Mapping[str, Any], now: datetime) -> None:
         raise NotOnOffer
 
 
-def waits_until(now: datetime, days: int, zone: tzinfo) -> datetime:
+def collection_deadline(now: datetime, days: int, zone: tzinfo) -> datetime:
     """Return the local midnight that ends the last of ``days`` days after today."""
     day = now.astimezone(zone).date() + timedelta(days=days + 1)
     return datetime.combine(day, time(), zone)
@@ -114,8 +114,8 @@ def waits_until(now: datetime, days: int, zone: tzinfo) -> datetime:
 
 def new_code() -> str:
     """Generate a six-character collection code (about a billion possibilities)."""
-    return "".join(secrets.choice(_LETTERS) for _ in range(6))
+    return "".join(secrets.choice(_CODE_ALPHABET) for _ in range(6))
 
 
-def same_code(code: str, given: str) -> bool:
+def code_matches(code: str, given: str) -> bool:
     return secrets.compare_digest(code.encode(), given.strip().upper().encode())

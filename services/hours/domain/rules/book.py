@@ -12,9 +12,9 @@ from typing import Any, NamedTuple, Protocol
 
 from services.hours.domain.rules.values import Rules
 
-NAMES = tuple(rule_field.name for rule_field in fields(Rules) if rule_field.init)
-FOR_EVER = "9999-12-31"
-_MOST_KNOWN = 50_000
+RULE_NAMES = tuple(rule_field.name for rule_field in fields(Rules) if rule_field.init)
+NO_END_DATE = "9999-12-31"
+_MAX_CACHE_SIZE = 50_000
 
 
 class Source(Protocol):
@@ -40,12 +40,12 @@ class Row:
     """Only the changed values. None restores inheritance or, in a bounded row, the earlier value.
     """
     at: datetime
-    last: str = FOR_EVER
+    last: str = NO_END_DATE
     """The end date of a retroactive row. Bounded rows override open-ended ones, newest first."""
 
     @property
     def bounded(self) -> bool:
-        return self.last != FOR_EVER
+        return self.last != NO_END_DATE
 
     @property
     def _rank(self) -> tuple[bool, str, datetime, str]:
@@ -68,8 +68,8 @@ class RuleBook:
         self._own: defaultdict[str, list[Row]] = defaultdict(list)
         for row in sorted(self.rows, key=lambda row: row._rank, reverse=True):
             self._own[row.organisation_id].append(row)
-        self._lowest = min(self._all("day_limit"))
-        self._most_added = max(self._all("step")) + max(self._all("travel_minutes"))
+        self._lowest = min(self._all_values("day_limit"))
+        self._most_added = max(self._all_values("step")) + max(self._all_values("travel_minutes"))
         self._known: dict[tuple[str, date], Rules] = {}
 
     def rules_for(self, path: str, day: date) -> Rules:
@@ -78,8 +78,8 @@ class RuleBook:
             return self.defaults
         rules = self._known.get((path, day))
         if rules is None:
-            rules = self._find(path, day)
-            if len(self._known) >= _MOST_KNOWN:
+            rules = self._resolve(path, day)
+            if len(self._known) >= _MAX_CACHE_SIZE:
                 self._known.clear()
             self._known[path, day] = rules
         return rules
@@ -95,7 +95,7 @@ class RuleBook:
     def origin(self, key: str, path: str, day: date) -> Origin:
         """Return one value and the row that set it."""
         for organisation_id in reversed(path.strip("/").split("/")):
-            row = self._decides(organisation_id, key, day.isoformat())
+            row = self._effective_row(organisation_id, key, day.isoformat())
             if row is not None:
                 return Origin(row.values[key], row)
         return Origin(getattr(self.defaults, key), None)
@@ -104,12 +104,12 @@ class RuleBook:
         """Return a copy of this book with ``row`` added."""
         return RuleBook((*self.rows, row), self.defaults)
 
-    def _all(self, key: str) -> list[int]:
+    def _all_values(self, key: str) -> list[int]:
         """Return every value that the rule has in any organisation at any time."""
         default: int = getattr(self.defaults, key)
         return [default, *(row.values.get(key) or default for row in self.rows)]
 
-    def _decides(self, organisation_id: str, key: str, day: str) -> Row | None:
+    def _effective_row(self, organisation_id: str, key: str, day: str) -> Row | None:
         """Return the organisation's own row that sets ``key``, or None if it is inherited."""
         lifted = False
         for row in self._own.get(organisation_id, ()):
@@ -124,9 +124,9 @@ class RuleBook:
                 return None
         return None
 
-    def _find(self, path: str, day: date) -> Rules:
+    def _resolve(self, path: str, day: date) -> Rules:
         values: dict[str, Any] = {}
-        for key in NAMES:
+        for key in RULE_NAMES:
             value, row = self.origin(key, path, day)
             if row is not None:
                 values[key] = value

@@ -19,7 +19,7 @@ class Terms(NamedTuple):
         """Return whether credited minutes always equal minutes attended."""
         return self.step == 1 and not self.break_minutes and not self.travel
 
-    def minutes_of(self, present: int) -> tuple[int, int]:
+    def credited_minutes(self, present: int) -> tuple[int, int]:
         """Return the credited minutes, before travel, and the break deducted.
 
         Only time beyond ``break_after`` is deducted, so staying longer never earns less.
@@ -30,7 +30,7 @@ class Terms(NamedTuple):
             return (2 * minutes + self.step) // (2 * self.step) * self.step, rest
         return minutes - minutes % self.step, rest
 
-    def kept(self, present: int) -> dict[str, Any]:
+    def to_snapshot(self, present: int) -> dict[str, Any]:
         """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
         snapshot: dict[str, Any] = {"step": self.step}
         if self.nearest:
@@ -43,6 +43,6 @@ class Terms(NamedTuple):
         return snapshot
 
     @classmethod
-    def of(cls, snapshot: Mapping[str, Any]) -> "Terms":
+    def from_snapshot(cls, snapshot: Mapping[str, Any]) -> "Terms":
         """Rebuild the terms from a journal's stored settings."""
         return cls(*(snapshot.get(name, cls._field_defaults[name]) for name in cls._fields))

@@ -14,7 +14,7 @@ from services.hours.domain.rules.terms import Terms
 
 DAY = 24 * 60
 DOWN, NEAREST = "down", "nearest"
-_USUAL_DAY = 8 * 60
+_DEFAULT_DAY_LIMIT = 8 * 60
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class Rules:
     """Continuous attendance after which a break is deducted."""
     break_minutes: int = 0
     """The length of the deducted break; 0 disables the rule."""
-    day_limit: int = _USUAL_DAY
+    day_limit: int = _DEFAULT_DAY_LIMIT
     """The daily total above which the parent organisation must approve."""
     day_limit_parent: int = 12 * 60
     """The daily total above which the level above the parent must also approve."""
@@ -76,18 +76,18 @@ class Rules:
         version += "n" if nearest else ""
         version += f"b{self.break_after}-{self.break_minutes}" if self.break_minutes else ""
         version += f"t{self.travel_minutes}" if self.travel_minutes else ""
-        version += f"d{self.day_limit}" if self.day_limit != _USUAL_DAY else ""
+        version += f"d{self.day_limit}" if self.day_limit != _DEFAULT_DAY_LIMIT else ""
         terms = Terms(self.step, nearest, *breaks, self.travel_minutes)
         object.__setattr__(self, "version", version)
         object.__setattr__(self, "terms", terms)
-        plain = {"version": version, "needed": 0, **terms.kept(0)} if terms.plain else {}
+        plain = {"version": version, "needed": 0, **terms.to_snapshot(0)} if terms.plain else {}
         object.__setattr__(self, "_plain", plain)
 
     def rules_for(self, path: str, day: date) -> Self:
         """Return these same rules for any organisation and date."""
         return self
 
-    def strict(self) -> "Rules":
+    def for_back_entries(self) -> "Rules":
         """Return the variant for back-entries: no grace periods, travel or rounding up.
 
         This keeps a back-entry from exceeding its shift.
@@ -105,11 +105,11 @@ class Rules:
         start = max(check_in, shift_start - self.grace_before)
         return start, max(start, min(check_out, shift_end + self.grace_after))
 
-    def needed(self, shift_start: int, shift_end: int) -> int:
+    def required_minutes(self, shift_start: int, shift_end: int) -> int:
         """Return the minimum minutes of attendance for a shift, per day if it spans several."""
         return -(-min(shift_end - shift_start, DAY) * self.minimum_share // 100)
 
-    def kept(self, present: int, needed: int) -> dict[str, Any]:
+    def to_snapshot(self, present: int, needed: int) -> dict[str, Any]:
         """Return the rule values to store in the journal of a claim of ``present`` minutes.
 
         ``needed`` is stored as 0 if the claim alone meets that minimum.
@@ -117,4 +117,4 @@ class Rules:
         if self._plain and present >= needed:
             return self._plain
         short = needed if present < needed else 0
-        return {"version": self.version, "needed": short, **self.terms.kept(present)}
+        return {"version": self.version, "needed": short, **self.terms.to_snapshot(present)}

@@ -8,12 +8,17 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.domain.late.presence import Presence
 from services.hours.http.late import schemas
-from services.hours.http.late.proofs import add_proofs
+from services.hours.http.late.proofs import add_proof_routes
 from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.decline_back_entry import decline_back_entry
 from services.hours.operations.late.file_back_entry import file_back_entry
-from services.hours.operations.late.withdraw_filed import withdraw_filed
-from services.hours.views.late.filed import Wanted, filed_in_scope, one_filed, shown
+from services.hours.operations.late.withdraw_submission import withdraw_submission
+from services.hours.views.late.submissions import (
+    SubmissionFilter,
+    list_submissions,
+    read_submission,
+    serialise_submission,
+)
 from shared.imports.http import Routes
 from shared.web import allow, current
 
@@ -23,16 +28,16 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "back_entries", __name__, url_prefix="/api/v1/back-entries", description="Back-entries"
     )
-    _reading(routes, context)
-    _filing(routes, context)
-    _deciding(routes, context)
-    add_proofs(
+    _add_read_routes(routes, context)
+    _add_submission_routes(routes, context)
+    _add_decision_routes(routes, context)
+    add_proof_routes(
         routes, context.store.back_entries, schemas.BackEntry(), role="organiser", context=context
     )
     return routes
 
 
-def _reading(routes: Routes, context: Context) -> None:
+def _add_read_routes(routes: Routes, context: Context) -> None:
     store = context.store
 
     @routes.get("")
@@ -42,19 +47,19 @@ def _reading(routes: Routes, context: Context) -> None:
     def get_back_entries(args: dict[str, Any]) -> dict[str, Any]:
         """List back-entries in your organisations, newest first."""
         status = "filed" if args["waiting"] else args["status"]
-        query = Wanted(args["organisation_id"], status, args["waiting"])
+        query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return filed_in_scope(query, *page, by=current(), among=store.back_entries, store=store)
+        return list_submissions(query, *page, by=current(), among=store.back_entries, store=store)
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     @routes.response(200, schemas.BackEntry())
     def get_back_entry(key: str) -> dict[str, Any]:
         """Get a back-entry (its volunteer or organisers in scope)."""
-        return one_filed(key, by=current(), among=store.back_entries, context=context)
+        return read_submission(key, by=current(), among=store.back_entries, context=context)
 
 
-def _filing(routes: Routes, context: Context) -> None:
+def _add_submission_routes(routes: Routes, context: Context) -> None:
     @routes.post("")
     @allow("organiser")
     @routes.arguments(schemas.BackEntryBody())
@@ -63,7 +68,7 @@ def _filing(routes: Routes, context: Context) -> None:
         """Submit a back-entry for another volunteer who could not check in."""
         reason, presence = body.pop("reason"), Presence(**body)
         back_entry = file_back_entry(presence, reason, by=current(), context=context)
-        return shown(back_entry, store=context.store)
+        return serialise_submission(back_entry, store=context.store)
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
@@ -71,13 +76,13 @@ def _filing(routes: Routes, context: Context) -> None:
     def post_withdrawal(key: str) -> dict[str, Any]:
         """Withdraw a back-entry you submitted."""
         by = current()
-        return shown(
-            withdraw_filed(key, by=by, among=context.store.back_entries, store=context.store),
+        return serialise_submission(
+            withdraw_submission(key, by=by, among=context.store.back_entries, store=context.store),
             store=context.store,
         )
 
 
-def _deciding(routes: Routes, context: Context) -> None:
+def _add_decision_routes(routes: Routes, context: Context) -> None:
     @routes.post("/<string:key>/approve")
     @allow("coordinator")
     @routes.arguments(schemas.ApproveBody())
@@ -86,7 +91,7 @@ def _deciding(routes: Routes, context: Context) -> None:
         """Approve a back-entry submitted by someone else and credit its hours."""
         approved = approve_back_entry(
             key, body["proof_sha256"], by=current(), context=context)  # fmt: skip
-        return shown(approved, store=context.store)
+        return serialise_submission(approved, store=context.store)
 
     @routes.post("/<string:key>/decline")
     @allow("coordinator")
@@ -95,4 +100,4 @@ def _deciding(routes: Routes, context: Context) -> None:
     def post_refusal(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Reject a back-entry, giving a reason."""
         declined = decline_back_entry(key, body["reason"], by=current(), context=context)
-        return shown(declined, store=context.store)
+        return serialise_submission(declined, store=context.store)

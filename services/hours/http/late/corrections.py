@@ -5,20 +5,20 @@ person decides.
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import Asked, Verdict
+from services.hours.domain.late.corrections import CorrectionInput, Verdict
 from services.hours.domain.late.refusals import EitherLineOrShift
 from services.hours.http.late import schemas
-from services.hours.http.late.proofs import add_proofs
+from services.hours.http.late.proofs import add_proof_routes
 from services.hours.operations.late.check_correction import check_correction
 from services.hours.operations.late.decide_correction import decide_correction
 from services.hours.operations.late.file_correction import file_correction
-from services.hours.operations.late.withdraw_filed import withdraw_filed
-from services.hours.views.late.filed import (
-    Wanted,
-    filed_by_herself,
-    filed_in_scope,
-    one_filed,
-    shown,
+from services.hours.operations.late.withdraw_submission import withdraw_submission
+from services.hours.views.late.submissions import (
+    SubmissionFilter,
+    list_own_submissions,
+    list_submissions,
+    read_submission,
+    serialise_submission,
 )
 from shared.imports.http import Routes
 from shared.web import allow, current
@@ -30,17 +30,17 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "corrections", __name__, url_prefix="/api/v1/corrections", description="Corrections"
     )
-    _reading(routes, context)
-    _asking(routes, context)
-    _answering(routes, context)
+    _add_read_routes(routes, context)
+    _add_submission_routes(routes, context)
+    _add_review_routes(routes, context)
     response_schema = schemas.CorrectionRequest()
-    add_proofs(
+    add_proof_routes(
         routes, context.store.corrections, response_schema, role="volunteer", context=context
     )
     return routes
 
 
-def _reading(routes: Routes, context: Context) -> None:
+def _add_read_routes(routes: Routes, context: Context) -> None:
     store = context.store
 
     @routes.get("")
@@ -50,9 +50,9 @@ def _reading(routes: Routes, context: Context) -> None:
     def get_corrections(args: dict[str, Any]) -> dict[str, Any]:
         """List correction requests in your organisations, newest first."""
         status = "checked" if args["waiting"] else args["status"]
-        query = Wanted(args["organisation_id"], status, args["waiting"])
+        query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return filed_in_scope(query, *page, by=current(), among=store.corrections, store=store)
+        return list_submissions(query, *page, by=current(), among=store.corrections, store=store)
 
     @routes.get("/me")
     @allow("volunteer")
@@ -61,17 +61,17 @@ def _reading(routes: Routes, context: Context) -> None:
     def get_my_corrections(args: dict[str, Any]) -> dict[str, Any]:
         """List your correction requests, newest first."""
         page = (args["cursor"], args["limit"])
-        return filed_by_herself(*page, by=current(), among=store.corrections, store=store)
+        return list_own_submissions(*page, by=current(), among=store.corrections, store=store)
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     @routes.response(200, schemas.CorrectionRequest())
     def get_correction(key: str) -> dict[str, Any]:
         """Get a correction request (its author or organisers in scope)."""
-        return one_filed(key, by=current(), among=store.corrections, context=context)
+        return read_submission(key, by=current(), among=store.corrections, context=context)
 
 
-def _asking(routes: Routes, context: Context) -> None:
+def _add_submission_routes(routes: Routes, context: Context) -> None:
     @routes.post("")
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionBody())
@@ -80,8 +80,8 @@ def _asking(routes: Routes, context: Context) -> None:
         """Request a correction to your hours."""
         if (body["journal_id"] is None) == (body["shift_id"] is None):
             raise EitherLineOrShift(field="journal_id")
-        correction = file_correction(Asked(**body), by=current(), context=context)
-        return shown(correction, store=context.store)
+        correction = file_correction(CorrectionInput(**body), by=current(), context=context)
+        return serialise_submission(correction, store=context.store)
 
     @routes.post("/<string:key>/withdraw")
     @allow("volunteer")
@@ -89,13 +89,13 @@ def _asking(routes: Routes, context: Context) -> None:
     def post_withdrawal(key: str) -> dict[str, Any]:
         """Withdraw your correction request."""
         by = current()
-        return shown(
-            withdraw_filed(key, by=by, among=context.store.corrections, store=context.store),
+        return serialise_submission(
+            withdraw_submission(key, by=by, among=context.store.corrections, store=context.store),
             store=context.store,
         )
 
 
-def _answering(routes: Routes, context: Context) -> None:
+def _add_review_routes(routes: Routes, context: Context) -> None:
     @routes.post("/<string:key>/check")
     @allow("organiser")
     @routes.arguments(schemas.CheckBody())
@@ -103,7 +103,7 @@ def _answering(routes: Routes, context: Context) -> None:
     def post_check(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Record the result of checking a request. Someone else decides it."""
         checked = check_correction(key, body["finding"], by=current(), context=context)
-        return shown(checked, store=context.store)
+        return serialise_submission(checked, store=context.store)
 
     @routes.post("/<string:key>/decide")
     @allow("coordinator")
@@ -113,4 +113,4 @@ def _answering(routes: Routes, context: Context) -> None:
         """Approve a request, optionally with different times, or reject it."""
         verdict = Verdict(body.pop("decision") == "accept", **body)
         decided = decide_correction(key, verdict, by=current(), context=context)
-        return shown(decided, store=context.store)
+        return serialise_submission(decided, store=context.store)

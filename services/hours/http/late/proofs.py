@@ -8,24 +8,24 @@ from werkzeug.datastructures import FileStorage
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import KINDS, MEGABYTES, Upload
+from services.hours.domain.late.proofs import MAX_MEGABYTES, MEDIA_TYPES, Upload
 from services.hours.domain.late.refusals import ProofTooLarge
 from services.hours.http.late import schemas
 from services.hours.operations.late.attach_proof import attach_proof
-from services.hours.store.late.filed import Filed
-from services.hours.views.late.filed import Download, proof_of, shown
+from services.hours.store.late.submissions import Submissions
+from services.hours.views.late.submissions import Download, read_proof, serialise_submission
 from shared.imports.http import Routes
-from shared.pictures import LARGEST
+from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.problems import on_http, on_refusal
 
-_LARGEST_BODY = LARGEST + 64 * 1024
-_UPLOAD = "post_proof"
+_MAX_BODY_BYTES = MAX_BYTES + 64 * 1024
+_UPLOAD_ENDPOINT = "post_proof"
 
 
-def add_proofs(
-    routes: Routes, among: Filed, answer: Schema, *, role: str, context: Context
+def add_proof_routes(
+    routes: Routes, among: Submissions, answer: Schema, *, role: str, context: Context
 ) -> None:
     """Add ``POST`` and ``GET`` routes for ``/{id}/proof``.
 
@@ -43,17 +43,17 @@ def add_proofs(
         file = form["file"]
         upload = Upload(file.read(), file.filename or "", file.mimetype or "")
         by = current()
-        return shown(
+        return serialise_submission(
             attach_proof(key, upload, by=by, among=among, context=context),
             store=context.store,
         )
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
-    @sends(routes, *KINDS)
+    @sends(routes, *MEDIA_TYPES)
     def get_proof(key: str) -> Response:
         """Download the evidence (its submitter or organisers in scope)."""
-        return as_download(proof_of(key, by=current(), among=among, store=context.store))
+        return as_download(read_proof(key, by=current(), among=among, store=context.store))
 
 
 def as_download(proof: Download) -> Response:
@@ -73,11 +73,11 @@ def _allow_large_body(routes: Routes) -> None:
 
     @routes.before_request
     def raise_size_limit() -> None:
-        if request.endpoint == f"{routes.name}.{_UPLOAD}":
-            request.max_content_length = _LARGEST_BODY
+        if request.endpoint == f"{routes.name}.{_UPLOAD_ENDPOINT}":
+            request.max_content_length = _MAX_BODY_BYTES
 
     @routes.errorhandler(RequestEntityTooLarge)
     def too_large(error: RequestEntityTooLarge) -> Any:
-        if request.endpoint == f"{routes.name}.{_UPLOAD}":
-            return on_refusal(ProofTooLarge(field="file", megabytes=MEGABYTES))
+        if request.endpoint == f"{routes.name}.{_UPLOAD_ENDPOINT}":
+            return on_refusal(ProofTooLarge(field="file", megabytes=MAX_MEGABYTES))
         return on_http(error)

@@ -9,8 +9,8 @@ from services.hours.http.rewards import export, records, shop
 def blueprints(context: Context) -> list[Blueprint]:
     """Return this package's blueprints."""
     return [
-        shop.offers(context),
-        shop.reservations(context),
+        shop.offers_blueprint(context),
+        shop.reservations_blueprint(context),
         *records.blueprints(context),
         export.blueprint(context),
     ]

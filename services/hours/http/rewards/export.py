@@ -6,11 +6,11 @@ from flask import Response
 from flask_smorest import Blueprint
 
 from services.hours.context import Context
-from services.hours.domain.certificates.period import Days
+from services.hours.domain.certificates.period import DateRange
 from services.hours.http.rewards import export_schemas as schemas
-from services.hours.operations.rewards.note_export import note_export
+from services.hours.operations.rewards.log_export import log_export
 from services.hours.views.rewards.export import Export, as_csv, as_xlsx
-from services.hours.views.rewards.year import year_of
+from services.hours.views.rewards.year import annual_statistics
 from shared.web import allow, current, sends
 from shared.web.problems import language
 
@@ -33,12 +33,18 @@ def blueprint(context: Context) -> Blueprint:
         Excel sheets or a zip of five CSV files. Each export is logged.
         """
         first, last, kind = args["first"], args["last"], args["format"]
-        organisation = note_export(
+        organisation = log_export(
             args["organisation_id"], first, last, kind, by=current(), context=context
         )
         extension, mime, write = _TYPES[kind]
         data = write(
-            Export(organisation["path"], Days(first, last), context.store, context.zone, language())
+            Export(
+                organisation["path"],
+                DateRange(first, last),
+                context.store,
+                context.zone,
+                language(),
+            )
         )
         response = Response(data, mimetype=mime)
         name = f"records-{first}-{last}.{extension}"
@@ -55,6 +61,6 @@ def blueprint(context: Context) -> Blueprint:
 
         Includes sub-organisations.
         """
-        return year_of(**args, by=current(), context=context)
+        return annual_statistics(**args, by=current(), context=context)
 
     return routes

@@ -6,16 +6,16 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.hours.cases import RECORDS
-from services.hours.cases.records import TRAININGS, record_training, records_of
+from services.hours.cases.records import TRAININGS, list_records, record_training
 from services.hours.context import Context
 from shared.cases import Kind, schemas
 from shared.cases.routes import add_filing, add_step
 from shared.numbers import MINUTES
 from shared.web import allow, current
-from shared.web.described import Day
+from shared.web.schema_fields import Day
 from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber
 
-_MOST_MINUTES, _MOST_PEOPLE = 1_000 * 60, 500
+_MAX_MINUTES, _MAX_PARTICIPANTS = 1_000 * 60, 500
 
 
 class OfArgs(CursorArgs):
@@ -28,23 +28,23 @@ class TrainingBody(Input):
     organisation_id = Id(required=True)
     title = Prose(required=True, max=100)
     content = Prose(required=True, max=2000)
-    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST_MINUTES)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
     date = Day(required=True)
     unit = Prose(load_default=None, allow_none=True, max=100)
-    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, _MOST_PEOPLE))
+    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, _MAX_PARTICIPANTS))
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Return one blueprint per record kind."""
-    return [_routes(kind, context) for kind in RECORDS.values()]
+    return [_build_blueprint(kind, context) for kind in RECORDS.values()]
 
 
-def _routes(kind: Kind, context: Context) -> Blueprint:
+def _build_blueprint(kind: Kind, context: Context) -> Blueprint:
     name, record_schema = kind.collection, schemas.answer(kind)
     routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
-    _read(routes, kind, context, schemas.page(record_schema))
+    _add_read_routes(routes, kind, context, schemas.page(record_schema))
     if kind is TRAININGS:
-        _train(routes, context, record_schema)
+        _add_training_route(routes, context, record_schema)
     else:
         add_filing(routes, kind, context, record_schema)
     for step_path in kind.addresses():
@@ -52,7 +52,7 @@ def _routes(kind: Kind, context: Context) -> Blueprint:
     return routes
 
 
-def _read(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) -> None:
+def _add_read_routes(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
@@ -60,7 +60,7 @@ def _read(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) 
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
         """List your records, newest first."""
         by = current()
-        return records_of(kind, by.volunteer_id, **args, by=by, context=context)
+        return list_records(kind, by.volunteer_id, **args, by=by, context=context)
 
     @routes.get("")
     @allow("volunteer")
@@ -68,10 +68,10 @@ def _read(routes: Blueprint, kind: Kind, context: Context, page_schema: Schema) 
     @routes.response(200, page_schema)
     def get_hers(args: dict[str, Any]) -> dict[str, Any]:
         """List a volunteer's records (the volunteer or their coordinators)."""
-        return records_of(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
+        return list_records(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
 
 
-def _train(routes: Blueprint, context: Context, record_schema: Schema) -> None:
+def _add_training_route(routes: Blueprint, context: Context, record_schema: Schema) -> None:
     response_schema = Schema.from_dict(
         {"items": fields.List(fields.Nested(record_schema))}, name="Trained"
     )

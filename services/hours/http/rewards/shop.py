@@ -7,25 +7,25 @@ from flask_smorest import Blueprint
 from services.hours.context import Context
 from services.hours.http.rewards import shop_schemas as schemas
 from services.hours.operations.rewards.change_offer import change_offer
-from services.hours.operations.rewards.give_back import give_back
+from services.hours.operations.rewards.create_offer import create_offer
 from services.hours.operations.rewards.hand_over import hand_over
-from services.hours.operations.rewards.make_offer import make_offer
+from services.hours.operations.rewards.refund_reservation import refund_reservation
 from services.hours.operations.rewards.reserve_offer import reserve_offer
 from services.hours.views.rewards.shop import (
-    offers_for,
-    offers_of,
-    reservations_at,
-    reservations_by,
+    list_available_offers,
+    list_organisation_offers,
+    list_organisation_reservations,
+    list_own_reservations,
 )
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs
 
 
-def offers(context: Context) -> Blueprint:
+def offers_blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/offers."""
     routes = Blueprint("offers", __name__, url_prefix="/api/v1/offers", description="Rewards")
-    _look(routes, context)
+    _add_list_routes(routes, context)
 
     @routes.post("")
     @allow("coordinator")
@@ -33,7 +33,7 @@ def offers(context: Context) -> Blueprint:
     @routes.response(201, schemas.Offer())
     def post_offer(body: dict[str, Any]) -> dict[str, Any]:
         """Create a reward for an organisation and its sub-organisations."""
-        return make_offer(body.pop("organisation_id"), body, by=current(), context=context)
+        return create_offer(body.pop("organisation_id"), body, by=current(), context=context)
 
     def load(offer_id: str) -> dict[str, Any]:
         offer = context.store.offers.get(offer_id)
@@ -70,14 +70,14 @@ def offers(context: Context) -> Blueprint:
     return routes
 
 
-def _look(routes: Blueprint, context: Context) -> None:
+def _add_list_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, schemas.Offers())
     def get_offers(args: dict[str, Any]) -> dict[str, Any]:
         """List the rewards available to you."""
-        return offers_for(current(), **args, context=context)
+        return list_available_offers(current(), **args, context=context)
 
     @routes.get("/all")
     @allow("organiser")
@@ -85,10 +85,12 @@ def _look(routes: Blueprint, context: Context) -> None:
     @routes.response(200, schemas.Offers())
     def get_all_offers(args: dict[str, Any]) -> dict[str, Any]:
         """List all of an organisation's rewards, past and present."""
-        return offers_of(args.pop("organisation_id"), current(), **args, store=context.store)
+        return list_organisation_offers(
+            args.pop("organisation_id"), current(), **args, store=context.store
+        )
 
 
-def reservations(context: Context) -> Blueprint:
+def reservations_blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/reservations."""
     routes = Blueprint(
         "reservations", __name__, url_prefix="/api/v1/reservations", description="Reservations"
@@ -101,7 +103,7 @@ def reservations(context: Context) -> Blueprint:
     def get_reservations(args: dict[str, Any]) -> dict[str, Any]:
         """List an organisation's reservations."""
         filters = (args.pop("organisation_id"), args.pop("status"))
-        return reservations_at(*filters, current(), **args, store=context.store)
+        return list_organisation_reservations(*filters, current(), **args, store=context.store)
 
     @routes.get("/mine")
     @allow("volunteer")
@@ -109,7 +111,7 @@ def reservations(context: Context) -> Blueprint:
     @routes.response(200, schemas.Reservations())
     def get_mine(args: dict[str, Any]) -> dict[str, Any]:
         """List your reservations with their collection codes."""
-        return reservations_by(current(), **args, store=context.store)
+        return list_own_reservations(current(), **args, store=context.store)
 
     @routes.post("/<string:reservation_id>/hand-over")
     @allow("organiser")
@@ -128,6 +130,6 @@ def reservations(context: Context) -> Blueprint:
 
         A coordinator who gives a reason can also refund a collected reward.
         """
-        return give_back(reservation_id, body["reason"], by=current(), context=context)
+        return refund_reservation(reservation_id, body["reason"], by=current(), context=context)
 
     return routes

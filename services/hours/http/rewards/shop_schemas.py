@@ -6,7 +6,7 @@ from services.hours.domain.rewards.shop import GIVEN_BACK, HANDED_OVER, RESERVED
 from shared.numbers import DAYS, MINUTES
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
 
-_MOST_MINUTES, _MOST_PIECES = 1_500 * 60, 1_000_000
+_MAX_MINUTES, _MAX_STOCK = 1_500 * 60, 1_000_000
 
 
 class _Terms(Input):
@@ -14,7 +14,7 @@ class _Terms(Input):
     description = Prose(min=0, max=2000)
     place = Prose(max=200, metadata={"description": "The collection point."})
     minutes = WholeNumber(
-        unit=MINUTES, min=1, max=_MOST_MINUTES, metadata={"description": "The price in minutes."}
+        unit=MINUTES, min=1, max=_MAX_MINUTES, metadata={"description": "The price in minutes."}
     )
     keep_days = WholeNumber(
         unit=DAYS, min=1, max=90, metadata={"description": "Days allowed for collection."}
@@ -30,8 +30,8 @@ class OfferBody(_Terms):
     title = Prose(required=True, max=100)
     description = Prose(load_default="", min=0, max=2000)
     place = Prose(required=True, max=200)
-    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MOST_MINUTES)
-    stock = WholeNumber(required=True, min=0, max=_MOST_PIECES)
+    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
+    stock = WholeNumber(required=True, min=0, max=_MAX_STOCK)
     keep_days = WholeNumber(unit=DAYS, load_default=7, min=1, max=90)
     opens_at = Instant(load_default=None, allow_none=True)
     closes_at = Instant(load_default=None, allow_none=True)
@@ -40,7 +40,7 @@ class OfferBody(_Terms):
 class OfferChanges(_Terms):
     """Changes to a reward. ``more`` adds to the stock, or subtracts if negative."""
 
-    more = WholeNumber(load_default=0, min=-_MOST_PIECES, max=_MOST_PIECES)
+    more = WholeNumber(load_default=0, min=-_MAX_STOCK, max=_MAX_STOCK)
 
 
 class OfferedArgs(CursorArgs):

@@ -7,22 +7,22 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import (
     Certificate,
-    journals_under,
-    reversals_of,
-    state_of,
+    certificate_state,
+    certified_journal_ids,
+    reversal_ids_for,
 )
-from services.hours.domain.certificates.limits import CHECKS
-from services.hours.domain.certificates.numbers import read_code, read_number
-from services.hours.operations.certificates.count_attempt import count_attempt, count_wrong
+from services.hours.domain.certificates.numbers import parse_code, parse_number
+from services.hours.domain.certificates.rate_limits import VERIFY_LIMIT
+from services.hours.operations.certificates.count_attempt import count_attempt, count_wrong_guess
 from services.hours.store import Store
 
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
 # Expose only what is printed: no ids, reasons or account details.
-_PRINTED = (
+_PRINTED_FIELDS = (
     "_id", "language", "from", "to", "issued_on", "person", "issuer", "services", "minutes",
     "back_minutes", "left_out", "key_id",
 )  # fmt: skip
-_PRINTED_OF_A_LINE = (
+_PRINTED_LINE_FIELDS = (
     "date", "spans", "title", "role", "place", "in_charge", "unit", "minutes", "back_entry",
     "in_notice",
 )  # fmt: skip
@@ -35,35 +35,35 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
     invalid. A wrong code looks the same as an unknown number. Raises TooManyChecks.
     """
     at = context.clock()
-    count_attempt(CHECKS, address, store=context.store, at=at)
-    parsed_number = read_number(number)
+    count_attempt(VERIFY_LIMIT, address, store=context.store, at=at)
+    parsed_number = parse_number(number)
     certificate = context.store.certificates.issued.find(parsed_number) if parsed_number else None
-    if certificate is None or not _same(certificate["code"], read_code(code)):
-        count_wrong(CHECKS, address, store=context.store, at=at)
+    if certificate is None or not _code_matches(certificate["code"], parse_code(code)):
+        count_wrong_guess(VERIFY_LIMIT, address, store=context.store, at=at)
         return _UNKNOWN
-    state, since = standing(certificate, store=context.store)
-    return {"state": state, "since": since, "certificate": _printed(certificate)}
+    state, since = current_state(certificate, store=context.store)
+    return {"state": state, "since": since, "certificate": _printed_fields(certificate)}
 
 
-def standing(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
+def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datetime | None]:
     """Return the certificate's current state and when it became invalid, if it has.
 
     Reads the journals directly, so a reversal takes effect immediately.
     """
-    reversals = reversals_of(journals_under(certificate))
-    reversed_at = store.certificates.credits.first_of(reversals)
-    state = state_of(certificate, reversed_at)
+    reversals = reversal_ids_for(certified_journal_ids(certificate))
+    reversed_at = store.certificates.credits.earliest_written_at(reversals)
+    state = certificate_state(certificate, reversed_at)
     if state == "revoked":
         return state, certificate["revoked"]["at"]
     return state, reversed_at or certificate["superseded_at"]
 
 
-def _same(code: str, given: str) -> bool:
+def _code_matches(code: str, given: str) -> bool:
     return hmac.compare_digest(code.encode(), given.encode())
 
 
-def _printed(certificate: Certificate) -> dict[str, Any]:
-    printed = {key: certificate[key] for key in _PRINTED}
+def _printed_fields(certificate: Certificate) -> dict[str, Any]:
+    printed = {key: certificate[key] for key in _PRINTED_FIELDS}
     lines = certificate["services"]
-    printed["services"] = [{key: line[key] for key in _PRINTED_OF_A_LINE} for line in lines]
+    printed["services"] = [{key: line[key] for key in _PRINTED_LINE_FIELDS} for line in lines]
     return printed

@@ -2,21 +2,21 @@
 
 from datetime import datetime
 
-from services.hours.domain.certificates.limits import Limit
+from services.hours.domain.certificates.rate_limits import RateLimit
 from services.hours.store import Store
 
 
-def count_attempt(limit: Limit, caller: str, *, store: Store, at: datetime) -> None:
+def count_attempt(limit: RateLimit, caller: str, *, store: Store, at: datetime) -> None:
     """Count one attempt by an IP address or volunteer id. Raises the limit's error."""
     _count(limit, caller, 1, store, at)
 
 
-def count_wrong(limit: Limit, caller: str, *, store: Store, at: datetime) -> None:
+def count_wrong_guess(limit: RateLimit, caller: str, *, store: Store, at: datetime) -> None:
     """Add the wrong-guess penalty to an attempt already counted. Raises the limit's error."""
     _count(limit, caller, limit.wrong - 1, store, at)
 
 
-def _count(limit: Limit, caller: str, weight: int, store: Store, at: datetime) -> None:
+def _count(limit: RateLimit, caller: str, weight: int, store: Store, at: datetime) -> None:
     count, seconds_left = store.certificates.attempts.count(
         limit.name, caller, weight=weight, seconds=limit.seconds, at=at
     )

@@ -13,11 +13,15 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import BulkWriteError
 
 from services.hours.context import Context
-from services.hours.domain.certificates import text
-from services.hours.domain.certificates.certificate import Certificate, CertificateRequest, draft
-from services.hours.domain.certificates.limits import MADE
-from services.hours.domain.certificates.numbers import CODE_LENGTH, letters, number_of
-from services.hours.domain.certificates.period import Days
+from services.hours.domain.certificates import signed_text
+from services.hours.domain.certificates.certificate import (
+    Certificate,
+    CertificateRequest,
+    draft_certificate,
+)
+from services.hours.domain.certificates.numbers import CODE_LENGTH, certificate_number, letters
+from services.hours.domain.certificates.period import DateRange
+from services.hours.domain.certificates.rate_limits import ISSUE_LIMIT
 from services.hours.domain.certificates.refusals import (
     IssuerOnItsWay,
     NothingToCertify,
@@ -29,7 +33,7 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.ids import command_id
 
-MOST_SERVICES = 2_000
+MAX_SERVICES = 2_000
 
 
 def issue_certificates(
@@ -41,43 +45,43 @@ def issue_certificates(
     IssuerOnItsWay, TooManyCertificates, NotActive.
     """
     command, at = command_id(), context.clock()
-    if existing := context.store.certificates.issued.made_by(command, by.volunteer_id):
+    if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):
         return existing
     today = at.astimezone(context.zone).date()
-    Days(request.first, request.last).must_be_certifiable(today)
-    count_attempt(MADE, by.volunteer_id, store=context.store, at=at)
+    DateRange(request.first, request.last).must_be_certifiable(today)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=at)
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise IssuerOnItsWay
     certificates = []
     for issuer, services in gather_services(request, by.volunteer_id, context=context).items():
-        if len(services.lines) > MOST_SERVICES:
-            raise TooManyServices(field="from", found=len(services.lines), most=MOST_SERVICES)
+        if len(services.lines) > MAX_SERVICES:
+            raise TooManyServices(field="from", found=len(services.lines), most=MAX_SERVICES)
         if any(line["minutes"] for line in services.lines):
-            content = draft(request, person, issuer, *services, issued_on=today, at=at)
-            certificates.append(_signed(content, command, context.store))
+            content = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
+            certificates.append(_sign(content, command, context.store))
     if not certificates:
         raise NothingToCertify
-    return _keep(certificates, context.store)
+    return _save(certificates, context.store)
 
 
-def _signed(content: Certificate, command: str, store: Store) -> Certificate:
+def _sign(content: Certificate, command: str, store: Store) -> Certificate:
     """Add the number, verification code and signed text to a draft certificate."""
     signer = store.keys.signer(content["issuer_id"])
     issued_on = date.fromisoformat(content["issued_on"])
     certificate = {
-        "_id": number_of(issued_on, f"{command}\x1f{content['issuer_id']}"),
+        "_id": certificate_number(issued_on, f"{command}\x1f{content['issuer_id']}"),
         "code": letters(randbits(5 * CODE_LENGTH), CODE_LENGTH),
         "command": command,
         **content,
         "key_id": signer.key_id,
     }
-    message = text.unsigned(certificate, signer.key_id)
-    certificate["text"] = message + text.encode(signer.key.sign(message.encode()))
+    message = signed_text.text_to_sign(certificate, signer.key_id)
+    certificate["text"] = message + signed_text.encode_signature(signer.key.sign(message.encode()))
     return certificate
 
 
-def _keep(certificates: list[Certificate], store: Store) -> list[Certificate]:
+def _save(certificates: list[Certificate], store: Store) -> list[Certificate]:
     """Store all or none. If a concurrent retry stored them first, return its certificates."""
 
     def write(session: ClientSession) -> None:
@@ -87,7 +91,7 @@ def _keep(certificates: list[Certificate], store: Store) -> list[Certificate]:
     try:
         store.transaction(write)
     except BulkWriteError:
-        existing = store.certificates.issued.made_by(
+        existing = store.certificates.issued.list_for_command(
             certificates[0]["command"], certificates[0]["volunteer_id"]
         )
         if not existing:

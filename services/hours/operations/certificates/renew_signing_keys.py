@@ -8,4 +8,4 @@ def renew_signing_keys(*, store: Store) -> int:
 
     Safe to rerun. Raises MasterKeyMissing if a required master key is not configured.
     """
-    return store.keys.reseal() + store.proofs.renew_keys()
+    return store.keys.reencrypt() + store.proofs.renew_keys()

@@ -4,7 +4,7 @@ from services.hours.context import Context
 from services.hours.domain.certificates.certificate import Certificate
 from services.hours.domain.certificates.refusals import AlreadyRevoked, NoSuchCertificate
 from services.hours.domain.refusals import OwnHours
-from services.hours.operations.certificates.tell_holder import tell_holder
+from services.hours.operations.certificates.events import certificate_event
 from shared.auth import Identity
 from shared.contracts.hours import CertificateRevoked
 from shared.storage.repeats import is_repeat
@@ -29,7 +29,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
         return certificate
     at = context.clock()
     revoked = {"at": at, "by": by.volunteer_id, "reason": reason}
-    event = tell_holder(CertificateRevoked, certificate, reason, at=at)
+    event = certificate_event(CertificateRevoked, certificate, reason, at=at)
     if not context.store.certificates.issued.revoke(number, revoked, event):
         raise AlreadyRevoked
     return {**certificate, "revoked": revoked}

@@ -8,8 +8,8 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
-from services.hours.domain.certificates.certificate import Certificate, journals_under
-from services.hours.operations.certificates.tell_holder import tell_holder
+from services.hours.domain.certificates.certificate import Certificate, certified_journal_ids
+from services.hours.operations.certificates.events import certificate_event
 from services.hours.store import Store
 from shared.context import request_id
 from shared.contracts.envelope import Event
@@ -22,17 +22,17 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
     for event in events:
         attendance, _, entry = event["data"]["journal_id"].rpartition("-")
         corrections[attendance].append((int(entry), event))
-    for certificate in store.certificates.issued.resting_on(corrections):
-        if later := _after(certificate, corrections):
+    for certificate in store.certificates.issued.list_for_attendances(corrections):
+        if later := _later_corrections(certificate, corrections):
             first = min(later, key=lambda event: event["time"])
             request_id.set(first["requestid"])
             since = datetime.fromisoformat(first["time"])
             reason = first["data"]["reason"]
-            outbox_event = tell_holder(CertificateSuperseded, certificate, reason, at=since)
+            outbox_event = certificate_event(CertificateSuperseded, certificate, reason, at=since)
             store.certificates.issued.supersede(certificate["_id"], since, outbox_event)
 
 
-def _after(
+def _later_corrections(
     certificate: Certificate, corrections: Mapping[str, Sequence[tuple[int, Event]]]
 ) -> list[Event]:
     """Return the corrections that follow one of the certificate's credits in its chain.
@@ -41,7 +41,7 @@ def _after(
     """
     return [
         event
-        for key in journals_under(certificate)
+        for key in certified_journal_ids(certificate)
         for entry, event in corrections.get(key.rpartition("-")[0], ())
         if entry > int(key.rpartition("-")[2])
     ]

@@ -4,24 +4,24 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from services.hours.context import Context
-from services.hours.domain.findings.detectors import suspicions
-from services.hours.domain.findings.limits import Limits
-from services.hours.domain.findings.lines import local_day
-from services.hours.domain.findings.suspicion import Suspicion
+from services.hours.domain.findings.anomaly import Anomaly
+from services.hours.domain.findings.credit_rows import local_day
+from services.hours.domain.findings.detectors import run_detectors
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.store import Store
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
-GROWN = 2
+REOPEN_FACTOR = 2
 """A resolved finding is raised again when its evidence grows by this factor."""
 
 
-def detect(*, context: Context, limits: Limits) -> int:
+def detect(*, context: Context, limits: Thresholds) -> int:
     """Scan once per local day and on request; return the number of new findings.
 
     Finding ids are deterministic, so interrupted or concurrent scans create no duplicates.
     """
-    now, last = context.clock(), context.store.findings.look()
+    now, last = context.clock(), context.store.findings.scan_state()
     day = local_day(now, context.zone).isoformat()
     requested_at, scanned_at = last.get("asked_at"), last.get("at")
     if last.get("day") == day and not (requested_at and scanned_at and requested_at >= scanned_at):
@@ -32,32 +32,32 @@ def detect(*, context: Context, limits: Limits) -> int:
         context.store.presences.attended(lines),
         context.store.presences.objected(lines),
     )
-    anomalies = suspicions(lines, limits, context.zone, attended=attended, objected=objected)
-    new = _keep(anomalies, now, context.store)
-    context.store.findings.looked(day, now)
+    anomalies = run_detectors(lines, limits, context.zone, attended=attended, objected=objected)
+    new = _save_findings(anomalies, now, context.store)
+    context.store.findings.record_scan(day, now)
     return new
 
 
-def _keep(anomalies: Iterable[Suspicion], now: datetime, store: Store) -> int:
+def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) -> int:
     bases = {id_from("finding", anomaly.kind, *anomaly.about): anomaly for anomaly in anomalies}
-    latest = store.findings.last(bases) if bases else {}
+    latest = store.findings.latest_by_base(bases) if bases else {}
     new: list[Document] = []
     grown: list[Document] = []
     for base, anomaly in bases.items():
         previous = latest.get(base)
         if previous is None:
-            new.append(_finding(base, base, anomaly, now))
+            new.append(_build_finding(base, base, anomaly, now))
         elif previous["status"] == "open":
             if anomaly.size > previous["size"]:
-                grown.append(_finding(previous["_id"], base, anomaly, now))
-        elif anomaly.size >= GROWN * previous["size"]:
-            reopened = _finding(id_from(base, previous["_id"]), base, anomaly, now)
+                grown.append(_build_finding(previous["_id"], base, anomaly, now))
+        elif anomaly.size >= REOPEN_FACTOR * previous["size"]:
+            reopened = _build_finding(id_from(base, previous["_id"]), base, anomaly, now)
             new.append({**reopened, "again_after": previous["_id"]})
     store.findings.keep(new, grown)
     return len(new)
 
 
-def _finding(key: str, base: str, anomaly: Suspicion, now: datetime) -> Document:
+def _build_finding(key: str, base: str, anomaly: Anomaly, now: datetime) -> Document:
     return {
         "_id": key,
         "base": base,

@@ -5,13 +5,13 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
-from services.hours.domain.late.evidence import claim_of_back_entry
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
+from services.hours.domain.late.evidence import build_back_entry_claim
+from services.hours.domain.late.guards import must_be_open, must_be_second_person
 from services.hours.domain.late.refusals import BackEntryOff, NotTakenPlace, ProofMissing
-from services.hours.domain.late.steps import must_be_another, must_be_open
 from services.hours.operations.allocate_all import Changes, allocate_all
-from services.hours.operations.late.file_back_entry import rules_of
+from services.hours.operations.late.file_back_entry import rules_for_shift
 from services.hours.operations.post_journals import Entry, post_journals
 from shared.auth import Identity
 from shared.context import request_id
@@ -33,10 +33,10 @@ def approve_back_entry(
     def write(session: ClientSession) -> Document:
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
-        must_be_another(by.volunteer_id, entry, entry["filed_by"])
+        must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
         if is_repeat(entry):
             return entry
-        _must_be_ready(entry, proof_sha256, context)
+        _must_be_approvable(entry, proof_sha256, context)
         at = context.clock()
         decision = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": at}
         approved = {"status": "approved", "decision": decision}
@@ -50,10 +50,10 @@ def approve_back_entry(
     return context.store.transaction(write)
 
 
-def _must_be_ready(entry: Document, proof_sha256: str | None, context: Context) -> None:
+def _must_be_approvable(entry: Document, proof_sha256: str | None, context: Context) -> None:
     """Raises Settled, BackEntryOff, ProofMissing, Changed."""
     must_be_open(entry, "filed")
-    if not rules_of(entry, context).back_entry_allowed:
+    if not rules_for_shift(entry, context).back_entry_allowed:
         raise BackEntryOff
     if entry["proof"] is None:
         raise ProofMissing
@@ -70,10 +70,10 @@ def credit_back_entry(
     """
     if context.store.copies.lock_void_reason(entry["activity_id"], session) is not None:
         raise NotTakenPlace
-    days = Days(context.store.rules.book(), context.zone)
-    claim = claim_of_back_entry(entry, days.source, context.zone)
+    days = DailyLimits(context.store.rules.book(), context.zone)
+    claim = build_back_entry_claim(entry, days.source, context.zone)
     person = claim.volunteer_id
-    near = standing(context.store.journals.near([claim], session))
+    near = unreversed_claims(context.store.journals.near([claim], session))
     own_claims = {other.attendance_id: other for other in near if other.volunteer_id == person}
     new: Changes = {person: {claim.attendance_id: claim}}
     allocations = allocate_all(

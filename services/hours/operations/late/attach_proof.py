@@ -6,15 +6,15 @@ from bson import ObjectId
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import LARGEST, Upload, kind_of
-from services.hours.domain.late.steps import must_be_open, must_be_the_filer
-from services.hours.store.late.filed import Filed
+from services.hours.domain.late.guards import must_be_open, must_be_submitter
+from services.hours.domain.late.proofs import MAX_BYTES, Upload, detect_media_type
+from services.hours.store.late.submissions import Submissions
 from shared import pictures
 from shared.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import marking
 
-_LONGEST_SIDE = 3000  # an A4 sheet at about 250 dpi
+_MAX_SIDE_PIXELS = 3000  # an A4 sheet at about 250 dpi
 
 
 def prepare_proof(upload: Upload) -> Upload:
@@ -23,15 +23,15 @@ def prepare_proof(upload: Upload) -> Upload:
     Other files are unchanged. Raises an error for files that are too large or of the wrong type.
     """
     kind = pictures.format_of(upload.data)
-    if kind in ("HEIC", "WebP") or (kind and len(upload.data) > LARGEST):
-        data, _ = pictures.small_photo(upload.data, _LONGEST_SIDE, field="file")
+    if kind in ("HEIC", "WebP") or (kind and len(upload.data) > MAX_BYTES):
+        data, _ = pictures.resize_photo(upload.data, _MAX_SIDE_PIXELS, field="file")
         upload = Upload(data, "proof.jpg", "image/jpeg")
-    kind_of(upload)
+    detect_media_type(upload)
     return upload
 
 
 def attach_proof(
-    key: str, upload: Upload, *, by: Identity, among: Filed, context: Context
+    key: str, upload: Upload, *, by: Identity, among: Submissions, context: Context
 ) -> Document:
     """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
@@ -39,9 +39,9 @@ def attach_proof(
     files. Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled, ProofKindWrong,
     ProofTooLarge.
     """
-    record = _hers(key, by, among)
+    record = _get_own_record(key, by, among)
     upload = prepare_proof(upload)
-    kind, sha256 = kind_of(upload), hashlib.sha256(upload.data).hexdigest()
+    kind, sha256 = detect_media_type(upload), hashlib.sha256(upload.data).hexdigest()
     if record["proof"] and record["proof"]["sha256"] == sha256:
         return record
     must_be_open(record, "filed", "checked")
@@ -50,7 +50,7 @@ def attach_proof(
     file_id = context.store.proofs.keep(upload.data, {**metadata, "proves": key}, at)
 
     def link_file(session: ClientSession) -> Document:
-        record = _hers(key, by, among, session)
+        record = _get_own_record(key, by, among, session)
         must_be_open(record, "filed", "checked")
         old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
         context.store.proofs.name(file_id, old_file_id, at, session)
@@ -66,7 +66,9 @@ def attach_proof(
         raise
 
 
-def _hers(key: str, by: Identity, among: Filed, session: ClientSession | None = None) -> Document:
+def _get_own_record(
+    key: str, by: Identity, among: Submissions, session: ClientSession | None = None
+) -> Document:
     record = among.get(key, session)
-    must_be_the_filer(by.volunteer_id, record)
+    must_be_submitter(by.volunteer_id, record)
     return record

@@ -3,8 +3,8 @@
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import told
-from services.hours.domain.late.steps import must_be_another, must_be_open
+from services.hours.domain.late.corrections import correction_event_data
+from services.hours.domain.late.guards import must_be_open, must_be_second_person
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionChecked
 from shared.storage.mongo import Document
@@ -21,13 +21,13 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
     def write(session: ClientSession) -> Document:
         request = context.store.corrections.get(key, session)
         by.must_reach("organiser", context.store.copies.path_of(request))
-        must_be_another(by.volunteer_id, request)
+        must_be_second_person(by.volunteer_id, request)
         if is_repeat(request):
             return request
         must_be_open(request, "filed")
         at = context.clock()
         check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at}
-        data = told(request, request["volunteer_id"]) | {"finding": finding}
+        data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
         events = [fact(CorrectionChecked, key, data, at=at)]
         writes = {
             "$set": {"status": "checked", "check": check},

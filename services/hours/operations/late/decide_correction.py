@@ -10,14 +10,14 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import Verdict, must_differ, told
-from services.hours.domain.late.presence import must_lie_within, must_not_be_longer
+from services.hours.domain.late.corrections import Verdict, correction_event_data, must_differ
+from services.hours.domain.late.guards import must_be_open, must_be_second_person
+from services.hours.domain.late.presence import must_be_within_shift, must_not_exceed_shift
 from services.hours.domain.late.refusals import NotCheckedYet, NotTakenPlace
-from services.hours.domain.late.steps import must_be_another, must_be_open
 from services.hours.operations.late.enter_correction import enter_correction
-from services.hours.operations.late.file_back_entry import rules_of
-from services.hours.operations.late.file_correction import last_of, must_be_empty
-from services.hours.operations.reverse_journal import reverse_in
+from services.hours.operations.late.file_back_entry import rules_for_shift
+from services.hours.operations.late.file_correction import last_journal, must_have_no_credit
+from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionAccepted, CorrectionDecided
 from shared.storage.mongo import Document
@@ -25,7 +25,7 @@ from shared.storage.outbox import FIELD, fact
 from shared.storage.repeats import is_repeat, marking
 
 
-class Means(NamedTuple):
+class DecisionTransaction(NamedTuple):
     """The context, time and database session of one decision."""
 
     context: Context
@@ -43,19 +43,21 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
     def write(session: ClientSession) -> Document:
         request = context.store.corrections.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(request))
-        must_be_another(by.volunteer_id, request, (request["check"] or {}).get("by"))
+        must_be_second_person(by.volunteer_id, request, (request["check"] or {}).get("by"))
         if is_repeat(request):
             return request
         if request["status"] == "filed":
             raise NotCheckedYet
         must_be_open(request, "checked")
-        transaction = Means(context, context.clock(), session)
+        transaction = DecisionTransaction(context, context.clock(), session)
         return _decide(request, verdict, by, transaction)
 
     return context.store.transaction(write)
 
 
-def _decide(request: Document, verdict: Verdict, by: Identity, transaction: Means) -> Document:
+def _decide(
+    request: Document, verdict: Verdict, by: Identity, transaction: DecisionTransaction
+) -> Document:
     at, key, status = transaction.at, request["_id"], "accepted" if verdict.accepted else "declined"
     decision = {"by": by.volunteer_id, "number": by.number, "reason": verdict.reason, "at": at}
     decided: Document = {"status": status, "decision": decision}
@@ -64,14 +66,17 @@ def _decide(request: Document, verdict: Verdict, by: Identity, transaction: Mean
         decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
         decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
         request = {**request, **decided}
-        if entry := _carry_out(request, transaction):
+        if entry := _apply_correction(request, transaction):
             decided["back_entry_id"] = entry["_id"]
         else:
             decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
-            data = told(request, request["volunteer_id"]) | decision_fields
+            data = correction_event_data(request, request["volunteer_id"]) | decision_fields
             data["attendance_id"] = request["attendance_id"]
             events.append(fact(CorrectionAccepted, key, data, at=at))
-    data = told(request, request["volunteer_id"]) | {"verdict": status, "reason": verdict.reason}
+    data = correction_event_data(request, request["volunteer_id"]) | {
+        "verdict": status,
+        "reason": verdict.reason,
+    }
     events.append(fact(CorrectionDecided, key, data, at=at))
     writes = {
         "$set": decided,
@@ -81,32 +86,32 @@ def _decide(request: Document, verdict: Verdict, by: Identity, transaction: Mean
     return transaction.context.store.corrections.save(key, writes, transaction.session)
 
 
-def _carry_out(request: Document, transaction: Means) -> Document | None:
+def _apply_correction(request: Document, transaction: DecisionTransaction) -> Document | None:
     """Create and return the back-entry, or None if the activities service makes the correction."""
     context, session = transaction.context, transaction.session
     if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
     key = request["attendance_id"]
-    last = last_of(key, context.store, session) if key else None
+    last = last_journal(key, context.store, session) if key else None
     is_credited = last is not None and last["kind"] == "credit"
     old_times = (last["check_in_at"], last["check_out_at"]) if last and is_credited else ()
-    rules = rules_of(request, context)
-    must_lie_within(request, rules, now=transaction.at, zone=context.zone, stood=old_times)
+    rules = rules_for_shift(request, context)
+    must_be_within_shift(request, rules, now=transaction.at, zone=context.zone, stood=old_times)
     if last and is_credited:
         must_differ(request, last)
         if "evidence" not in last:
             return None
         reason = request["decision"]["reason"]
-        reverse_in(
+        reverse_in_transaction(
             session,
             last,
             reason,
             context=context,
             at=transaction.at,
         )
-    must_not_be_longer(request)
+    must_not_exceed_shift(request)
     if last is None:
-        must_be_empty(request, context.store, session)
+        must_have_no_credit(request, context.store, session)
     return enter_correction(
         request,
         context=context,

@@ -5,12 +5,12 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.steps import must_be_another, must_be_open
+from services.hours.domain.late.guards import must_be_open, must_be_second_person
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, Fact, fact
+from shared.storage.outbox import FIELD, OutboxEntry, fact
 from shared.storage.repeats import is_repeat, marking
 
 
@@ -24,7 +24,7 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
     def write(session: ClientSession) -> Document:
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
-        must_be_another(by.volunteer_id, entry, entry["filed_by"])
+        must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
         if is_repeat(entry):
             return entry
         must_be_open(entry, "filed")
@@ -33,14 +33,17 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
         writes: Document = {
             "$set": {"status": "declined", "decision": decision},
             "$unset": {"standing": ""},
-            "$push": {FIELD: {"$each": [_told(entry, reason, at, context.store)]}, **marking()},
+            "$push": {
+                FIELD: {"$each": [_declined_event(entry, reason, at, context.store)]},
+                **marking(),
+            },
         }
         return entries.save(key, writes, session)
 
     return context.store.transaction(write)
 
 
-def _told(entry: Document, reason: str, at: datetime, store: Store) -> Fact:
+def _declined_event(entry: Document, reason: str, at: datetime, store: Store) -> OutboxEntry:
     person = store.copies.person(entry["volunteer_id"]) or {}
     data = {
         "volunteer_id": entry["filed_by"],

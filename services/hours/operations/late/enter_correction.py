@@ -14,11 +14,11 @@ from services.hours.domain.late.presence import Presence
 from services.hours.domain.late.proofs import STATEMENT
 from services.hours.domain.late.refusals import BackEntryWaits
 from services.hours.operations.late.approve_back_entry import credit_back_entry
-from services.hours.operations.late.make_room import make_room
+from services.hours.operations.late.duplicates import find_duplicate_or_release
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
-_ALIKE = (
+_COPIED_FIELDS = (
     "volunteer_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
     "organisation_path", "shift_id", "shift_start", "shift_end", "role", "check_in_at",
     "check_out_at", "decision",
@@ -32,18 +32,18 @@ def enter_correction(
     check = request["check"]
     times = (request["check_in_at"], request["check_out_at"])
     unique_key = Presence(request["shift_id"], request["volunteer_id"], *times).key
-    if make_room(unique_key, store=context.store, session=session):
+    if find_duplicate_or_release(unique_key, store=context.store, session=session):
         raise BackEntryWaits
     entry = {
         "_id": id_from("correction", request["_id"]),
-        **{name: request[name] for name in _ALIKE},
+        **{name: request[name] for name in _COPIED_FIELDS},
         "reason": request["text"],
         "filed_by": check["by"],
         "filed_number": check["number"],
         "filed_at": check["at"],
         "status": "approved",
         "standing": unique_key,
-        "proof": request["proof"] or _statement(check["finding"], check["at"]),
+        "proof": request["proof"] or _statement_proof(check["finding"], check["at"]),
         "correction_id": request["_id"],
     }
     context.store.back_entries.add(entry, session)
@@ -51,7 +51,7 @@ def enter_correction(
     return entry
 
 
-def _statement(text: str, at: datetime) -> Document:
+def _statement_proof(text: str, at: datetime) -> Document:
     encoded = text.encode()
     sha256 = hashlib.sha256(encoded).hexdigest()
     return {"text": text, "kind": STATEMENT, "sha256": sha256, "bytes": len(encoded), "at": at}

@@ -5,21 +5,21 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.late.presence import (
     Presence,
-    about,
+    attendance_fields,
     must_be_past_service,
-    must_lie_within,
-    must_not_be_longer,
+    must_be_within_shift,
+    must_not_exceed_shift,
 )
 from services.hours.domain.late.refusals import BackEntryOff, NoSuchShift
 from services.hours.domain.refusals import NoSuchVolunteer, OwnHours
 from services.hours.domain.rules import Rules
-from services.hours.domain.times import local, minute_of
-from services.hours.operations.late.make_room import make_room
+from services.hours.domain.times import local, to_epoch_minute
+from services.hours.operations.late.duplicates import find_duplicate_or_release
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.ids import command_id
 from shared.storage.mongo import Document
-from shared.storage.repeats import marked
+from shared.storage.repeats import command_id_field
 
 
 def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: Context) -> Document:
@@ -28,27 +28,34 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer, BackEntryOff and the errors of
     domain/late/presence.py.
     """
-    activity = _in_scope(presence, by, context.store)
+    activity = _get_authorised_activity(presence, by, context.store)
 
     def find_existing(session: ClientSession) -> Document | None:
-        return make_room(presence.key, store=context.store, session=session)
+        return find_duplicate_or_release(presence.key, store=context.store, session=session)
 
     if existing := context.store.transaction(find_existing):
         return existing
-    record, now = about(activity, presence), context.clock()
-    rules = rules_of(record, context)
+    record, now = attendance_fields(activity, presence), context.clock()
+    rules = rules_for_shift(record, context)
     if not rules.back_entry_allowed:
         raise BackEntryOff
     must_be_past_service(activity, presence.shift_id, now)
-    must_lie_within(record, rules, now=now, zone=context.zone)
-    must_not_be_longer(record)
+    must_be_within_shift(record, rules, now=now, zone=context.zone)
+    must_not_exceed_shift(record)
     submitter = {"filed_by": by.volunteer_id, "filed_number": by.number, "filed_at": now}
     state = {"status": "filed", "standing": presence.key, "proof": None, "decision": None}
-    row = {"_id": command_id(), **record, "reason": reason, **submitter, **state, **marked()}
+    row = {
+        "_id": command_id(),
+        **record,
+        "reason": reason,
+        **submitter,
+        **state,
+        **command_id_field(),
+    }
     return context.store.back_entries.add(row)
 
 
-def _in_scope(presence: Presence, by: Identity, store: Store) -> Document:
+def _get_authorised_activity(presence: Presence, by: Identity, store: Store) -> Document:
     """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
     activity = store.copies.activity_of(presence.shift_id)
     if activity is None:
@@ -61,7 +68,7 @@ def _in_scope(presence: Presence, by: Identity, store: Store) -> Document:
     return activity
 
 
-def rules_of(record: Document, context: Context) -> Rules:
+def rules_for_shift(record: Document, context: Context) -> Rules:
     """Return the rules of the record's organisation on the local date its shift began."""
-    day = local(minute_of(record["shift_start"]), context.zone)[0]
+    day = local(to_epoch_minute(record["shift_start"]), context.zone)[0]
     return context.store.rules.book().rules_for(record["organisation_path"], day)

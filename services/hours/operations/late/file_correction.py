@@ -5,29 +5,34 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journals import Journal, entry_of, standing
-from services.hours.domain.late.corrections import Asked, about_line, must_differ, told
+from services.hours.domain.journals import Journal, entry_number, unreversed_claims
+from services.hours.domain.late.corrections import (
+    CorrectionInput,
+    corrected_fields,
+    correction_event_data,
+    must_differ,
+)
 from services.hours.domain.late.presence import (
     Presence,
-    about,
+    attendance_fields,
     must_be_past_service,
     must_be_recent,
-    must_lie_within,
-    must_not_be_longer,
+    must_be_within_shift,
+    must_not_exceed_shift,
 )
 from services.hours.domain.late.refusals import CorrectionWaits, NoSuchShift, SomethingStands
 from services.hours.domain.refusals import NoSuchJournal
-from services.hours.operations.late.file_back_entry import rules_of
+from services.hours.operations.late.file_back_entry import rules_for_shift
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionFiled, CorrectionRequested
 from shared.ids import command_id
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, Fact, fact
-from shared.storage.repeats import marked
+from shared.storage.outbox import FIELD, OutboxEntry, fact
+from shared.storage.repeats import command_id_field
 
 
-def file_correction(correction: Asked, *, by: Identity, context: Context) -> Document:
+def file_correction(correction: CorrectionInput, *, by: Identity, context: Context) -> Document:
     """Create the request and notify the volunteer and the activity's person in charge.
 
     A duplicate returns the first request. Raises NoSuchJournal, NoSuchShift, SomethingStands,
@@ -37,8 +42,8 @@ def file_correction(correction: Asked, *, by: Identity, context: Context) -> Doc
 
     def build_record(session: ClientSession) -> Document:
         if correction.journal_id:
-            return _of_line(correction, by, context, now, session)
-        return _of_shift(correction, by, context, now, session)
+            return _record_for_entry(correction, by, context, now, session)
+        return _record_for_shift(correction, by, context, now, session)
 
     record = context.store.transaction(build_record)
     request = {
@@ -52,44 +57,56 @@ def file_correction(correction: Asked, *, by: Identity, context: Context) -> Doc
         "proof": None,
         "check": None,
         "decision": None,
-        **marked(),
+        **command_id_field(),
     }
-    saved = context.store.corrections.add({**request, FIELD: _tell(request, context.store, now)})
+    saved = context.store.corrections.add(
+        {**request, FIELD: _submission_events(request, context.store, now)}
+    )
     if any(saved[name] != record[name] for name in ("check_in_at", "check_out_at")):
         raise CorrectionWaits
     return saved
 
 
-def last_of(attendance_id: str, store: Store, session: ClientSession) -> Journal:
+def last_journal(attendance_id: str, store: Store, session: ClientSession) -> Journal:
     """Return the last journal of an attendance, which must have at least one."""
-    return max(store.journals.chains([attendance_id], session), key=entry_of)
+    return max(store.journals.chains([attendance_id], session), key=entry_number)
 
 
-def must_be_empty(record: Document, store: Store, session: ClientSession) -> None:
+def must_have_no_credit(record: Document, store: Store, session: ClientSession) -> None:
     """Raise SomethingStands if the volunteer has an active credit for the shift."""
-    if standing(store.journals.at_shift(record, session)):
+    if unreversed_claims(store.journals.at_shift(record, session)):
         raise SomethingStands
 
 
-def _of_line(
-    correction: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
+def _record_for_entry(
+    correction: CorrectionInput,
+    by: Identity,
+    context: Context,
+    now: datetime,
+    session: ClientSession,
 ) -> Document:
     journal = context.store.journals.find(correction.journal_id or "", session)
     if journal is None or journal["volunteer_id"] != by.volunteer_id:
         raise NoSuchJournal(field="journal_id")
-    last = last_of(journal["attendance_id"], context.store, session)
-    record = about_line(last, correction.check_in_at, correction.check_out_at)
+    last = last_journal(journal["attendance_id"], context.store, session)
+    record = corrected_fields(last, correction.check_in_at, correction.check_out_at)
     must_be_recent(record, now)
     old_times = (last["check_in_at"], last["check_out_at"])
-    must_lie_within(record, rules_of(record, context), now=now, zone=context.zone, stood=old_times)
+    must_be_within_shift(
+        record, rules_for_shift(record, context), now=now, zone=context.zone, stood=old_times
+    )
     must_differ(record, last)
     attendance_id = last["attendance_id"]
     ids = {"journal_id": correction.journal_id, "attendance_id": attendance_id}
     return {**record, **ids, "standing": f"line:{attendance_id}"}
 
 
-def _of_shift(
-    correction: Asked, by: Identity, context: Context, now: datetime, session: ClientSession
+def _record_for_shift(
+    correction: CorrectionInput,
+    by: Identity,
+    context: Context,
+    now: datetime,
+    session: ClientSession,
 ) -> Document:
     activity = context.store.copies.activity_of(correction.shift_id or "")
     if activity is None:
@@ -97,20 +114,22 @@ def _of_shift(
     presence = Presence(
         correction.shift_id or "", by.volunteer_id, correction.check_in_at, correction.check_out_at
     )
-    record = about(activity, presence)
+    record = attendance_fields(activity, presence)
     must_be_past_service(activity, presence.shift_id, now)
-    must_lie_within(record, rules_of(record, context), now=now, zone=context.zone)
-    must_not_be_longer(record)
-    must_be_empty(record, context.store, session)
+    must_be_within_shift(record, rules_for_shift(record, context), now=now, zone=context.zone)
+    must_not_exceed_shift(record)
+    must_have_no_credit(record, context.store, session)
     ids = {"journal_id": None, "attendance_id": None}
     return {**record, **ids, "standing": f"shift:{presence.shift_id}:{by.volunteer_id}"}
 
 
-def _tell(request: Document, store: Store, at: datetime) -> list[Fact]:
+def _submission_events(request: Document, store: Store, at: datetime) -> list[OutboxEntry]:
     volunteer_id, key = request["volunteer_id"], request["_id"]
-    events = [fact(CorrectionFiled, key, told(request, volunteer_id), at=at)]
+    events = [fact(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)]
     activity = store.copies.activity(request["activity_id"])
     in_charge_id = activity and activity["person_in_charge_id"]
     if in_charge_id and in_charge_id != volunteer_id:
-        events.append(fact(CorrectionRequested, key, told(request, in_charge_id), at=at))
+        events.append(
+            fact(CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at)
+        )
     return events

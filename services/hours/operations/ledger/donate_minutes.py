@@ -34,7 +34,7 @@ def donate_minutes(
     if team_id is None:
         target_wallet = pool_wallet(person["organisation_id"])
     else:
-        target_wallet = team_wallet(_standing(team_id, context.store)["_id"])
+        target_wallet = team_wallet(_get_active_team(team_id, context.store)["_id"])
         if team_id not in person["team_ids"]:
             raise NotAMember(field="team_id")
     lines = {volunteer_wallet(by.volunteer_id): -minutes, target_wallet: minutes}
@@ -48,14 +48,14 @@ def donate_for_team(
 
     Raises NoSuchTeam, NotTheLeader, PurseTooLow, PurseFrozen.
     """
-    team = _standing(team_id, context.store)
+    team = _get_active_team(team_id, context.store)
     if by.volunteer_id not in team["leader_ids"]:
         raise NotTheLeader
     lines = {team_wallet(team_id): -minutes, pool_wallet(team["organisation_id"]): minutes}
     return move_minutes(DONATE, lines, reason, by=by, context=context)
 
 
-def _standing(team_id: str, store: Store) -> Document:
+def _get_active_team(team_id: str, store: Store) -> Document:
     team = store.copies.team(team_id)
     if team is None or team["status"] != "active":
         raise NoSuchTeam(field="team_id")

@@ -8,11 +8,11 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
-from services.hours.domain.ledger.earning import expired, overdue
+from services.hours.domain.ledger.earning import build_expiry, minutes_to_expire
 from services.hours.operations.ledger.post_currency import post_currency
 from shared.storage.mongo import Document
 
-_BATCH = 200
+_BATCH_SIZE = 200
 
 
 def expire_minutes(*, context: Context) -> int:
@@ -28,7 +28,7 @@ def expire_minutes(*, context: Context) -> int:
         return 0
     now, expired_count = context.clock(), 0
     after = volunteer_wallet("")
-    while batch := context.store.wallets.filled(after, _BATCH):
+    while batch := context.store.wallets.list_funded_ids(after, _BATCH_SIZE):
         expired_count += context.store.transaction(partial(_expire, batch, context, now))
         after = batch[-1]
     return expired_count
@@ -36,7 +36,7 @@ def expire_minutes(*, context: Context) -> int:
 
 def _expire(names: Sequence[str], context: Context, now: datetime, session: ClientSession) -> int:
     book, today = context.store.rules.book(), now.astimezone(context.zone).date()
-    wallets = context.store.wallets.of(names, session)
+    wallets = context.store.wallets.get_many(names, session)
     people = context.store.copies.people([name.partition(":")[2] for name in names], session)
     journals: list[CurrencyJournal] = []
     by_months: dict[int, list[Document]] = {}
@@ -45,11 +45,11 @@ def _expire(names: Sequence[str], context: Context, now: datetime, session: Clie
         by_months.setdefault(months, []).append(person)
     for months, owners in by_months.items():
         if months:
-            journals += _overdue(owners, months, wallets, context, now, session)
+            journals += _expiry_journals(owners, months, wallets, context, now, session)
     return len(post_currency(journals, store=context.store, session=session, at=now))
 
 
-def _overdue(
+def _expiry_journals(
     owners: Sequence[Document],
     months: int,
     wallets: dict[str, Document],
@@ -57,25 +57,27 @@ def _overdue(
     now: datetime,
     session: ClientSession,
 ) -> list[CurrencyJournal]:
-    first = month_back(now.astimezone(context.zone).date(), months)
+    first = month_start_before(now.astimezone(context.zone).date(), months)
     names = [volunteer_wallet(owner["_id"]) for owner in owners]
     cutoff = datetime.combine(first, time(), context.zone)
-    income = context.store.currency_journals.came_in(names, cutoff, session)
+    income = context.store.currency_journals.income_before(names, cutoff, session)
     journals = []
     for owner, name in zip(owners, names, strict=True):
         wallet = wallets.get(name, {})
         if wallet.get("frozen"):
             continue
         before, reversed_minutes = income.get(name, (0, 0))
-        minutes = overdue(before, wallet.get("spent", 0) + reversed_minutes)
+        minutes = minutes_to_expire(before, wallet.get("spent", 0) + reversed_minutes)
         minutes = min(minutes, wallet.get("minutes", 0))
         if minutes > 0:
             month = f"{first:%Y-%m}"
-            journals.append(expired(owner["_id"], minutes, owner["organisation_id"], month, now))
+            journals.append(
+                build_expiry(owner["_id"], minutes, owner["organisation_id"], month, now)
+            )
     return journals
 
 
-def month_back(today: date, months: int) -> date:
+def month_start_before(today: date, months: int) -> date:
     """Return the first day of the month that is ``months`` before ``today``."""
     number = today.year * 12 + today.month - 1 - months
     return date(number // 12, number % 12 + 1, 1)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.ledger.currency import CurrencyJournal, entry
+from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
 from services.hours.operations.ledger.post_currency import post_currency
 from shared.auth import Identity
 from shared.contracts.envelope import Event
@@ -29,7 +29,7 @@ def move_minutes(
     """
     at = context.clock()
     key = f"{kind}:{command_id()}"
-    journal = entry(key, kind, lines, at=at, by=by.volunteer_id, reason=reason)
+    journal = build_currency_journal(key, kind, lines, at=at, by=by.volunteer_id, reason=reason)
     events = build_events(journal)
 
     def write(session: ClientSession) -> CurrencyJournal:

@@ -6,11 +6,11 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.currency import CurrencyJournal
-from services.hours.domain.ledger.drawing import draw
+from services.hours.domain.ledger.wallet_deltas import validated_deltas
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 
-LARGEST_BATCH = 5_000
+MAX_BATCH_SIZE = 5_000
 
 
 def post_currency(
@@ -28,7 +28,7 @@ def post_currency(
     wallet conflict and the later one is retried. Raises PurseTooLow, PurseFrozen,
     TeamMayOnlyDonate, or ValueError if the batch is too large.
     """
-    if len(journals) > LARGEST_BATCH:
+    if len(journals) > MAX_BATCH_SIZE:
         raise ValueError(f"{len(journals)} journals in one batch")
     batch: dict[str, CurrencyJournal] = {}
     for journal in journals:
@@ -38,8 +38,8 @@ def post_currency(
     if not fresh:
         return []
     names = {line["purse"] for journal in fresh for line in journal["lines"]}
-    wallets = store.wallets.of(sorted(names), session)
-    deltas = draw(fresh, wallets)
+    wallets = store.wallets.get_many(sorted(names), session)
+    deltas = validated_deltas(fresh, wallets)
     block = store.currency_journals.append(fresh, wallets, events, at, session)
     store.wallets.add(deltas, block, session)
     return fresh

@@ -10,20 +10,20 @@ from services.hours.domain.ledger.blocks import Head
 from services.hours.domain.ledger.refusals import RebuildRuns
 from services.hours.store import Store
 from services.hours.store.ledger import wallet_sums
-from services.hours.store.ledger.chains import BOOKS, HEADS, RECORD, Book
-from services.hours.store.ledger.comparing import Difference
-from services.hours.store.ledger.corrections import correct, set_head
+from services.hours.store.ledger.chains import HEAD_PREFIX, LEDGERS, RECORD, Ledger
+from services.hours.store.ledger.comparison import Difference
 from services.hours.store.ledger.reading import heads, last_blocks
-from services.hours.store.recount import Recounting
+from services.hours.store.ledger.repairs import repair_balances, set_head
+from services.hours.store.recount import Reconciler
 from shared.storage import leases
 
-_BATCH = 500
-_NAME = "rebuild_balances"
+_BATCH_SIZE = 500
+_LEASE_NAME = "rebuild_balances"
 _LEASE_SECONDS = 300.0
-Tell = Callable[[str, int], object]
+ProgressCallback = Callable[[str, int], object]
 
 
-class Restored(NamedTuple):
+class Repair(NamedTuple):
     """One corrected account, wallet or chain head, with its old and new values."""
 
     book: str
@@ -33,8 +33,8 @@ class Restored(NamedTuple):
 
 
 def rebuild_balances(
-    *, store: Store, session: ClientSession, owner: str, dry: bool = False, tell: Tell
-) -> Iterator[Restored]:
+    *, store: Store, session: ClientSession, owner: str, dry: bool = False, tell: ProgressCallback
+) -> Iterator[Repair]:
     """Correct and yield each value that differs from the journals; with ``dry``, only yield.
 
     Reads from the snapshot ``session``, so the service can keep running. Safe to rerun. The
@@ -42,32 +42,32 @@ def rebuild_balances(
     ledger name and the count read. Raises RebuildRuns.
     """
     try:
-        wrong_heads = list(_torn_heads(store, session))
-        for book in BOOKS:
+        wrong_heads = list(_find_wrong_heads(store, session))
+        for book in LEDGERS:
             differences = _differences(store, book, session, tell)
-            while batch := list(islice(differences, _BATCH)):
-                if not leases.hold(store.database, _NAME, owner, _LEASE_SECONDS):
+            while batch := list(islice(differences, _BATCH_SIZE)):
+                if not leases.acquire(store.database, _LEASE_NAME, owner, _LEASE_SECONDS):
                     raise RebuildRuns
                 if not dry:
-                    correct(store.database, book, batch)
+                    repair_balances(store.database, book, batch)
                 yield from (
-                    Restored(book.name, difference.key, difference.kept, {**difference.counted})
+                    Repair(book.name, difference.key, difference.kept, {**difference.counted})
                     for difference in batch
                 )
         for book, chain, before, after in wrong_heads:
             if not dry:
                 set_head(store.database, book, chain, before, after)
             old_head = before._asdict() if before else None
-            yield Restored(book.name, f"{HEADS}{chain}", old_head, after._asdict())
+            yield Repair(book.name, f"{HEAD_PREFIX}{chain}", old_head, after._asdict())
     finally:
-        leases.release(store.database, _NAME, owner)
+        leases.release(store.database, _LEASE_NAME, owner)
 
 
-def _torn_heads(
+def _find_wrong_heads(
     store: Store, session: ClientSession
-) -> Iterator[tuple[Book, str, Head | None, Head]]:
+) -> Iterator[tuple[Ledger, str, Head | None, Head]]:
     """Yield (ledger, chain, stored head, correct head) where a head is not the last block."""
-    for book in BOOKS:
+    for book in LEDGERS:
         stored = heads(store.database, book, session)
         last = last_blocks(store.database, book, session)
         for chain in sorted(stored.keys() | last.keys()):
@@ -77,11 +77,11 @@ def _torn_heads(
 
 
 def _differences(
-    store: Store, book: Book, session: ClientSession, tell: Tell
+    store: Store, book: Ledger, session: ClientSession, tell: ProgressCallback
 ) -> Iterator[Difference]:
     def report_progress(count: int) -> None:
         tell(book.name, count)
 
     if book is RECORD:
-        return Recounting(store.database, session, report_progress).differences()
+        return Reconciler(store.database, session, report_progress).differences()
     return wallet_sums.differences(store.database, session, report_progress)

@@ -1,7 +1,7 @@
 """Write a signed daily checkpoint (seal) for each hash chain in the ledgers."""
 
 from services.hours.context import Context
-from services.hours.domain.ledger.seals import Seal, seal_id, seal_of
+from services.hours.domain.ledger.seals import Seal, build_seal, seal_id
 from services.hours.store import Store
 from shared.logs import logger
 
@@ -22,8 +22,8 @@ def seal_books(*, context: Context) -> list[Seal]:
         journals = context.store.seals.journals(
             chain, previous["page"] if previous else 0, head.number
         )
-        seal = seal_of(chain, day, head, previous, journals=journals, at=at)
-        seal |= _signed(seal["seal"], context.store)
+        seal = build_seal(chain, day, head, previous, journals=journals, at=at)
+        seal |= _signature_fields(seal["seal"], context.store)
         if context.store.seals.add(seal):
             new_seals.append(seal)
             logger().info(
@@ -33,7 +33,7 @@ def seal_books(*, context: Context) -> list[Seal]:
     return new_seals
 
 
-def _signed(digest: bytes, store: Store) -> Seal:
+def _signature_fields(digest: bytes, store: Store) -> Seal:
     root = store.copies.root()
     if root is None:
         return {"key_id": None, "signature": None}

@@ -8,7 +8,7 @@ from services.hours.context import Context
 from services.hours.domain.ledger.currency import TRANSFER, CurrencyJournal, volunteer_wallet
 from services.hours.domain.ledger.refusals import NoSuchReceiver, PurseFull, ToOneself
 from services.hours.operations.ledger.move_minutes import move_minutes
-from services.hours.operations.tell import tell_receiver
+from services.hours.operations.tell import minutes_received_event
 from shared.auth import Identity
 from shared.contracts.envelope import Event
 
@@ -36,7 +36,7 @@ def transfer_minutes(
 
     def build_events(journal: CurrencyJournal) -> Sequence[Event]:
         data = {"number": by.number, "minutes": minutes, "reason": reason}
-        return [tell_receiver(journal, {"volunteer_id": receiver["_id"], **data})]
+        return [minutes_received_event(journal, {"volunteer_id": receiver["_id"], **data})]
 
     lines = {volunteer_wallet(by.volunteer_id): -minutes, target_wallet: minutes}
     return move_minutes(

@@ -5,39 +5,39 @@ One reminder is sent three working days before the deadline and one when it has 
 
 from services.hours.context import Context
 from services.hours.domain.notice import duties
-from services.hours.domain.notice.duties import Count, Duty, duty
+from services.hours.domain.notice.duties import DeadlineCalendar, Duty, build_duty
 from shared.clock import Clock
 from shared.contracts.hours_people import RecordDue
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, fact
 
-_MOST = 1_000
+_MAX_ACTIVITIES = 1_000
 
 
 def remind_of_duties(*, context: Context) -> int:
     """Send the due reminders and return their number. Idempotent."""
     now = context.clock()
-    calendar = Count.at(
+    calendar = DeadlineCalendar.at(
         now, context.store.rules.book(), context.store.calendar.days(), context.zone
     )
     tasks = [
-        duty(duties.CLOSE, row, row["end"], calendar)
-        for row in context.store.waiting.activities(["/"], now, _MOST)
+        build_duty(duties.CLOSE, row, row["end"], calendar)
+        for row in context.store.waiting.activities(["/"], now, _MAX_ACTIVITIES)
     ]
-    due = {_key(task): task for task in tasks if task.stage and task.person_id}
-    already_sent = context.store.waiting.reminded(list(due))
+    due = {_reminder_id(task): task for task in tasks if task.stage and task.person_id}
+    already_sent = context.store.waiting.sent_reminder_ids(list(due))
     return sum(
-        context.store.waiting.remind(_reminder(key, task, context.clock))
+        context.store.waiting.remind(_build_reminder(key, task, context.clock))
         for key, task in due.items()
         if key not in already_sent
     )
 
 
-def _key(task: Duty) -> str:
+def _reminder_id(task: Duty) -> str:
     return f"{task.kind}:{task.about}:{task.stage}"
 
 
-def _reminder(key: str, task: Duty, clock: Clock) -> Document:
+def _build_reminder(key: str, task: Duty, clock: Clock) -> Document:
     at = clock()
     data = {
         "volunteer_id": task.person_id,

@@ -4,7 +4,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.rewards.shop import SoldOut, must_open_first
+from services.hours.domain.rewards.shop import SoldOut, must_close_after_opening
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -26,7 +26,7 @@ def change_offer(
         if is_repeat(offer):
             return offer
         updated = {**offer, **changes}
-        must_open_first(updated["opens_at"], updated["closes_at"])
+        must_close_after_opening(updated["opens_at"], updated["closes_at"])
         writes: Document = {"$inc": {"stock": more}}
         if changes:
             writes["$set"] = changes

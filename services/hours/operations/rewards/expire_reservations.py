@@ -6,10 +6,10 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.rewards.shop import RESERVED
-from services.hours.operations.rewards.give_back import return_goods
+from services.hours.operations.rewards.refund_reservation import refund_in_transaction
 
-_BATCH = 200
-NOT_FETCHED = "逾期未领取 · not fetched in time"
+_BATCH_SIZE = 200
+NOT_COLLECTED_REASON = "逾期未领取 · not fetched in time"
 
 
 def expire_reservations(*, context: Context) -> int:
@@ -20,9 +20,11 @@ def expire_reservations(*, context: Context) -> int:
         row = context.store.reservations.get(key, session)
         if row["status"] != RESERVED:
             return 0
-        return_goods(row, None, NOT_FETCHED, now, store=context.store, session=session)
+        refund_in_transaction(
+            row, None, NOT_COLLECTED_REASON, now, store=context.store, session=session
+        )
         return 1
 
-    while keys := context.store.reservations.overdue(now, _BATCH):
+    while keys := context.store.reservations.overdue(now, _BATCH_SIZE):
         refunded += sum(context.store.transaction(partial(write, key)) for key in keys)
     return refunded

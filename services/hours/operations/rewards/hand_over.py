@@ -9,7 +9,7 @@ from services.hours.domain.rewards.shop import (
     NotReserved,
     OwnReservation,
     WrongCode,
-    same_code,
+    code_matches,
 )
 from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferFetched
@@ -35,7 +35,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
         at = context.clock()
         if row["status"] != RESERVED:
             raise NotReserved
-        if not same_code(row["code"], code):
+        if not code_matches(row["code"], code):
             raise WrongCode(field="code")
         names = ("volunteer_id", "title", "place", "minutes")
         data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}

@@ -6,16 +6,21 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.journals import volunteer_account
-from services.hours.domain.ledger.currency import REDEEM, entry, shop_wallet, volunteer_wallet
+from services.hours.domain.ledger.currency import (
+    REDEEM,
+    build_currency_journal,
+    shop_wallet,
+    volunteer_wallet,
+)
 from services.hours.domain.rewards.shop import (
     RESERVED,
     NotEnoughService,
     NotForHer,
     PriceChanged,
     SoldOut,
+    collection_deadline,
     must_be_open,
     new_code,
-    waits_until,
 )
 from services.hours.operations.ledger.post_currency import post_currency
 from services.hours.store import Store
@@ -46,41 +51,41 @@ def reserve_offer(
             return existing
         context.store.copies.must_be_active(by.volunteer_id, session)
         offer, at = context.store.offers.get(offer_id, session), context.clock()
-        _must_be_hers_to_have(offer, person, context.store)
+        _must_be_eligible(offer, person, context.store)
         must_be_open(offer, at)
         if minutes not in (None, offer["minutes"]):
             raise PriceChanged(minutes=offer["minutes"])
-        _must_have_served(person, at, context, session)
+        _must_have_enough_hours(person, at, context, session)
         if not context.store.offers.move(offer_id, -1, session):
             raise SoldOut
-        row = _reservation(key, code, offer, person, at, context.zone)
+        row = _build_reservation(key, code, offer, person, at, context.zone)
         _pay(row, context.store, session)
         return context.store.reservations.add(row, session)
 
     return context.store.transaction(write)
 
 
-def _must_be_hers_to_have(offer: Document, person: Document, store: Store) -> None:
+def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
     if not person["organisation_path"].startswith(store.copies.path_of(offer)):
         raise NotForHer
 
 
-def _must_have_served(
+def _must_have_enough_hours(
     person: Document, at: datetime, context: Context, session: ClientSession
 ) -> None:
     """Require the minimum service for redeeming (100 hours under the 2012 practice)."""
     day = at.astimezone(context.zone).date()
     required = context.store.rules.book().value("redeem_from", person["organisation_path"], day)
     key = volunteer_account(person["_id"])
-    served = context.store.accounts.of([key], session).get(key, {}).get("minutes", 0)
+    served = context.store.accounts.get_many([key], session).get(key, {}).get("minutes", 0)
     if served < required:
         raise NotEnoughService(asked=required, minutes=served)
 
 
-def _reservation(
+def _build_reservation(
     key: str, code: str, offer: Document, person: Document, at: datetime, zone: tzinfo
 ) -> Document:
-    until = waits_until(at, offer["keep_days"], zone)
+    until = collection_deadline(at, offer["keep_days"], zone)
     shared = {name: offer[name] for name in ("title", "place", "minutes")}
     event_data = {
         "volunteer_id": person["_id"],
@@ -108,7 +113,7 @@ def _reservation(
 
 def _pay(row: Document, store: Store, session: ClientSession) -> None:
     wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
-    payment = entry(
+    payment = build_currency_journal(
         f"redeem:{row['_id']}",
         REDEEM,
         {wallet: -row["minutes"], shop: row["minutes"]},

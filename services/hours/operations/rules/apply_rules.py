@@ -18,9 +18,9 @@ from shared.auth import Identity
 from shared.context import request_id
 from shared.storage.mongo import Document
 
-MOST_DAYS = 7
-_ROW = ("_id", "organisation_id", "path", "from", "to", "values")
-SPREADING = timedelta(seconds=15)
+MAX_TRIAL_AGE_DAYS = 7
+_RULE_FIELDS = ("_id", "organisation_id", "path", "from", "to", "values")
+PROPAGATION_DELAY = timedelta(seconds=15)
 """Time for every process to load the new row: three times the rule book's cache lifetime, and
 longer than an earlier transaction can keep retrying.
 """
@@ -42,12 +42,12 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
         by.must_reach("coordinator", organisation["path"])
         if trial["state"] not in (COUNTING, COUNTED):
             return trial
-        must_be_hers_to_apply(trial, by, context.store)
+        authorise_apply(trial, by, context.store)
         now = context.clock()
-        if now - trial["at"] > timedelta(days=MOST_DAYS):
-            raise TrialTooOld(days=MOST_DAYS)
+        if now - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
+            raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)
         approval = {"by": by.volunteer_id, "at": now, "reason": reason}
-        row = {key: trial[key] for key in _ROW}
+        row = {key: trial[key] for key in _RULE_FIELDS}
         context.store.rules.add(row | approval, session)
         sums = dict.fromkeys(("people", "gained", "lost", "journals"), 0)
         changes = {
@@ -58,14 +58,14 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
             "done": 0,
             "total": context.store.served.count(),
             "request_id": request_id.get(),
-            "applied": {**approval, **sums, "begins_at": now + SPREADING},
+            "applied": {**approval, **sums, "begins_at": now + PROPAGATION_DELAY},
         }
         return context.store.trials.apply(trial_id, changes, session)
 
     return context.store.transaction(write)
 
 
-def must_be_hers_to_apply(trial: Document, by: Identity, store: Store) -> None:
+def authorise_apply(trial: Document, by: Identity, store: Store) -> None:
     """Check that the caller may apply it. Raises SamePersonTwice, TrialNotCounted, GainsByIt."""
     if by.volunteer_id == trial["by"]:
         raise SamePersonTwice

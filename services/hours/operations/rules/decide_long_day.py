@@ -8,10 +8,10 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.allocation import REACH
 from services.hours.domain.claims import Claim
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
 from services.hours.domain.refusals import OwnHours
-from services.hours.domain.rules.levels import approver_path, shared_path
+from services.hours.domain.rules.approval_levels import approver_path, common_ancestor_path
 from services.hours.domain.rules.refusals import (
     ApprovalOutOfRange,
     NoSuchLongDay,
@@ -54,27 +54,30 @@ def decide_long_day(
         row = context.store.approvals.find(key, session)
         if row is None:
             raise NoSuchLongDay
-        must_be_hers_to_decide(row, by, context.store)
+        authorise_decision(row, by, context.store)
         if is_repeat(row):
             return row
-        limit = _limit(row, by, decision)
+        limit = _approved_limit(row, by, decision)
         at = context.clock()
-        decision_record = _words(decision, row["stage"], limit) | {"by": by.volunteer_id, "at": at}
+        decision_record = _decision_fields(decision, row["stage"], limit) | {
+            "by": by.volunteer_id,
+            "at": at,
+        }
         if not decision.approve:
             context.store.approvals.decide(key, decision_record, {}, session)
-            return context.store.approvals.settle(key, False, session)
+            return context.store.approvals.set_pending(key, False, session)
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
-        entry = _count_again(volunteer_id, day, decision.reason, context, session)
+        entry = _recount_day(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
         claimed_minutes = row["minutes"] + row["held"]
-        return context.store.approvals.settle(
+        return context.store.approvals.set_pending(
             key, row["ceiling"] <= limit < claimed_minutes, session
         )
 
     return context.store.transaction(write)
 
 
-def _words(decision: Decision, stage: int, limit: int) -> Document:
+def _decision_fields(decision: Decision, stage: int, limit: int) -> Document:
     return {
         "decision": APPROVED if decision.approve else DECLINED,
         "stage": stage,
@@ -83,11 +86,11 @@ def _words(decision: Decision, stage: int, limit: int) -> Document:
     }
 
 
-def must_be_hers_to_decide(row: Document, by: Identity, store: Store) -> None:
+def authorise_decision(row: Document, by: Identity, store: Store) -> None:
     """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
     held = [claim for claim in row["claims"] if claim["held"]] or row["claims"]
     paths = [approver_path(store.copies.path_of(claim), row["stage"] or 1) for claim in held]
-    by.must_reach("coordinator", shared_path(paths))
+    by.must_reach("coordinator", common_ancestor_path(paths))
     if by.volunteer_id == row["volunteer_id"]:
         raise OwnHours
     if by.volunteer_id in row["recorded_by"]:
@@ -102,7 +105,7 @@ def must_not_have_approved(row: Document, by: Identity) -> None:
             raise SamePersonTwice
 
 
-def _limit(row: Document, by: Identity, decision: Decision) -> int:
+def _approved_limit(row: Document, by: Identity, decision: Decision) -> int:
     """Validate the decision and return the resulting daily limit in minutes."""
     if not row["held"]:
         raise NothingWaits
@@ -116,16 +119,16 @@ def _limit(row: Document, by: Identity, decision: Decision) -> int:
     return int(limit)
 
 
-def _count_again(
+def _recount_day(
     volunteer_id: str, day: date, reason: str, context: Context, session: ClientSession
 ) -> Entry:
     """Reallocate the day's held claims under the newly approved limit."""
-    days = Days(context.store.rules.book(), context.zone)
+    days = DailyLimits(context.store.rules.book(), context.zone)
     midnight = datetime.combine(day, datetime.min.time(), context.zone)
     reach = timedelta(minutes=2 * REACH)
     first, last = midnight - reach, midnight + timedelta(days=1) + reach
     journals = context.store.served.between([volunteer_id], first, last, session)
-    claims: dict[str, Claim] = {claim.attendance_id: claim for claim in standing(journals)}
+    claims: dict[str, Claim] = {claim.attendance_id: claim for claim in unreversed_claims(journals)}
     recount_ids = {
         key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
     }

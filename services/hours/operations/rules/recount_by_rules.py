@@ -15,70 +15,78 @@ from pymongo.client_session import ClientSession
 from services.hours.context import Context
 from services.hours.domain.allocation import REACH, Allocation, Claims, allocate
 from services.hours.domain.claims import Claim
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
-from services.hours.domain.recounting import Scope, again_under
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
+from services.hours.domain.recounting import Scope, plan_recount
 from services.hours.operations.allocate_all import allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store
-from services.hours.store.rules.rows import row_of
+from services.hours.store.rules.rows import to_rule_row
 from services.hours.store.rules.trials import APPLIED, COUNTED, COUNTING
 from shared.storage.mongo import Document
 
-READ = 2_000
+JOURNALS_PER_STEP = 2_000
 """Approximate number of journals read per step; a step blocks the other green threads."""
-MOST = 300
+MAX_CHANGES_PER_STEP = 300
 """Maximum credits replaced per volunteer in one step, and roughly the maximum per step."""
-_AFTER_ALL = datetime.max.replace(tzinfo=UTC)
-_AT_A_TIME_SECONDS = 2.0
+_MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
+_TIME_BUDGET_SECONDS = 2.0
 
 
 def recount_by_rules(*, context: Context) -> int:
     """Process queued simulations for a short time and return the number of steps run."""
-    until, steps = time.monotonic() + _AT_A_TIME_SECONDS, 0
+    until, steps = time.monotonic() + _TIME_BUDGET_SECONDS, 0
     while time.monotonic() < until and (trial := context.store.trials.next(context.clock())):
         if trial["state"] == COUNTING:
-            _count(trial, context)
+            _simulate_step(trial, context)
         else:
-            _apply(trial, context, context.clock())
+            _apply_step(trial, context, context.clock())
         steps += 1
     return steps
 
 
-def _count(trial: Document, context: Context) -> None:
+def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
-    people = context.store.served.people(trial["cursor"], READ)
-    trial_row = replace(row_of(trial), at=_AFTER_ALL)
+    people = context.store.served.people(trial["cursor"], JOURNALS_PER_STEP)
+    trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
     book = context.store.rules.book(fresh=True).with_row(trial_row)
     lines = []
-    for person, claims in _served(people, trial, context).items():
-        line = _line(
-            trial, person, _dry(person, claims, trial, Days(book, context.zone), context.store)
+    for person, claims in _load_claims(people, trial, context).items():
+        line = _result_row(
+            trial,
+            person,
+            _simulate_volunteer(
+                person, claims, trial, DailyLimits(book, context.zone), context.store
+            ),
         )
         if line["attendances"]:
             lines.append(line)
     if trial["tries"] > 1:
-        context.store.trials.forget(trial["_id"], people)
+        context.store.trials.delete_lines(trial["_id"], people)
     context.store.trials.keep(lines)
-    sums = {"done": len(people), **_figures([result["difference"] for result in lines])}
+    sums = {"done": len(people), **_gain_and_loss([result["difference"] for result in lines])}
     end = {} if people else {"state": COUNTED, "working": False}
     context.store.trials.move(trial, {"cursor": people[-1] if people else "", **end}, sums)
 
 
-def _dry(person: str, claims: Claims, trial: Document, days: Days, store: Store) -> Allocation:
+def _simulate_volunteer(
+    person: str, claims: Claims, trial: Document, days: DailyLimits, store: Store
+) -> Allocation:
     """Return a volunteer's allocation under the simulated rules, without writing it."""
-    changes, recount_ids, _ = again_under(
+    changes, recount_ids, _ = plan_recount(
         days.source, claims, _scope(trial), days.zone, len(claims)
     )
     allocation = allocate(changes, claims, days, recount_ids)
     if allocation.long_days:
-        approved = store.approvals.approved([(person, day) for day in allocation.long_days])
+        approved = store.approvals.approved_limits([(person, day) for day in allocation.long_days])
         if limits := approved.get(person):
-            return allocate(changes, claims, Days(days.source, days.zone, limits), recount_ids)
+            return allocate(
+                changes, claims, DailyLimits(days.source, days.zone, limits), recount_ids
+            )
     return allocation
 
 
-def _line(trial: Document, person: str, allocation: Allocation) -> Document:
+def _result_row(trial: Document, person: str, allocation: Allocation) -> Document:
     changed = [
         posting
         for posting in allocation.postings
@@ -98,48 +106,53 @@ def _line(trial: Document, person: str, allocation: Allocation) -> Document:
     }
 
 
-def _apply(trial: Document, context: Context, at: datetime) -> None:
+def _apply_step(trial: Document, context: Context, at: datetime) -> None:
     """Apply one step and advance the cursor in the same transaction, so no step runs twice."""
-    people = context.store.served.people(trial["cursor"], READ)
-    days = Days(context.store.rules.book(fresh=True), context.zone)
+    people = context.store.served.people(trial["cursor"], JOURNALS_PER_STEP)
+    days = DailyLimits(context.store.rules.book(fresh=True), context.zone)
 
     def write(session: ClientSession) -> None:
         current = context.store.trials.find(trial["_id"], session) or trial
         if (current["state"], current["cursor"]) != (trial["state"], trial["cursor"]):
             return  # another worker has just completed this step
-        claims_by_person = _served(people, trial, context, session)
+        claims_by_person = _load_claims(people, trial, context, session)
         entries: list[Entry] = []
         differences: list[int] = []
         cursor, carried = trial["cursor"], current["carried"]
         for person in people:
-            allocation, complete = _again(
+            allocation, complete = _recount_volunteer(
                 person, claims_by_person.get(person, {}), trial, days, context.store, session
             )
             if allocation.postings:
                 provenance = (trial["request_id"], trial["applied"]["reason"])
                 entries.append(Entry(person, allocation, {}, *provenance))
-            carried += _difference(allocation)
+            carried += _net_minutes(allocation)
             if not complete:
                 break
             differences.append(carried)
             cursor, carried = person, 0
-            if sum(len(entry.allocation.postings) for entry in entries) >= MOST:
+            if sum(len(entry.allocation.postings) for entry in entries) >= MAX_CHANGES_PER_STEP:
                 break
         changes: Document = {"cursor": cursor, "carried": carried}
         if not people:
             changes |= {"cursor": "", "state": APPLIED, "working": False}
-        context.store.trials.move(trial, changes, _sums(entries, differences), session)
+        context.store.trials.move(trial, changes, _step_totals(entries, differences), session)
         post_journals(entries, context=context, session=session, at=at)
 
     context.store.transaction(write)
 
 
-def _again(
-    person: str, claims: Claims, trial: Document, days: Days, store: Store, session: ClientSession
+def _recount_volunteer(
+    person: str,
+    claims: Claims,
+    trial: Document,
+    days: DailyLimits,
+    store: Store,
+    session: ClientSession,
 ) -> tuple[Allocation, bool]:
     """Return a volunteer's next allocation and whether it completes their recount."""
-    changes, recount_ids, complete = again_under(
-        days.source, claims, _scope(trial), days.zone, MOST
+    changes, recount_ids, complete = plan_recount(
+        days.source, claims, _scope(trial), days.zone, MAX_CHANGES_PER_STEP
     )
     if not recount_ids and not changes:
         return Allocation([], {}), True
@@ -149,7 +162,7 @@ def _again(
     return allocations[person], complete
 
 
-def _difference(allocation: Allocation) -> int:
+def _net_minutes(allocation: Allocation) -> int:
     """Return the net change in the volunteer's minutes."""
     return sum(
         posting.counted.minutes - (posting.reversed.count.minutes if posting.reversed else 0)
@@ -157,14 +170,14 @@ def _difference(allocation: Allocation) -> int:
     )
 
 
-def _sums(entries: Sequence[Entry], differences: Sequence[int]) -> Document:
+def _step_totals(entries: Sequence[Entry], differences: Sequence[int]) -> Document:
     """Return a step's counter increments; ``differences`` covers the completed volunteers."""
     written = sum(len(entry.allocation.postings) for entry in entries)
-    figures = {f"applied.{key}": value for key, value in _figures(differences).items()}
+    figures = {f"applied.{key}": value for key, value in _gain_and_loss(differences).items()}
     return {"done": len(differences), **figures, "applied.journals": 2 * written}
 
 
-def _figures(differences: Sequence[int]) -> Document:
+def _gain_and_loss(differences: Sequence[int]) -> Document:
     return {
         "people": sum(1 for difference in differences if difference),
         "gained": sum(difference for difference in differences if difference > 0),
@@ -180,7 +193,7 @@ def _scope(trial: Document) -> Scope:
     )
 
 
-def _served(
+def _load_claims(
     people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
 ) -> dict[str, dict[str, Claim]]:
     """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
@@ -188,6 +201,6 @@ def _served(
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
     claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
-    for claim in standing(context.store.served.between(people, first, last, session)):
+    for claim in unreversed_claims(context.store.served.between(people, first, last, session)):
         claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
     return claims_by_person

@@ -5,13 +5,13 @@ from datetime import date, timedelta
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.rules.keys import checked
 from services.hours.domain.rules.refusals import RuleTooEarly, RuleTooFar
+from services.hours.domain.rules.validation import validate_rules
 from shared.auth import Identity
 from shared.ids import command_id
 from shared.storage.mongo import Document
 
-_FURTHEST_DAYS = 3 * 366
+_MAX_DAYS_AHEAD = 3 * 366
 
 
 def set_rules(
@@ -25,11 +25,11 @@ def set_rules(
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    validated, now = checked(values), context.clock()
+    validated, now = validate_rules(values), context.clock()
     today = now.astimezone(context.zone).date()
     if first <= today:
         raise RuleTooEarly(field="from", earliest=today + timedelta(days=1))
-    if first > (latest := today + timedelta(days=_FURTHEST_DAYS)):
+    if first > (latest := today + timedelta(days=_MAX_DAYS_AHEAD)):
         raise RuleTooFar(field="from", latest=latest)
     row = {
         "_id": command_id(),

@@ -5,45 +5,45 @@ from services.hours.pages.office import (
     approvals,
     back_entries,
     calendar_days,
+    certificates,
     corrections,
+    dashboard,
+    entries,
     export_progress,
-    filing,
     findings,
-    lines,
+    new_back_entry,
     offers,
-    papers,
     records,
     reports,
-    rule_rows,
+    reward_collection,
+    rule_changes,
     rules,
     search,
-    shop_desk,
-    start,
     trial_results,
     trials,
 )
-from services.hours.pages.office.desk import Desk
+from services.hours.pages.office.common import Desk
 from shared.cases.pages import pages
 from shared.pages import Pages
 
-_SUBJECTS = (
-    start,
+_PAGE_MODULES = (
+    dashboard,
     search,
     approvals,
-    filing,
+    new_back_entry,
     back_entries,
     corrections,
     findings,
-    lines,
+    entries,
     rules,
-    rule_rows,
+    rule_changes,
     trials,
     trial_results,
     reports,
     export_progress,
-    shop_desk,
+    reward_collection,
     offers,
-    papers,
+    certificates,
     calendar_days,
 )
 
@@ -51,4 +51,4 @@ _SUBJECTS = (
 def routes(desk: Desk) -> list[Pages]:
     """Return all office page blueprints."""
     kinds = [pages(kind, desk, path) for path, kind in cases.PAGES.items()]
-    return [*kinds, *records.pages(desk), *(module.pages(desk) for module in _SUBJECTS)]
+    return [*kinds, *records.pages(desk), *(module.pages(desk) for module in _PAGE_MODULES)]

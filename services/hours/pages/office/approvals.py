@@ -9,13 +9,13 @@ from services.hours.domain.rules.refusals import NoSuchLongDay
 from services.hours.http.approvals import LongDayBody
 from services.hours.operations.rules.decide_long_day import (
     Decision,
+    authorise_decision,
     decide_long_day,
-    must_be_hers_to_decide,
     must_not_have_approved,
 )
-from services.hours.pages.office.desk import Desk, asked, on_to, refusal_of
-from services.hours.views.office.one import one_long_day
-from services.hours.views.rules.long_days import waiting_for
+from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.views.office.details import read_long_day
+from services.hours.views.rules.long_days import list_pending_approvals
 from shared.pages import Both, Form, Pages, show, t
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
@@ -30,22 +30,22 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def waiting() -> Response:
-        page = waiting_for(current(), **asked(CursorArgs()), store=desk.store)
+        page = list_pending_approvals(current(), **asked(CursorArgs()), store=desk.store)
         title = t("超限时长", "Extra hours")
         return show("hours/office/approvals.html", title=title, **page)
 
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(volunteer_id: str, day: str) -> Response:
-        by, service_day = current(), _day(day)
-        row = one_long_day(volunteer_id, service_day, by=by, context=desk)
+        by, service_day = current(), _parse_day(day)
+        row = read_long_day(volunteer_id, service_day, by=by, context=desk)
         form = Form({"decision": "approve"})
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, desk)):
-            remaining = waiting_for(by, None, 2, store=desk.store)["items"]
-            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
+            remaining = list_pending_approvals(by, None, 2, store=desk.store)["items"]
+            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/approval.html", title=t("审核超限时长", "Review extra hours"),
-            status=form.status, row=row, form=form, why_not=_why_not(row, desk),
+            status=form.status, row=row, form=form, why_not=_denial_reason(row, desk),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
             back=(HREF, t("超限时长", "Extra hours")),
         )  # fmt: skip
@@ -65,17 +65,17 @@ def _decide(form: Form, volunteer_id: str, day: date, desk: Desk) -> Any:
         volunteer_id, day, decision, by=current(), context=desk)  # fmt: skip
 
 
-def _why_not(row: Any, desk: Desk) -> str | None:
+def _denial_reason(row: Any, desk: Desk) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
-        must_be_hers_to_decide(row, current(), desk.store)
+        authorise_decision(row, current(), desk.store)
         must_not_have_approved(row, current())
 
-    return refusal_of(check)
+    return get_denial_message(check)
 
 
-def _day(text: str) -> date:
+def _parse_day(text: str) -> date:
     """Parse an ISO date. Raises NoSuchLongDay if it is invalid."""
     try:
         return date.fromisoformat(text)

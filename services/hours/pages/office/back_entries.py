@@ -5,15 +5,19 @@ from typing import Any
 from flask import Response
 from marshmallow import fields, validate
 
-from services.hours.domain.late.steps import must_be_another
+from services.hours.domain.late.guards import must_be_second_person
 from services.hours.http.late.schemas import ApproveBody, DeclineBody
 from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.decline_back_entry import decline_back_entry
-from services.hours.operations.late.withdraw_filed import withdraw_filed
-from services.hours.pages.office.desk import Desk, asked, on_to, refusal_of
-from services.hours.pages.office.proofs import proof_page
-from services.hours.pages.office.words import STATES
-from services.hours.views.late.filed import Wanted, filed_in_scope, one_filed
+from services.hours.operations.late.withdraw_submission import withdraw_submission
+from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.pages.office.labels import STATES
+from services.hours.pages.office.proofs import add_proof_pages
+from services.hours.views.late.submissions import (
+    SubmissionFilter,
+    list_submissions,
+    read_submission,
+)
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id
@@ -40,8 +44,8 @@ def pages(desk: Desk) -> Pages:
         by, args = current(), asked(Shown())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
-        query, page = _wanted(args), (args["cursor"], args["limit"])
-        results = filed_in_scope(
+        query, page = _build_query(args), (args["cursor"], args["limit"])
+        results = list_submissions(
             query, *page, by=by, among=desk.store.back_entries, store=desk.store
         )
         states = [(state, str(STATES[state])) for state in _STATES]
@@ -51,46 +55,46 @@ def pages(desk: Desk) -> Pages:
             states=states, words=STATES, **results,
         )  # fmt: skip
 
-    _one(routes, desk)
-    proof_page(routes, desk.store.back_entries, desk)
+    _add_detail_routes(routes, desk)
+    add_proof_pages(routes, desk.store.back_entries, desk)
     return routes
 
 
-def _wanted(args: dict[str, Any]) -> Wanted:
+def _build_query(args: dict[str, Any]) -> SubmissionFilter:
     state = args["state"]
     if state == WAITING:
-        return Wanted(args["organisation_id"], "filed", waiting=True)
-    return Wanted(args["organisation_id"], None if state == ALL else state)
+        return SubmissionFilter(args["organisation_id"], "filed", waiting=True)
+    return SubmissionFilter(args["organisation_id"], None if state == ALL else state)
 
 
-def _one(routes: Pages, desk: Desk) -> None:
+def _add_detail_routes(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
         by, back_entries = current(), desk.store.back_entries
-        entry = one_filed(key, by=by, among=back_entries, context=desk)
+        entry = read_submission(key, by=by, among=back_entries, context=desk)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
-        if _decided(forms, key, desk):
-            remaining = filed_in_scope(
-                Wanted(None, "filed", waiting=True),
+        if _submit_decision(forms, key, desk):
+            remaining = list_submissions(
+                SubmissionFilter(None, "filed", waiting=True),
                 None,
                 2,
                 by=by,
                 among=back_entries,
                 store=desk.store,
             )["items"]
-            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
+            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/back_entry.html", title=t("补录详情", "Back-entry details"), entry=entry,
             status=max(form.status for form in forms.values()), forms=forms, words=STATES,
-            why_not=_why_not(entry, desk), hers=entry["filed_by"] == by.volunteer_id,
+            why_not=_denial_reason(entry, desk), hers=entry["filed_by"] == by.volunteer_id,
             back=(HREF, t("补录", "Back-entries")), upload=Form(name="proof"),
         )  # fmt: skip
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
     def withdraw(key: str) -> Response:
-        withdraw_filed(key, by=current(), among=desk.store.back_entries, store=desk.store)
+        withdraw_submission(key, by=current(), among=desk.store.back_entries, store=desk.store)
         return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
 
 
@@ -99,7 +103,7 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['_id']}"
 
 
-def _decided(forms: dict[str, Form], key: str, desk: Desk) -> bool:
+def _submit_decision(forms: dict[str, Form], key: str, desk: Desk) -> bool:
     approve, decline = forms["approve"], forms["decline"]
     kwargs: dict[str, Any] = {"by": current(), "context": desk}
     if approve.sent:
@@ -111,11 +115,11 @@ def _decided(forms: dict[str, Form], key: str, desk: Desk) -> bool:
     )
 
 
-def _why_not(entry: Any, desk: Desk) -> str | None:
+def _denial_reason(entry: Any, desk: Desk) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
         current().must_reach("coordinator", desk.store.copies.path_of(entry))
-        must_be_another(current().volunteer_id, entry, entry["filed_by"])
+        must_be_second_person(current().volunteer_id, entry, entry["filed_by"])
 
-    return refusal_of(check)
+    return get_denial_message(check)

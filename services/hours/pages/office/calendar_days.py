@@ -6,9 +6,9 @@ from typing import Any
 from flask import Response
 from marshmallow import fields
 
-from services.hours.http.calendar import DayArgs, DayBody, of_all
-from services.hours.pages.office.desk import Desk, asked
-from services.hours.views.notice.calendar import year_of
+from services.hours.http.calendar import DayArgs, DayBody, require_root_administrator
+from services.hours.pages.office.common import Desk, asked
+from services.hours.views.notice.calendar import calendar_for_year
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
@@ -36,9 +36,9 @@ def pages(desk: Desk) -> Pages:
     def year() -> Response:
         selected_year = asked(YearArgs())["year"] or desk.today.year
         form = Form({"day": desk.today, "working": "no"})
-        if form.sent and form.attempt(lambda: _say(form, desk)):
+        if form.sent and form.attempt(lambda: _save_exception(form, desk)):
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
-        calendar = year_of(selected_year, store=desk.store, language=language())
+        calendar = calendar_for_year(selected_year, store=desk.store, language=language())
         return show(
             "hours/office/calendar.html", title=t("工作日历", "Working days"), form=form,
             status=form.status, may=current().has("administrator"), **calendar,
@@ -48,22 +48,22 @@ def pages(desk: Desk) -> Pages:
     @allow("administrator")
     def forget() -> Response:
         form = Form()
-        if form.attempt(lambda: _forget(form, desk)):
+        if form.attempt(lambda: _delete_exception(form, desk)):
             return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")
         return done(HREF, "没有改动。", "Nothing was changed.")
 
     return routes
 
 
-def _say(form: Form, desk: Desk) -> date:
-    by, body = of_all(desk.store), form.load(Said())
-    desk.store.calendar.say(**body, by=by.volunteer_id, at=desk.clock())
+def _save_exception(form: Form, desk: Desk) -> date:
+    by, body = require_root_administrator(desk.store), form.load(Said())
+    desk.store.calendar.set_override(**body, by=by.volunteer_id, at=desk.clock())
     day: date = body["day"]
     return day
 
 
-def _forget(form: Form, desk: Desk) -> Any:
-    of_all(desk.store)
+def _delete_exception(form: Form, desk: Desk) -> Any:
+    require_root_administrator(desk.store)
     day = form.load(DayArgs())["day"]
-    desk.store.calendar.forget(day)
+    desk.store.calendar.delete_override(day)
     return day

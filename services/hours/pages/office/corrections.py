@@ -6,16 +6,20 @@ from flask import Response
 from marshmallow import fields, validate
 
 from services.hours.domain.late.corrections import Verdict
-from services.hours.domain.late.steps import must_be_another
+from services.hours.domain.late.guards import must_be_second_person
 from services.hours.http.late.schemas import CheckBody, DecideBody
 from services.hours.operations.late.check_correction import check_correction
 from services.hours.operations.late.decide_correction import decide_correction
 from services.hours.pages.office.back_entries import ALL
-from services.hours.pages.office.desk import Desk, asked, on_to, refusal_of
-from services.hours.pages.office.proofs import proof_page
-from services.hours.pages.office.words import STATES
-from services.hours.views.late.filed import Wanted, filed_in_scope, one_filed
-from services.hours.views.office.one import line_under
+from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.pages.office.labels import STATES
+from services.hours.pages.office.proofs import add_proof_pages
+from services.hours.views.late.submissions import (
+    SubmissionFilter,
+    list_submissions,
+    read_submission,
+)
+from services.hours.views.office.details import entry_for_correction
 from shared.pages import Both, Form, Pages, show, t
 from shared.web import allow, current
 from shared.web.problems import language
@@ -39,9 +43,9 @@ def pages(desk: Desk) -> Pages:
     def listed() -> Response:
         by, args = current(), asked(Shown())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
-        query = Wanted(args["organisation_id"], None if state == ALL else state)
+        query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])
-        results = filed_in_scope(
+        results = list_submissions(
             query, *page, by=by, among=desk.store.corrections, store=desk.store
         )
         return show(
@@ -55,27 +59,27 @@ def pages(desk: Desk) -> Pages:
             **results,
         )
 
-    _one(routes, desk)
-    proof_page(routes, desk.store.corrections, desk)
+    _add_detail_route(routes, desk)
+    add_proof_pages(routes, desk.store.corrections, desk)
     return routes
 
 
-def _one(routes: Pages, desk: Desk) -> None:
+def _add_detail_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
         by, corrections = current(), desk.store.corrections
-        correction = one_filed(key, by=by, among=corrections, context=desk)
+        correction = read_submission(key, by=by, among=corrections, context=desk)
         times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
-        if state := _settled(forms, key, desk):
-            query = Wanted(None, state, waiting=by.has("coordinator"))
-            remaining = filed_in_scope(query, None, 2, by=by, among=corrections, store=desk.store)[
-                "items"
-            ]
+        if state := _submit_review(forms, key, desk):
+            query = SubmissionFilter(None, state, waiting=by.has("coordinator"))
+            remaining = list_submissions(
+                query, None, 2, by=by, among=corrections, store=desk.store
+            )["items"]
             back = f"{HREF}?state={state}"
-            return on_to(remaining, href, back, Both("已处理。", "Saved."))
-        line = line_under(correction, context=desk, language=language())
+            return redirect_to_next(remaining, href, back, Both("已处理。", "Saved."))
+        line = entry_for_correction(correction, context=desk, language=language())
         return show(
             "hours/office/correction.html",
             title=t("更正申请详情", "Correction request"),
@@ -84,8 +88,8 @@ def _one(routes: Pages, desk: Desk) -> None:
             forms=forms,
             line=line,
             words=STATES,
-            may_not_check=_may_not(correction, "organiser", desk),
-            may_not_decide=_may_not(correction, "coordinator", desk),
+            may_not_check=_denial_reason(correction, "organiser", desk),
+            may_not_decide=_denial_reason(correction, "coordinator", desk),
             back=(HREF, t("更正申请", "Corrections")),
         )
 
@@ -95,7 +99,7 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['_id']}"
 
 
-def _settled(forms: dict[str, Form], key: str, desk: Desk) -> str:
+def _submit_review(forms: dict[str, Form], key: str, desk: Desk) -> str:
     """Apply the submitted check or decision and return the request's previous status.
 
     The status selects the next request to review. It is empty if nothing was applied.
@@ -115,12 +119,12 @@ def _settled(forms: dict[str, Form], key: str, desk: Desk) -> str:
     return "checked" if decide.sent and decide.attempt(act) else ""
 
 
-def _may_not(request: Any, role: str, desk: Desk) -> str | None:
+def _denial_reason(request: Any, role: str, desk: Desk) -> str | None:
     """Return the reason the caller cannot act in ``role``, or None if they can."""
     checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
 
     def check() -> None:
         current().must_reach(role, desk.store.copies.path_of(request))
-        must_be_another(current().volunteer_id, request, checked_by)
+        must_be_second_person(current().volunteer_id, request, checked_by)
 
-    return refusal_of(check)
+    return get_denial_message(check)

@@ -2,7 +2,7 @@
 
 from flask import Response
 
-from services.hours.pages.office.desk import Desk
+from services.hours.pages.office.common import Desk
 from shared.pages import Pages, answer
 from shared.web import allow, current
 

@@ -8,12 +8,12 @@ from flask import Response
 from services.hours.cases.findings import FINDINGS
 from services.hours.domain.findings.refusals import ConcernedHerself
 from services.hours.http.findings_schemas import FindingArgs
-from services.hours.operations.findings.ask_for_look import ask_for_look
-from services.hours.pages.office.desk import Desk, asked, on_to
-from services.hours.pages.office.words import FINDINGS as KINDS
-from services.hours.pages.office.words import STATES
-from services.hours.store.findings.rows import Wanted
-from services.hours.views.findings.findings import findings_in_scope, one_finding
+from services.hours.operations.findings.request_scan import request_scan
+from services.hours.pages.office.common import Desk, asked, redirect_to_next
+from services.hours.pages.office.labels import FINDINGS as KINDS
+from services.hours.pages.office.labels import STATES
+from services.hours.store.findings.rows import FindingFilter
+from services.hours.views.findings.findings import findings_in_scope, read_finding
 from shared.auth import Identity
 from shared.cases import take
 from shared.cases.schemas import taking
@@ -33,7 +33,7 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def listed() -> Response:
         by, args = current(), asked(FindingArgs())
-        query = Wanted((), args["kind"], args["status"] or "open")
+        query = FindingFilter((), args["kind"], args["status"] or "open")
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
         page = findings_in_scope(*list_args, by=by, store=desk.store)
         return show(
@@ -46,31 +46,31 @@ def pages(desk: Desk) -> Pages:
     @routes.post("/look")
     @allow("administrator")
     def look() -> Response:
-        ask_for_look(context=desk)
+        request_scan(context=desk)
         message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
         return done(HREF, *message)
 
-    _one(routes, desk)
+    _add_detail_route(routes, desk)
     return routes
 
 
-def _one(routes: Pages, desk: Desk) -> None:
+def _add_detail_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(key: str) -> Response:
         by = current()
-        finding = one_finding(key, by=by, context=desk)
-        people = [(person["volunteer_id"], _name(person)) for person in finding["people"]]
+        finding = read_finding(key, by=by, context=desk)
+        people = [(person["volunteer_id"], _person_label(person)) for person in finding["people"]]
         initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
         forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
-        if _settled(forms, key, desk):
-            query = Wanted((), None, "open")
+        if _submit_decision(forms, key, desk):
+            query = FindingFilter((), None, "open")
             remaining = findings_in_scope(None, query, None, 2, by=by, store=desk.store)["items"]
-            return on_to(remaining, href, HREF, Both("已处理。", "Decision saved."))
+            return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/finding.html", title=str(KINDS[finding["kind"]]), finding=finding,
             status=max(form.status for form in forms.values()), forms=forms, people=people,
-            words=STATES, why_not=_why_not(finding, by), back=(HREF, t("异常线索", "Anomalies")),
+            words=STATES, why_not=_denial_reason(finding, by), back=(HREF, t("异常线索", "Anomalies")),
         )  # fmt: skip
 
 
@@ -79,13 +79,14 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['finding_id']}"
 
 
-def _settled(forms: dict[str, Form], key: str, desk: Desk) -> bool:
+def _submit_decision(forms: dict[str, Form], key: str, desk: Desk) -> bool:
     return any(
-        form.sent and form.attempt(partial(_take, form, key, desk)) for form in forms.values()
+        form.sent and form.attempt(partial(_apply_decision, form, key, desk))
+        for form in forms.values()
     )
 
 
-def _take(form: Form, key: str, desk: Desk) -> Any:
+def _apply_decision(form: Form, key: str, desk: Desk) -> Any:
     step = FINDINGS.step(form.name)
     values = form.load(taking(FINDINGS, [step]))
     if form.name == "freeze" and not values["volunteer_ids"]:
@@ -95,7 +96,7 @@ def _take(form: Form, key: str, desk: Desk) -> Any:
     return take(step, key, values, kind=FINDINGS, by=current(), context=desk)
 
 
-def _why_not(finding: Any, by: Identity) -> str | None:
+def _denial_reason(finding: Any, by: Identity) -> str | None:
     """Return the reason the caller cannot resolve the anomaly, or None if they can."""
     involved_ids = {
         person["volunteer_id"] for person in (*finding["people"], *finding["recorders"])
@@ -103,5 +104,5 @@ def _why_not(finding: Any, by: Identity) -> str | None:
     return ConcernedHerself().text(language()) if by.volunteer_id in involved_ids else None
 
 
-def _name(person: Any) -> str:
+def _person_label(person: Any) -> str:
     return " ".join(part for part in (person["name"], person["number"]) if part) or "?"

@@ -6,18 +6,26 @@ from flask import Response, request
 
 from services.hours.http.rewards.shop_schemas import OfferBody, OfferChanges
 from services.hours.operations.rewards.change_offer import change_offer
-from services.hours.operations.rewards.make_offer import make_offer
-from services.hours.pages.office.desk import Desk, asked
+from services.hours.operations.rewards.create_offer import create_offer
+from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.reward_collection import HREF as SHOP
 from services.hours.pages.office.rules import Where
-from services.hours.pages.office.shop_desk import HREF as SHOP
-from services.hours.views.office.shop import one_offer
-from services.hours.views.rewards.shop import offers_of
+from services.hours.views.office.shop import read_offer
+from services.hours.views.rewards.shop import list_organisation_offers
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
 HREF = f"{SHOP}/offers"
-_TERMS = ("title", "description", "place", "minutes", "keep_days", "opens_at", "closes_at")
+_EDITABLE_FIELDS = (
+    "title",
+    "description",
+    "place",
+    "minutes",
+    "keep_days",
+    "opens_at",
+    "closes_at",
+)
 
 
 def pages(desk: Desk) -> Pages:
@@ -29,7 +37,9 @@ def pages(desk: Desk) -> Pages:
     def listed() -> Response:
         by, args = current(), asked(Where())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
-        page = offers_of(organisation_id, by, args["cursor"], args["limit"], store=desk.store)
+        page = list_organisation_offers(
+            organisation_id, by, args["cursor"], args["limit"], store=desk.store
+        )
         return show(
             "hours/office/offers.html",
             title=t("兑换物品", "Rewards"),
@@ -45,7 +55,7 @@ def pages(desk: Desk) -> Pages:
     def new() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id, "keep_days": 7, "stock": 10})
-        if form.sent and form.attempt(lambda: _make(form, desk)):
+        if form.sent and form.attempt(lambda: _create_offer(form, desk)):
             return done(f"{HREF}/{form.result['_id']}", "已上架。", "Reward added.")
         return show(
             "hours/office/offer_new.html",
@@ -56,18 +66,18 @@ def pages(desk: Desk) -> Pages:
             back=(HREF, t("兑换物品", "Rewards")),
         )
 
-    _one(routes, desk)
+    _add_edit_route(routes, desk)
     return routes
 
 
-def _one(routes: Pages, desk: Desk) -> None:
+def _add_edit_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
         lock_for_edit(key)
-        offer = one_offer(key, by=current(), store=desk.store)
-        form = EditForm({name: offer[name] for name in _TERMS}, record=offer)
-        if form.sent and form.attempt(lambda: _change(form, key, desk)):
+        offer = read_offer(key, by=current(), store=desk.store)
+        form = EditForm({name: offer[name] for name in _EDITABLE_FIELDS}, record=offer)
+        if form.sent and form.attempt(lambda: _update_offer(form, key, desk)):
             return done(f"{HREF}/{key}", "已保存。", "Saved.")
         return show(
             "hours/office/offer.html",
@@ -80,12 +90,12 @@ def _one(routes: Pages, desk: Desk) -> None:
         )
 
 
-def _make(form: Form, desk: Desk) -> Any:
+def _create_offer(form: Form, desk: Desk) -> Any:
     body = form.load(OfferBody())
     organisation_id = body.pop("organisation_id")
-    return make_offer(organisation_id, body, by=current(), context=desk)
+    return create_offer(organisation_id, body, by=current(), context=desk)
 
 
-def _change(form: Form, key: str, desk: Desk) -> Any:
+def _update_offer(form: Form, key: str, desk: Desk) -> Any:
     body = form.load(OfferChanges())
     return change_offer(key, body, body.pop("more"), by=current(), store=desk.store)

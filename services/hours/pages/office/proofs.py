@@ -5,25 +5,25 @@ from flask import Response, request
 from services.hours.domain.late.proofs import Upload
 from services.hours.http.late.proofs import as_download
 from services.hours.operations.late.attach_proof import attach_proof
-from services.hours.pages.office.desk import Desk
-from services.hours.store.late.filed import Filed
-from services.hours.views.late.filed import proof_of
+from services.hours.pages.office.common import Desk
+from services.hours.store.late.submissions import Submissions
+from services.hours.views.late.submissions import read_proof
 from shared.pages import Form, Pages, done, show, t
-from shared.pictures import LARGEST
+from shared.pictures import MAX_BYTES
 from shared.web import allow, current
 
-_LARGEST_BODY = LARGEST + 64 * 1024
+_MAX_BODY_BYTES = MAX_BYTES + 64 * 1024
 
 
-def proof_page(routes: Pages, among: Filed, desk: Desk) -> None:
+def add_proof_pages(routes: Pages, among: Submissions, desk: Desk) -> None:
     """Add ``/<key>/proof``: GET downloads the evidence and POST uploads it."""
     # Raise the size limit before the CSRF check reads the form.
-    routes.before_request_funcs.setdefault(None, []).insert(0, _widen)
+    routes.before_request_funcs.setdefault(None, []).insert(0, _raise_size_limit)
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
     def proof(key: str) -> Response:
-        return as_download(proof_of(key, by=current(), among=among, store=desk.store))
+        return as_download(read_proof(key, by=current(), among=among, store=desk.store))
 
     @routes.post("/<string:key>/proof")
     @allow("organiser")
@@ -37,12 +37,12 @@ def proof_page(routes: Pages, among: Filed, desk: Desk) -> None:
         )  # fmt: skip
 
 
-def _widen() -> None:
+def _raise_size_limit() -> None:
     if request.path.endswith("/proof"):
-        request.max_content_length = _LARGEST_BODY
+        request.max_content_length = _MAX_BODY_BYTES
 
 
-def _attach(key: str, among: Filed, desk: Desk) -> object:
+def _attach(key: str, among: Submissions, desk: Desk) -> object:
     file = request.files.get("file")
     data = file.read() if file else b""
     upload = Upload(data, (file and file.filename) or "", (file and file.mimetype) or "")

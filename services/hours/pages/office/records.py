@@ -9,7 +9,7 @@ from flask import Response, abort, redirect, request
 from services.hours.cases import RECORDS
 from services.hours.cases.records import record_training
 from services.hours.http.rewards.records import TrainingBody
-from services.hours.pages.office.desk import Desk, calling
+from services.hours.pages.office.common import Desk, rename_error_fields
 from shared.cases.pages import pages as pages_of
 from shared.identity_numbers import redact
 from shared.ids import id_from
@@ -21,7 +21,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 HREF = "/office/records"
-_MOST_PEOPLE = 500
+_MAX_PARTICIPANTS = 500
 
 
 class Lesson(TrainingBody):
@@ -48,10 +48,10 @@ def pages(desk: Desk) -> list[Pages]:
         pages_of(kind, desk, f"records/{name}", beside=tabs, new=new.get(name, ""))
         for name, kind in RECORDS.items()
     ]
-    return [_common(desk), *kind_pages]
+    return [_shared_pages(desk), *kind_pages]
 
 
-def _common(desk: Desk) -> Pages:
+def _shared_pages(desk: Desk) -> Pages:
     routes = Pages("office_records", __name__, url_prefix=HREF)
 
     @routes.get("")
@@ -75,7 +75,11 @@ def _common(desk: Desk) -> Pages:
     def training() -> Response:
         form = Form({"date": desk.today})
         preview = Preview()
-        if form.sent and form.attempt(lambda: _train(form, preview, desk)) and form.result:
+        if (
+            form.sent
+            and form.attempt(lambda: _submit_training(form, preview, desk))
+            and form.result
+        ):
             return done(f"{HREF}/trainings", "已登记。", "Training recorded.")
         return show(
             "hours/office/new_trainings.html", title=t("登记培训", "Record training"), form=form,
@@ -86,10 +90,10 @@ def _common(desk: Desk) -> Pages:
     return routes
 
 
-def _train(form: Form, preview: Preview, desk: Desk) -> list[Document] | None:
+def _submit_training(form: Form, preview: Preview, desk: Desk) -> list[Document] | None:
     """Record the training. A list of anything but volunteer numbers is previewed first."""
     body, directory = form.load(Lesson()), desk.directory(current())
-    pasted = split_people(form.value("numbers"), limit=_MOST_PEOPLE, field_name="numbers")
+    pasted = split_people(form.value("numbers"), limit=_MAX_PARTICIPANTS, field_name="numbers")
     if not pasted.lines:
         raise EmptyList(field="numbers")
     rows = []
@@ -110,5 +114,5 @@ def _train(form: Form, preview: Preview, desk: Desk) -> list[Document] | None:
     if needs_preview and form.value("confirmed") != digest:
         preview.rows, preview.ignored, preview.digest = rows, pasted.ignored, digest
         return None
-    with calling(volunteer_ids="numbers"):
+    with rename_error_fields(volunteer_ids="numbers"):
         return record_training(body, people, by=current(), context=desk)

@@ -4,17 +4,17 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.domain.certificates.period import Days
+from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.periods import Period
 from services.hours.http.rewards.export_schemas import ExportArgs
-from services.hours.operations.rewards.note_export import note_export
-from services.hours.operations.rewards.tell_export import tell_export
-from services.hours.pages.office.desk import Desk, asked
+from services.hours.operations.rewards.export_progress import record_export_progress
+from services.hours.operations.rewards.log_export import log_export
+from services.hours.pages.office.common import Desk, asked
 from services.hours.pages.office.downloads import download
 from services.hours.views.ledger.wallet import organisation_wallets
-from services.hours.views.office.lists import with_people, with_units
+from services.hours.views.office.lists import with_organisations, with_people
 from services.hours.views.rewards.export import Export, as_csv, as_xlsx
-from services.hours.views.rewards.year import year_of
+from services.hours.views.rewards.year import annual_statistics
 from services.hours.views.totals import totals_by_organisation
 from shared.auth import Identity
 from shared.ids import new_id
@@ -24,7 +24,7 @@ from shared.web.problems import language
 from shared.web.schemas import Id, Input, QueryNumber
 
 HREF = "/office/reports"
-_EXPORTS_SHOWN = 20
+_EXPORT_LOG_ROWS = 20
 _FORMATS = {"xlsx": ("xlsx", as_xlsx), "csv": ("zip", as_csv)}
 
 
@@ -43,7 +43,9 @@ def pages(desk: Desk) -> Pages:
         by, args = current(), asked(YearArgs())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         year = args["year"] or desk.today.year
-        statistics = year_of(organisation_id, year, by, context=desk) if organisation_id else None
+        statistics = (
+            annual_statistics(organisation_id, year, by, context=desk) if organisation_id else None
+        )
         period = Period(f"{year}-01", f"{year}-12")
         subtotals = (
             totals_by_organisation(organisation_id, period, by, store=desk.store)
@@ -57,14 +59,14 @@ def pages(desk: Desk) -> Pages:
             "hours/office/reports.html", title=t("年度数据", "Annual statistics"), found=statistics,
             below=subtotals, wallets=wallets, units=units,
             form=Form({"organisation_id": organisation_id, "year": year}),
-            years=last_years(desk.today.year),
+            years=year_choices(desk.today.year),
         )  # fmt: skip
 
-    _exporting(routes, desk)
+    _add_export_route(routes, desk)
     return routes
 
 
-def _exporting(routes: Pages, desk: Desk) -> None:
+def _add_export_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/export", methods=["GET", "POST"])
     @allow("coordinator")
     def export() -> Response:
@@ -76,44 +78,44 @@ def _exporting(routes: Pages, desk: Desk) -> None:
             "to": today,
         }
         form = Form({**initial, "format": "xlsx"})
-        if form.sent and form.attempt(lambda: _table(form, desk)):
+        if form.sent and form.attempt(lambda: _build_export(form, desk)):
             return download(*form.result)
         return show(
             "hours/office/export.html", title=t("导出五类记录", "Export records"), form=form,
-            status=form.status, units=units, noted=_noted(by, desk),
+            status=form.status, units=units, noted=_export_log(by, desk),
         )  # fmt: skip
 
 
-def last_years(current_year: int) -> list[tuple[int, str]]:
+def year_choices(current_year: int) -> list[tuple[int, str]]:
     """Return the latest eight years as filter choices."""
     return [(year, str(year)) for year in range(current_year, current_year - 8, -1)]
 
 
-def _table(form: Form, desk: Desk) -> tuple[bytes, str]:
+def _build_export(form: Form, desk: Desk) -> tuple[bytes, str]:
     """Log the export, then return the file's content and name."""
     body = form.load(ExportArgs())
     first, last, kind = body["first"], body["last"], body["format"]
     key, store = new_id(), desk.store
-    organisation = note_export(
+    organisation = log_export(
         body["organisation_id"], first, last, kind, by=current(), context=desk, key=key
     )
     extension, write = _FORMATS[kind]
     export = Export(
-        organisation["path"], Days(first, last), store, desk.zone, language(),
-        lambda rows: tell_export(key, rows, store=store),
+        organisation["path"], DateRange(first, last), store, desk.zone, language(),
+        lambda rows: record_export_progress(key, rows, store=store),
     )  # fmt: skip
     try:
         return write(export), f"records-{first}-{last}.{extension}"
     finally:
-        tell_export(key, None, store=store)
+        record_export_progress(key, None, store=store)
 
 
-def _noted(by: Identity, desk: Desk) -> list[dict[str, Any]]:
+def _export_log(by: Identity, desk: Desk) -> list[dict[str, Any]]:
     """Return the export log of the caller's organisations, newest first."""
     ids = [
         organisation["_id"] for organisation in desk.store.copies.within(by.paths("coordinator"))
     ]
-    rows = desk.store.people.exports(ids, _EXPORTS_SHOWN)
-    return with_units(
+    rows = desk.store.people.exports(ids, _EXPORT_LOG_ROWS)
+    return with_organisations(
         with_people(rows, "by", store=desk.store), "organisation_id", store=desk.store
     )

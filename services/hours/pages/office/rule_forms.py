@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from services.hours.pages.office.rule_words import (
+from services.hours.pages.office.rule_labels import (
     DAYS,
     HOURS,
     MINUTES,
@@ -29,7 +29,7 @@ _UNITS = {
 }
 
 
-def typed_values(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
+def parse_rule_form(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[str, Any]:
     """Parse the rules submitted in a form.
 
     ``values.<key>`` sets a rule; a ticked ``inherit.<key>`` gives None, which inherits the parent's
@@ -41,43 +41,43 @@ def typed_values(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[str,
         if f"inherit.{key}" in form_data:
             values[key] = None
         elif text:
-            values[key] = _value(RULES[key].unit, text)
+            values[key] = _parse_value(RULES[key].unit, text)
     return values
 
 
-def as_typed(key: str, value: Any) -> str:
+def format_rule_input(key: str, value: Any) -> str:
     """Format a rule value as form input."""
     unit = RULES[key].unit
     if unit == YES:
         return "yes" if value else "no"
     if unit == HOURS:
-        return _as_hours(value)
+        return _format_hours(value)
     if unit == STARS:
-        return ", ".join(_as_hours(minutes) for minutes in value)
+        return ", ".join(_format_hours(minutes) for minutes in value)
     if unit == WEIGHTS:
         return "\n".join(f"{kind} = {share}" for kind, share in sorted(value.items()))
     return str(value)
 
 
-def _value(unit: str, text: str) -> Any:
+def _parse_value(unit: str, text: str) -> Any:
     if unit == YES:
         return {"yes": True, "no": False}.get(text, text)
     if unit == ROUNDING:
         return text
     if unit == STARS:
         parts = [part for part in re.split(r"[\s,，、;；]+", text) if part]
-        return [_whole(part, HOURS) for part in parts]
+        return [_parse_integer(part, HOURS) for part in parts]
     if unit == WEIGHTS:
-        return _weights(text)
-    return _whole(text, unit)
+        return _parse_weights(text)
+    return _parse_integer(text, unit)
 
 
-def _as_hours(minutes: int) -> str:
+def _format_hours(minutes: int) -> str:
     hours, rest = divmod(minutes, 60)
     return f"{hours}h{rest}min" if rest else str(hours)
 
 
-def _whole(text: str, unit: str) -> int | str:
+def _parse_integer(text: str, unit: str) -> int | str:
     """Return the value as stored (hours as minutes), or the text if it is not a whole number."""
     if unit == HOURS:
         hours = numbers.number_in(text, numbers.HOURS)
@@ -87,7 +87,7 @@ def _whole(text: str, unit: str) -> int | str:
     return text if amount is None or amount > 10**9 or amount % 1 else int(amount)
 
 
-def _weights(text: str) -> dict[str, int] | str:
+def _parse_weights(text: str) -> dict[str, int] | str:
     """Read lines such as ``elderly = 150``; return the text if one is unclear or repeated."""
     weights = {}
     for row in read_pasted(text):

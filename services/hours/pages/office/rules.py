@@ -7,9 +7,9 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.pages.office.desk import Desk, asked
-from services.hours.pages.office.rule_forms import typed_values
-from services.hours.pages.office.rule_words import RULES, shown
+from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.rule_forms import parse_rule_form
+from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.views.office.lists import rules_to_confirm, with_people
 from services.hours.views.rules.rules_in_force import rules_history, rules_in_force
 from shared.auth import Identity
@@ -18,7 +18,7 @@ from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input
 
 HREF = "/office/rules"
-_MOST = 100
+_MAX_PENDING = 100
 
 
 class Where(CursorArgs):
@@ -36,12 +36,12 @@ class When(Input):
 def pages(desk: Desk) -> Pages:
     """Build the pages for current rules, their history, pending changes and the change form."""
     routes = Pages("office_rules", __name__, url_prefix=HREF)
-    _reading(routes, desk)
-    _setting(routes, desk)
+    _add_read_routes(routes, desk)
+    _add_change_route(routes, desk)
     return routes
 
 
-def _reading(routes: Pages, desk: Desk) -> None:
+def _add_read_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("")
     @allow("organiser")
     def rules() -> Response:
@@ -56,44 +56,46 @@ def _reading(routes: Pages, desk: Desk) -> None:
         return show(
             "hours/office/rules.html", title=t("计时规则", "Hour rules"),
             form=Form({"organisation_id": organisation_id, "date": day.isoformat()}), units=units,
-            words=RULES, shown=shown, where=organisation_id, rules=in_force["items"],
+            words=RULES, shown=format_rule_value, where=organisation_id, rules=in_force["items"],
             history=_history(organisation_id, args, by, desk), today=desk.today.isoformat(),
         )  # fmt: skip
 
     @routes.get("/waiting")
     @allow("coordinator")
     def waiting() -> Response:
-        items = rules_to_confirm(current(), desk.today, _MOST, store=desk.store)
+        items = rules_to_confirm(current(), desk.today, _MAX_PENDING, store=desk.store)
         title = t("待确认的新规则", "Rules to confirm")
         return show(
-            "hours/office/rules_waiting.html", title=title, items=items, words=RULES, shown=shown,
+            "hours/office/rules_waiting.html", title=title, items=items, words=RULES, shown=format_rule_value,
             back=(HREF, t("计时规则", "Hour rules")),
         )  # fmt: skip
 
 
-def _setting(routes: Pages, desk: Desk) -> None:
+def _add_change_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/change", methods=["GET", "POST"])
     @allow("coordinator")
     def change() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id})
-        if form.sent and form.attempt(lambda: _set(form, desk)):
+        if form.sent and form.attempt(lambda: _submit_change(form, desk)):
             message = (
                 "已提交。须由另一位管理员在生效日前确认。",
                 "Change submitted. Another coordinator must confirm it before its start date.",
             )
             return done(f"{HREF}/rows/{form.result['_id']}", *message)
-        units, selected_id, current_values = to_change(form, desk)
+        units, selected_id, current_values = load_rule_form_options(form, desk)
         return show(
             "hours/office/rules_change.html", title=t("修改规则", "Change rules"), form=form,
-            status=form.status, units=units, words=RULES, shown=shown,
+            status=form.status, units=units, words=RULES, shown=format_rule_value,
             now=current_values, tomorrow=_tomorrow(desk.today),
             keys=chosen_keys(tuple(RULES)),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )  # fmt: skip
 
 
-def to_change(form: Form, desk: Desk) -> tuple[list[tuple[str, str]], str, dict[str, Any]]:
+def load_rule_form_options(
+    form: Form, desk: Desk
+) -> tuple[list[tuple[str, str]], str, dict[str, Any]]:
     """Return the organisation choices, the selected organisation's id and its current rules."""
     organisation_id = form.value("organisation_id")
     units, default_id = desk.choice(current(), "coordinator", None)
@@ -109,9 +111,9 @@ def chosen_keys(all_keys: tuple[str, ...]) -> list[str]:
     return [key for key in all_keys if key in request.args.getlist("key")] or list(all_keys)
 
 
-def _set(form: Form, desk: Desk) -> Any:
+def _submit_change(form: Form, desk: Desk) -> Any:
     body = form.load(When())
-    values = typed_values(request.form, RULES)
+    values = parse_rule_form(request.form, RULES)
     return set_rules(
         body["organisation_id"], body["first"], values, by=current(), context=desk)  # fmt: skip
 

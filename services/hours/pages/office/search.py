@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 from flask import Response, request
 
-from services.hours.pages.office.desk import Desk
+from services.hours.pages.office.common import Desk
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
@@ -24,13 +24,13 @@ def pages(desk: Desk) -> Pages:
             title=t("搜索", "Search"),
             typed=term,
             query=quote(term, safe="").replace("~", "%7E"),
-            certificate=_certificate(term, desk),
+            certificate=_find_certificate(term, desk),
         )
 
     return routes
 
 
-def _certificate(number: str, desk: Desk) -> dict[str, str] | None:
+def _find_certificate(number: str, desk: Desk) -> dict[str, str] | None:
     """Return the certificate with this number if its holder is in the coordinator's scope."""
     certificate = desk.store.certificates.issued.find(number.upper()) if number else None
     person = desk.store.copies.person(certificate["volunteer_id"]) if certificate else None

@@ -8,24 +8,28 @@ from flask import Response
 from services.hours.domain.rules.refusals import TrialTooOld
 from services.hours.http.trials import ApplyBody
 from services.hours.operations.rules.apply_rules import (
-    MOST_DAYS,
+    MAX_TRIAL_AGE_DAYS,
     apply_rules,
-    must_be_hers_to_apply,
+    authorise_apply,
 )
-from services.hours.pages.office.desk import Desk, asked, refusal_of
+from services.hours.pages.office.common import Desk, asked, get_denial_message
 from services.hours.pages.office.downloads import download
-from services.hours.pages.office.rule_words import RULES, shown
+from services.hours.pages.office.labels import TRIALS
+from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.pages.office.trials import HREF
-from services.hours.pages.office.words import TRIALS
 from services.hours.store.rules.trials import APPLYING, COUNTING
-from services.hours.views.office.lists import with_people, with_units
-from services.hours.views.rules.trials import lines_of, table_of, trial_of
+from services.hours.views.office.lists import with_organisations, with_people
+from services.hours.views.rules.trials import (
+    export_simulation_results,
+    list_simulation_results,
+    read_simulation,
+)
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs
 
-_SECONDS = 3
+_REFRESH_SECONDS = 3
 
 
 def pages(desk: Desk) -> Pages:
@@ -36,43 +40,43 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(key: str) -> Response:
         by, form = current(), Form()
-        trial = trial_of(key, by=by, store=desk.store)
+        trial = read_simulation(key, by=by, store=desk.store)
         if form.sent and form.attempt(lambda: _apply(form, key, desk)):
             message = (
                 "正在应用：每一笔时长重新计算。",
                 "Applying the rules. Hours are being recalculated.",
             )
             return done(f"{HREF}/{key}", *message)
-        lines = lines_of(key, **asked(CursorArgs()), by=by, store=desk.store)
+        lines = list_simulation_results(key, **asked(CursorArgs()), by=by, store=desk.store)
         running = trial["state"] in (COUNTING, APPLYING)
         with_names = with_people([_with_sums(trial)], "by", "applied_by", store=desk.store)
         response = show(
             "hours/office/trial.html",
             title=t("试算结果", "Simulation results"),
             form=form,
-            trial=with_units(with_names, "organisation_id", store=desk.store)[0],
+            trial=with_organisations(with_names, "organisation_id", store=desk.store)[0],
             status=form.status,
             words=RULES,
-            shown=shown,
+            shown=format_rule_value,
             states=TRIALS,
             working=running,
             lines=lines["items"],
             next_cursor=lines["next_cursor"],
-            why_not=refusal_of(lambda: _must(trial, desk)),
+            why_not=get_denial_message(lambda: _check_can_apply(trial, desk)),
             back=(
                 f"{HREF}?organisation_id={trial['organisation_id']}",
                 t("规则试算", "Rule simulations"),
             ),
         )
         if running and not form.sent:
-            response.headers["Refresh"] = str(_SECONDS)
+            response.headers["Refresh"] = str(_REFRESH_SECONDS)
         return response
 
     @routes.get("/<string:key>/table.<string:kind>")
     @allow("coordinator")
     def table(key: str, kind: str) -> Response:
         kind = "csv" if kind == "csv" else "xlsx"
-        data = table_of(key, kind, language(), by=current(), store=desk.store)
+        data = export_simulation_results(key, kind, language(), by=current(), store=desk.store)
         return download(data, f"trial.{kind}")
 
     return routes
@@ -89,8 +93,8 @@ def _apply(form: Form, key: str, desk: Desk) -> Any:
     return apply_rules(key, reason, by=current(), context=desk)
 
 
-def _must(trial: Any, desk: Desk) -> None:
+def _check_can_apply(trial: Any, desk: Desk) -> None:
     """Raise a domain error if the caller cannot apply the simulation."""
-    must_be_hers_to_apply(trial, current(), desk.store)
-    if desk.clock() - trial["at"] > timedelta(days=MOST_DAYS):
-        raise TrialTooOld(days=MOST_DAYS)
+    authorise_apply(trial, current(), desk.store)
+    if desk.clock() - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
+        raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)

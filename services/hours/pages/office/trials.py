@@ -5,21 +5,21 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields
 
-from services.hours.domain.rules.trials import COUNTED as KEYS
-from services.hours.operations.rules.try_rules import try_rules
-from services.hours.pages.office.desk import Desk, asked
-from services.hours.pages.office.rule_forms import typed_values
-from services.hours.pages.office.rule_words import RULES, shown
+from services.hours.domain.rules.trials import COUNTING_RULES as KEYS
+from services.hours.operations.rules.simulate_rules import simulate_rules
+from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.labels import TRIALS
+from services.hours.pages.office.rule_forms import parse_rule_form
+from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.pages.office.rules import HREF as ALL_RULES
-from services.hours.pages.office.rules import When, Where, chosen_keys, to_change
-from services.hours.pages.office.words import TRIALS
+from services.hours.pages.office.rules import When, Where, chosen_keys, load_rule_form_options
 from services.hours.views.office.lists import with_people
-from services.hours.views.rules.trials import trials_of
+from services.hours.views.rules.trials import list_simulations
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
 HREF = f"{ALL_RULES}/trials"
-_KNOWN = tuple(key for key in RULES if key in KEYS)
+_SIMULATED_RULES = tuple(key for key in RULES if key in KEYS)
 
 
 class Period(When):
@@ -36,7 +36,7 @@ def pages(desk: Desk) -> Pages:
         by, args = current(), asked(Where())
         units, organisation_id = desk.choice(by, "coordinator", args["organisation_id"])
         page = (args["cursor"], args["limit"])
-        trials = trials_of(organisation_id, *page, by=by, store=desk.store)
+        trials = list_simulations(organisation_id, *page, by=by, store=desk.store)
         items = with_people(trials["items"], "by", store=desk.store)
         return show(
             "hours/office/trials.html",
@@ -45,26 +45,26 @@ def pages(desk: Desk) -> Pages:
             form=Form({"organisation_id": organisation_id}),
             where=organisation_id,
             words=RULES,
-            shown=shown,
+            shown=format_rule_value,
             states=TRIALS,
             items=items,
             next_cursor=trials["next_cursor"],
             back=(f"{ALL_RULES}?organisation_id={organisation_id}", t("计时规则", "Hour rules")),
         )
 
-    _new(routes, desk)
+    _add_create_route(routes, desk)
     return routes
 
 
-def _new(routes: Pages, desk: Desk) -> None:
+def _add_create_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
         form = Form({"organisation_id": request.args.get("organisation_id", "")})
-        if form.sent and form.attempt(lambda: _try(form, desk)):
+        if form.sent and form.attempt(lambda: _start_simulation(form, desk)):
             message = ("正在试算，不会改动任何时长。", "Simulation started. No hours will change.")
             return done(f"{HREF}/{form.result['_id']}", *message)
-        units, _, current_values = to_change(form, desk)
+        units, _, current_values = load_rule_form_options(form, desk)
         return show(
             "hours/office/trial_new.html",
             title=t("新建试算", "Run a simulation"),
@@ -72,17 +72,17 @@ def _new(routes: Pages, desk: Desk) -> None:
             status=form.status,
             units=units,
             words=RULES,
-            shown=shown,
+            shown=format_rule_value,
             now=current_values,
-            keys=chosen_keys(_KNOWN),
+            keys=chosen_keys(_SIMULATED_RULES),
             today=desk.today.isoformat(),
             back=(HREF, t("规则试算", "Rule simulations")),
         )
 
 
-def _try(form: Form, desk: Desk) -> Any:
+def _start_simulation(form: Form, desk: Desk) -> Any:
     body = form.load(Period())
-    values = typed_values(request.form, _KNOWN)
-    return try_rules(
+    values = parse_rule_form(request.form, _SIMULATED_RULES)
+    return simulate_rules(
         body["organisation_id"], body["first"], body["last"], values, by=current(), context=desk
     )

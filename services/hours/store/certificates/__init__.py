@@ -3,7 +3,7 @@
 from services.hours.store.certificates import attempts, issued, keys
 from services.hours.store.certificates.attempts import Attempts
 from services.hours.store.certificates.credits import Credits
-from services.hours.store.certificates.issued import Issued
+from services.hours.store.certificates.issued import IssuedCertificates
 from services.hours.store.certificates.issuers import Issuers
 from services.hours.store.certificates.names import Names
 from shared.storage.indexes import Indexes
@@ -14,7 +14,7 @@ class Certificates:
     """The repositories used for certificates."""
 
     def __init__(self, database: Db) -> None:
-        self.issued = Issued(database)
+        self.issued = IssuedCertificates(database)
         self.credits = Credits(database)
         self.issuers = Issuers(database)
         self.attempts = Attempts(database)

@@ -6,12 +6,12 @@ from datetime import datetime
 from pymongo import ASCENDING
 
 from services.hours.domain.journals import Journal
-from services.hours.domain.times import minute_of, volume_of
+from services.hours.domain.times import to_epoch_minute, volume_of
 from services.hours.store.journals import COLLECTION
 from services.hours.store.notice.batches import COLLECTION as NOTICES
 from shared.storage.mongo import Db
 
-_READ = dict.fromkeys(
+_PROJECTION = dict.fromkeys(
     (
         "kind", "reverses", "attendance_id", "activity_id", "activity_title", "organisation_id",
         "shift_id", "day", "role", "window", "checked_in_by", "lines",
@@ -36,9 +36,9 @@ class Credits:
             "volunteer_id": volunteer_id,
             "check_in_at": {"$gte": first, "$lt": last},
         }
-        return list(self._rows.find(query, _READ, hint="volumes", batch_size=10_000))
+        return list(self._rows.find(query, _PROJECTION, hint="volumes", batch_size=10_000))
 
-    def first_of(self, journals: Sequence[str]) -> datetime | None:
+    def earliest_written_at(self, journals: Sequence[str]) -> datetime | None:
         """Return when the earliest of these journals was written, or None if none exists."""
         rows = self._rows.find({"_id": {"$in": list(journals)}}, {"at": 1})
         earliest = list(rows.sort("at", ASCENDING).limit(1))
@@ -57,5 +57,7 @@ class Credits:
 def _volumes(first: datetime, last: datetime) -> list[int]:
     """Return the ledger volumes (UTC months) that cover the time range."""
     day = 24 * 60
-    minutes = range(minute_of(first), minute_of(last), _DAYS_TO_THE_NEXT_MONTH // 2 * day)
-    return sorted({volume_of(minute) for minute in (*minutes, minute_of(last))})
+    minutes = range(
+        to_epoch_minute(first), to_epoch_minute(last), _DAYS_TO_THE_NEXT_MONTH // 2 * day
+    )
+    return sorted({volume_of(minute) for minute in (*minutes, to_epoch_minute(last))})

@@ -12,7 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.certificates.certificate import Certificate
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, Fact, outbox_index
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import marking
 
 COLLECTION = "certificates"
@@ -23,11 +23,11 @@ INDEXES = [
     IndexModel([("attendances", ASCENDING)], name="attendances"),
     outbox_index(),
 ]
-_PLAIN = {FIELD: 0, "attendances": 0}
-_SHORT = {**_PLAIN, "services": 0, "text": 0}
+_PROJECTION = {FIELD: 0, "attendances": 0}
+_SUMMARY_PROJECTION = {**_PROJECTION, "services": 0, "text": 0}
 
 
-class Issued:
+class IssuedCertificates:
     """Repository of issued certificates. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
@@ -38,14 +38,14 @@ class Issued:
         self._rows.insert_many(certificates, session=session)
 
     def find(self, number: str) -> Certificate | None:
-        return self._rows.find_one({"_id": number}, _PLAIN)
+        return self._rows.find_one({"_id": number}, _PROJECTION)
 
-    def made_by(self, command: str, volunteer_id: str) -> list[Certificate]:
+    def list_for_command(self, command: str, volunteer_id: str) -> list[Certificate]:
         """Return the certificates already issued by this command."""
         query = {"volunteer_id": volunteer_id, "command": command}
-        return list(self._rows.find(query, _PLAIN).sort("_id", ASCENDING))
+        return list(self._rows.find(query, _PROJECTION).sort("_id", ASCENDING))
 
-    def of(
+    def list_for_volunteer(
         self, volunteer_id: str, after: tuple[datetime, str] | None, limit: int
     ) -> list[Certificate]:
         """List a volunteer's certificates without service lines, newest first, after a cursor."""
@@ -54,21 +54,21 @@ class Issued:
             at, number = after
             query["$or"] = [{"at": {"$lt": at}}, {"at": at, "_id": {"$lt": number}}]
         order = [("at", DESCENDING), ("_id", DESCENDING)]
-        return list(self._rows.find(query, _SHORT, limit=limit).sort(order))
+        return list(self._rows.find(query, _SUMMARY_PROJECTION, limit=limit).sort(order))
 
-    def resting_on(self, attendances: Iterable[str]) -> list[Certificate]:
+    def list_for_attendances(self, attendances: Iterable[str]) -> list[Certificate]:
         """Return the certificates, not yet superseded, that cover any of these attendances."""
         query = {"attendances": {"$in": list(attendances)}, "superseded_at": None}
         return list(self._rows.find(query, {FIELD: 0, "text": 0}))
 
-    def supersede(self, number: str, since: datetime, event: Fact) -> bool:
+    def supersede(self, number: str, since: datetime, event: OutboxEntry) -> bool:
         """Mark the certificate as superseded and queue the event; False if it already was."""
-        return self._change({"_id": number, "superseded_at": None}, {"superseded_at": since}, event)
+        return self._update({"_id": number, "superseded_at": None}, {"superseded_at": since}, event)
 
-    def revoke(self, number: str, revoked: Mapping[str, object], event: Fact) -> bool:
+    def revoke(self, number: str, revoked: Mapping[str, object], event: OutboxEntry) -> bool:
         """Revoke the certificate and queue the event; False if it was already revoked."""
-        return self._change({"_id": number, "revoked": None}, {"revoked": revoked}, event)
+        return self._update({"_id": number, "revoked": None}, {"revoked": revoked}, event)
 
-    def _change(self, query: Document, values: Document, event: Fact) -> bool:
+    def _update(self, query: Document, values: Document, event: OutboxEntry) -> bool:
         change = {"$set": values, "$push": {FIELD: event, **marking()}}
         return self._rows.update_one(query, change).modified_count == 1

@@ -58,13 +58,13 @@ class Keys:
         query = {"organisation_id": organisation_id, "in_use": True}
         row = self._rows.find_one(query)
         while row is None:
-            generated = self._make(organisation_id)
+            generated = self._generate(organisation_id)
             try:
                 self._rows.insert_one(generated)
                 row = generated
             except DuplicateKeyError:
                 row = self._rows.find_one(query)
-        return Signer(row["_id"], self._open(row))
+        return Signer(row["_id"], self._decrypt(row))
 
     def public(self, key_id: str) -> Ed25519PublicKey | None:
         """Return the public key, active or retired, or None if the id is unknown."""
@@ -82,7 +82,7 @@ class Keys:
             {"organisation_id": organisation_id, "in_use": True}, {"$unset": {"in_use": ""}}
         )
 
-    def reseal(self, limit: int = 500) -> int:
+    def reencrypt(self, limit: int = 500) -> int:
         """Re-encrypt up to ``limit`` keys with the newest master key and return the count.
 
         0 means older master keys can be removed. Raises MasterKeyMissing.
@@ -92,31 +92,31 @@ class Keys:
         done = 0
         outdated = {"version": {"$ne": max(self._master)}}
         for row in self._rows.find(outdated, limit=limit):
-            encrypted = self._seal(row["_id"], self._open(row))
+            encrypted = self._encrypt(row["_id"], self._decrypt(row))
             query = {"_id": row["_id"], "version": row["version"]}
             done += self._rows.update_one(query, {"$set": encrypted}).modified_count
         return done
 
-    def _make(self, organisation_id: str) -> Document:
+    def _generate(self, organisation_id: str) -> Document:
         key = Ed25519PrivateKey.generate()
         public = key.public_key().public_bytes_raw()
         key_id = key_id_of(public)
         row = {"_id": key_id, "organisation_id": organisation_id, "public": public, "in_use": True}
-        return {**row, **self._seal(key_id, key)}
+        return {**row, **self._encrypt(key_id, key)}
 
-    def _seal(self, key_id: str, key: Ed25519PrivateKey) -> Document:
+    def _encrypt(self, key_id: str, key: Ed25519PrivateKey) -> Document:
         if not self._master:
             raise MasterKeyMissing("HOURS_KEYS_MASTER is not configured")
         version, nonce = max(self._master), os.urandom(_NONCE_BYTES)
-        associated_data = _place(key_id, version)
+        associated_data = _associated_data(key_id, version)
         cipher = self._master[version].encrypt(nonce, key.private_bytes_raw(), associated_data)
         return {"cipher": nonce + cipher, "version": version}
 
-    def _open(self, row: Document) -> Ed25519PrivateKey:
+    def _decrypt(self, row: Document) -> Ed25519PrivateKey:
         version, cipher = row["version"], row["cipher"]
         if version not in self._master:
             raise MasterKeyMissing(f"HOURS_KEYS_MASTER has no version {version}")
-        nonce, associated_data = cipher[:_NONCE_BYTES], _place(row["_id"], version)
+        nonce, associated_data = cipher[:_NONCE_BYTES], _associated_data(row["_id"], version)
         private = self._master[version].decrypt(nonce, cipher[_NONCE_BYTES:], associated_data)
         return Ed25519PrivateKey.from_private_bytes(private)
 
@@ -126,5 +126,5 @@ def key_id_of(public: bytes) -> str:
     return hashlib.sha256(public).hexdigest()[:16]
 
 
-def _place(key_id: str, version: int) -> bytes:
+def _associated_data(key_id: str, version: int) -> bytes:
     return f"{COLLECTION}/{key_id}/private/{version}".encode()

@@ -16,16 +16,18 @@ class Names:
 
     def activities(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, address, person_in_charge_id} by id."""
-        return self._of("activities", ids, _ACTIVITY)
+        return self._find_by_ids("activities", ids, _ACTIVITY)
 
     def people(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, name} by id."""
-        return self._of("people", ids, {"name": 1})
+        return self._find_by_ids("people", ids, {"name": 1})
 
     def organisations(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, name, path, status} by id."""
-        return self._of("organisations", ids, _ORGANISATION)
+        return self._find_by_ids("organisations", ids, _ORGANISATION)
 
-    def _of(self, collection: str, ids: Iterable[str], fields: Document) -> dict[str, Document]:
+    def _find_by_ids(
+        self, collection: str, ids: Iterable[str], fields: Document
+    ) -> dict[str, Document]:
         rows = self._database[collection].find({"_id": {"$in": list(set(ids))}}, fields)
         return {row["_id"]: row for row in rows}

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import Any
 
-from services.hours.domain.findings.lines import BACK_ENTRY, Line, Place
-from services.hours.domain.times import minute_of, volume_of
-from services.hours.store.late.filed import BACK_ENTRIES
+from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location
+from services.hours.domain.times import to_epoch_minute, volume_of
+from services.hours.store.late.submissions import BACK_ENTRIES
 from shared.storage.mongo import Db, Document
 
-_READ = dict.fromkeys(
+_PROJECTION = dict.fromkeys(
     (
         "kind", "reverses", "volunteer_id", "activity_id", "activity_title", "organisation_path",
         "check_in_at", "check_out_at", "lines.minutes", "checked_in_by", "checked_out_by",
@@ -17,10 +17,10 @@ _READ = dict.fromkeys(
     ),
     1,
 )  # fmt: skip
-_AT_ONCE = 500
+_BATCH_SIZE = 500
 
 
-class Presences:
+class DetectorQueries:
     """Read-only queries that feed the anomaly detectors."""
 
     def __init__(self, database: Db) -> None:
@@ -29,64 +29,69 @@ class Presences:
         self._activities = database["activities"]
         self._objections = database["objections"]
 
-    def since(self, at: datetime, traces: dict[str, Document]) -> list[Line]:
+    def since(self, at: datetime, traces: dict[str, Document]) -> list[CreditRow]:
         """Return active credits checked in since ``at``, and back-entries approved since then."""
-        journals = {row["_id"]: row for row in self._recent(at)}
-        journals |= {row["_id"]: row for row in self._entered(at)}
+        journals = {row["_id"]: row for row in self._recent_journals(at)}
+        journals |= {row["_id"]: row for row in self._back_entry_journals(at)}
         reversed_ids = {row.get("reverses") for row in journals.values()}
         rows = [
             row
             for key, row in journals.items()
             if row["kind"] == "credit" and key not in reversed_ids and row["lines"][0]["minutes"]
         ]
-        places = self._places({row["activity_id"] for row in rows})
-        return [_line(row, traces.get(row["_id"].rpartition("-")[0], {}), places) for row in rows]
+        places = self._locations({row["activity_id"] for row in rows})
+        return [
+            _to_credit_row(row, traces.get(row["_id"].rpartition("-")[0], {}), places)
+            for row in rows
+        ]
 
-    def attended(self, lines: Iterable[Line]) -> set[str]:
+    def attended(self, lines: Iterable[CreditRow]) -> set[str]:
         """Return the ids of back-entered activities that also had an on-site check-in."""
         back_entries = [line for line in lines if line.way == BACK_ENTRY]
         if not back_entries:
             return set()
         query = {
-            "volume": {"$in": list({volume_of(minute_of(line.came)) for line in back_entries})},
+            "volume": {
+                "$in": list({volume_of(to_epoch_minute(line.came)) for line in back_entries})
+            },
             "activity_id": {"$in": list({line.activity_id for line in back_entries})},
             "checked_in_by": {"$ne": BACK_ENTRY},
         }
         return set(self._journals.distinct("activity_id", query))
 
-    def objected(self, lines: Iterable[Line]) -> set[str]:
+    def objected(self, lines: Iterable[CreditRow]) -> set[str]:
         """Return the ids of back-entered activities that have an objection."""
         activity_ids = list({line.activity_id for line in lines if line.way == BACK_ENTRY})
         return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
 
-    def _recent(self, at: datetime) -> Iterator[Document]:
-        query = {"volume": {"$gte": volume_of(minute_of(at))}, "check_in_at": {"$gte": at}}
-        return iter(self._journals.find(query, _READ, hint="volumes"))
+    def _recent_journals(self, at: datetime) -> Iterator[Document]:
+        query = {"volume": {"$gte": volume_of(to_epoch_minute(at))}, "check_in_at": {"$gte": at}}
+        return iter(self._journals.find(query, _PROJECTION, hint="volumes"))
 
-    def _entered(self, at: datetime) -> Iterator[Document]:
+    def _back_entry_journals(self, at: datetime) -> Iterator[Document]:
         approved = {"decision.at": {"$gte": at}, "status": {"$in": ["approved", "accepted"]}}
         keys = [row["_id"] for row in self._back_entries.find(approved, {"_id": 1})]
-        for first in range(0, len(keys), _AT_ONCE):
+        for first in range(0, len(keys), _BATCH_SIZE):
             chains = [
                 {"_id": {"$gte": f"{key}-", "$lt": f"{key}."}}
-                for key in keys[first : first + _AT_ONCE]
+                for key in keys[first : first + _BATCH_SIZE]
             ]
-            yield from self._journals.find({"$or": chains}, _READ)
+            yield from self._journals.find({"$or": chains}, _PROJECTION)
 
-    def _places(self, activity_ids: Iterable[str]) -> dict[str, Place]:
+    def _locations(self, activity_ids: Iterable[str]) -> dict[str, Location]:
         query = {"_id": {"$in": list(activity_ids)}, "place": {"$type": "object"}}
         rows = self._activities.find(query, {"place": 1})
         return {
-            row["_id"]: Place(
+            row["_id"]: Location(
                 row["place"]["latitude"], row["place"]["longitude"], row["place"]["radius"]
             )
             for row in rows
         }
 
 
-def _line(row: Document, trace: Document, places: dict[str, Place]) -> Line:
+def _to_credit_row(row: Document, trace: Document, places: dict[str, Location]) -> CreditRow:
     evidence: dict[str, Any] = row.get("evidence") or {}
-    return Line(
+    return CreditRow(
         journal_id=row["_id"],
         volunteer_id=row["volunteer_id"],
         activity_id=row["activity_id"],

@@ -27,15 +27,15 @@ from shared.storage.mongo import Db, Document
 from shared.storage.repeats import marking
 
 COLLECTION = "findings"
-_LATEST = [("found_at", DESCENDING), ("_id", DESCENDING)]
+_NEWEST_FIRST = [("found_at", DESCENDING), ("_id", DESCENDING)]
 INDEXES = [
     IndexModel([("base", ASCENDING), ("found_at", ASCENDING)], name="base"),
-    IndexModel([("organisation_path", ASCENDING), *_LATEST], name="organisation"),
+    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
 ]
-_LOOK = {"_id": COLLECTION}
+_SCAN_STATE_KEY = {"_id": COLLECTION}
 
 
-class Wanted(NamedTuple):
+class FindingFilter(NamedTuple):
     """A filter on organisation subtrees (``paths``), kind and status."""
 
     paths: Sequence[str]
@@ -50,7 +50,7 @@ class Findings:
         self._rows = database[COLLECTION]
         self._looks = database["looks"]
 
-    def last(self, bases: Iterable[str]) -> dict[str, Document]:
+    def latest_by_base(self, bases: Iterable[str]) -> dict[str, Document]:
         """Return the latest finding for each base id."""
         rows = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
         return {row["base"]: row for row in rows}
@@ -79,7 +79,7 @@ class Findings:
         raise NoSuchFinding
 
     def list(
-        self, filters: Wanted, after: tuple[datetime, str] | None, limit: int
+        self, filters: FindingFilter, after: tuple[datetime, str] | None, limit: int
     ) -> list[Document]:
         """List matching findings, newest first, after the cursor ``after``."""
         # "0" sorts right after "/", so the range is a prefix match on the path.
@@ -96,19 +96,19 @@ class Findings:
             moment, key = after
             earlier = [{"found_at": {"$lt": moment}}, {"found_at": moment, "_id": {"$lt": key}}]
             clauses.append({"$or": earlier})
-        return list(self._rows.find({"$and": clauses}, limit=limit).sort(_LATEST))
+        return list(self._rows.find({"$and": clauses}, limit=limit).sort(_NEWEST_FIRST))
 
-    def look(self) -> Document:
+    def scan_state(self) -> Document:
         """Return the times of the last scan and the last scan request."""
-        return self._looks.find_one(_LOOK) or {}
+        return self._looks.find_one(_SCAN_STATE_KEY) or {}
 
-    def looked(self, day: str, at: datetime) -> None:
+    def record_scan(self, day: str, at: datetime) -> None:
         """Record a scan that began at ``at``."""
-        self._looks.update_one(_LOOK, {"$set": {"day": day, "at": at}}, upsert=True)
+        self._looks.update_one(_SCAN_STATE_KEY, {"$set": {"day": day, "at": at}}, upsert=True)
 
-    def ask(self, at: datetime) -> None:
+    def request_scan(self, at: datetime) -> None:
         """Request a scan from the worker."""
         writes: Document = {"$max": {"asked_at": at}}
         if command_update := marking():
             writes["$push"] = command_update
-        self._looks.update_one(_LOOK, writes, upsert=True)
+        self._looks.update_one(_SCAN_STATE_KEY, writes, upsert=True)

@@ -14,9 +14,9 @@ from pymongo import ASCENDING, IndexModel, UpdateOne
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "traces"
-KEPT_DAYS = 90
+RETENTION_DAYS = 90
 INDEXES = [
-    IndexModel([("at", ASCENDING)], name="at", expireAfterSeconds=KEPT_DAYS * 24 * 3600),
+    IndexModel([("at", ASCENDING)], name="at", expireAfterSeconds=RETENTION_DAYS * 24 * 3600),
 ]
 
 

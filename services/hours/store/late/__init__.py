@@ -1,7 +1,7 @@
 """Storage for back-entries, correction requests and their proof files."""
 
-from services.hours.store.late import filed, proofs
+from services.hours.store.late import proofs, submissions
 from shared.storage.indexes import Indexes
 
-OUTBOXES = (filed.BACK_ENTRIES, filed.CORRECTIONS)
-INDEXES: Indexes = {**filed.INDEXES, **proofs.INDEXES}
+OUTBOXES = (submissions.BACK_ENTRIES, submissions.CORRECTIONS)
+INDEXES: Indexes = {**submissions.INDEXES, **proofs.INDEXES}

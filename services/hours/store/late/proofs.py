@@ -16,8 +16,8 @@ from gridfs.errors import NoFile
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.store.late.filed import BACK_ENTRIES, CORRECTIONS
-from services.hours.store.late.sealing import Envelopes
+from services.hours.store.late.encryption import EnvelopeCipher
+from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS
 from shared.settings import Keys
 from shared.storage.mongo import Db, Document
 
@@ -30,7 +30,7 @@ INDEXES = {
     _FILES: [IndexModel([("filename", ASCENDING), ("uploadDate", ASCENDING)])],
     _CHUNKS: [IndexModel([("files_id", ASCENDING), ("n", ASCENDING)], unique=True)],
 }
-_PART = 255 * 1024
+_CHUNK_BYTES = 255 * 1024
 
 
 class Proofs:
@@ -38,7 +38,7 @@ class Proofs:
 
     def __init__(self, database: Db, master: Keys) -> None:
         self._database = database
-        self._envelopes = Envelopes(master)
+        self._envelopes = EnvelopeCipher(master)
         self._pending = database[PENDING]
 
     def keep(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
@@ -80,11 +80,11 @@ class Proofs:
         with self._bucket().open_download_stream(file_id) as stream:
             data = stream.read()
             wrapped_key = (stream.metadata or {}).get("sealed")
-        content = self._envelopes.open(data, wrapped_key, str(file_id)) if wrapped_key else data
-        for start in range(0, len(content), _PART):
-            yield content[start : start + _PART]
+        content = self._envelopes.decrypt(data, wrapped_key, str(file_id)) if wrapped_key else data
+        for start in range(0, len(content), _CHUNK_BYTES):
+            yield content[start : start + _CHUNK_BYTES]
 
-    def unsealed(self, limit: int) -> list[Document]:
+    def list_unencrypted(self, limit: int) -> list[Document]:
         """Return {_id, metadata} of linked files that are still unencrypted."""
         pending = self._pending.distinct("_id")
         query = {"metadata.sealed": {"$exists": False}, "_id": {"$nin": pending}}
@@ -96,7 +96,7 @@ class Proofs:
         outdated = {"metadata.sealed.version": {"$exists": True, "$ne": self._envelopes.version}}
         for file in files.find(outdated, {"metadata.sealed": 1}, limit=limit):
             wrapped_key = file["metadata"]["sealed"]
-            renewed = self._envelopes.renewed(wrapped_key, str(file["_id"]))
+            renewed = self._envelopes.rewrap(wrapped_key, str(file["_id"]))
             query = {"_id": file["_id"], "metadata.sealed.version": wrapped_key["version"]}
             done += files.update_one(query, {"$set": {"metadata.sealed": renewed}}).modified_count
         return done

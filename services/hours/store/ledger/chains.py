@@ -12,15 +12,15 @@ from typing import NamedTuple
 import bson
 from bson.raw_bson import RawBSONDocument
 
-from services.hours.domain.ledger.blocks import Block, Head, block_after, digest_of
+from services.hours.domain.ledger.blocks import Block, Head, build_next_block, journal_digest
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, seal
 
-HEADS = "chain:"
+HEAD_PREFIX = "chain:"
 
 
-class Book(NamedTuple):
+class Ledger(NamedTuple):
     """A ledger's name and its journal and account collections."""
 
     name: str
@@ -28,19 +28,19 @@ class Book(NamedTuple):
     accounts: str
 
 
-RECORD = Book("record", "journals", "accounts")
-CURRENCY = Book("currency", "currency_journals", "purses")
-BOOKS = (RECORD, CURRENCY)
+RECORD = Ledger("record", "journals", "accounts")
+CURRENCY = Ledger("currency", "currency_journals", "purses")
+LEDGERS = (RECORD, CURRENCY)
 
 
 class Chain:
     """The hash chain of one ledger in one partition."""
 
-    def __init__(self, book: Book, partition: str) -> None:
+    def __init__(self, book: Ledger, partition: str) -> None:
         self.name = f"{book.name}:{partition}"
-        self.key = f"{HEADS}{self.name}"
+        self.key = f"{HEAD_PREFIX}{self.name}"
 
-    def block(
+    def build_block(
         self,
         journals: Sequence[Document],
         accounts: Mapping[str, Document],
@@ -55,13 +55,15 @@ class Chain:
         encoded = [bson.encode(journal) for journal in journals]
         row = accounts.get(self.key)
         head = Head(row["number"], row["digest"]) if row else Head()
-        digests = [digest_of(raw) for raw in encoded]
-        block = block_after(head, self.name, [journal["_id"] for journal in journals], digests, at)
+        digests = [journal_digest(raw) for raw in encoded]
+        block = build_next_block(
+            head, self.name, [journal["_id"] for journal in journals], digests, at
+        )
         if events:
             block[FIELD] = seal(events)
         return [RawBSONDocument(raw) for raw in encoded], block
 
-    def turn(self, block: Block) -> Document:
+    def head_update(self, block: Block) -> Document:
         """Return the update that makes ``block`` the head."""
         head = {"number": block["number"], "digest": block["digest"]}
         return {"q": {"_id": self.key}, "u": {"$set": head}, "upsert": True}

@@ -15,7 +15,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.blocks import Block
-from services.hours.domain.ledger.currency import EARN_REVERSAL, GIVE_BACK, CurrencyJournal
+from services.hours.domain.ledger.currency import EARN_REVERSAL, REFUND, CurrencyJournal
 from services.hours.store.commands import run
 from services.hours.store.ledger.chains import CURRENCY, Chain
 from shared.contracts.envelope import Event
@@ -57,14 +57,14 @@ class CurrencyJournals:
 
         Raises BulkWriteError if a journal already exists.
         """
-        encoded, block = self._chain.block(journals, wallets, events, at)
+        encoded, block = self._chain.build_block(journals, wallets, events, at)
         run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:
         return self._rows.find_one({"_id": key}, session=session)
 
-    def came_in(
+    def income_before(
         self, wallets: Sequence[str], before: datetime, session: ClientSession
     ) -> dict[str, tuple[int, int]]:
         """Return (minutes received before the cutoff, all reversed earnings) by wallet.
@@ -72,7 +72,7 @@ class CurrencyJournals:
         Refunds are excluded, because those minutes were counted when first received.
         """
         old = {"$and": [{"$lt": ["$at", before]}, {"$gt": ["$lines.minutes", 0]}]}
-        is_income = {"$and": [old, {"$ne": ["$kind", GIVE_BACK]}]}
+        is_income = {"$and": [old, {"$ne": ["$kind", REFUND]}]}
         is_reversal = {"$eq": ["$kind", EARN_REVERSAL]}
         pipeline: list[Document] = [
             {"$match": {"lines.purse": {"$in": list(wallets)}}},

@@ -8,14 +8,14 @@ from itertools import count
 from shared.storage import leases
 from shared.storage.mongo import Db
 
-SECONDS = 15.0
+LEASE_SECONDS = 15.0
 
 
-def take(database: Db, owner: str) -> str:
+def acquire_partition(database: Db, owner: str) -> str:
     """Lease and return the lowest free partition."""
     return next(str(number) for number in count() if keep(database, str(number), owner))
 
 
 def keep(database: Db, partition: str, owner: str) -> bool:
     """Acquire or extend the lease; return False if another worker holds it."""
-    return leases.hold(database, f"shelf:{partition}", owner, SECONDS)
+    return leases.acquire(database, f"shelf:{partition}", owner, LEASE_SECONDS)

@@ -8,28 +8,30 @@ from bson.raw_bson import RawBSONDocument
 from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.blocks import BLOCK, Head, digest_of
-from services.hours.store.ledger.chains import HEADS, Book
+from services.hours.domain.ledger.blocks import BLOCK, Head, journal_digest
+from services.hours.store.ledger.chains import HEAD_PREFIX, Ledger
 from shared.storage.mongo import Db, Document
 
-_AT_ONCE = 5_000
+_BATCH_SIZE = 5_000
 _RAW: CodecOptions[RawBSONDocument] = CodecOptions(document_class=RawBSONDocument, tz_aware=True)
-_PLAIN: CodecOptions[Document] = CodecOptions(tz_aware=True)
+_DECODED: CodecOptions[Document] = CodecOptions(tz_aware=True)
 
 
-def entries(
-    database: Db, book: Book, session: ClientSession | None = None
+def scan_ledger(
+    database: Db, book: Ledger, session: ClientSession | None = None
 ) -> Iterator[tuple[Document, bytes | None]]:
     """Yield (journal, digest) and (block, None) in the order they were written."""
     rows = database[book.journals].with_options(codec_options=_RAW)
-    cursor = rows.find({}, session=session, batch_size=_AT_ONCE, hint=[("$natural", 1)])
+    cursor = rows.find({}, session=session, batch_size=_BATCH_SIZE, hint=[("$natural", 1)])
     for row in cursor:
         stored = bytes(row.raw)
-        entry = bson.decode(stored, _PLAIN)
-        yield entry, None if entry.get("kind") == BLOCK else digest_of(stored)
+        entry = bson.decode(stored, _DECODED)
+        yield entry, None if entry.get("kind") == BLOCK else journal_digest(stored)
 
 
-def last_blocks(database: Db, book: Book, session: ClientSession | None = None) -> dict[str, Head]:
+def last_blocks(
+    database: Db, book: Ledger, session: ClientSession | None = None
+) -> dict[str, Head]:
     """Return the last block of each of the ledger's chains, by chain name."""
     pipeline: list[Document] = [
         {"$match": {"_id": {"$gte": "page:", "$lt": "page;"}, "kind": BLOCK}},
@@ -41,12 +43,12 @@ def last_blocks(database: Db, book: Book, session: ClientSession | None = None) 
     return {row["_id"]: Head(row["last"]["number"], row["last"]["digest"]) for row in rows}
 
 
-def heads(database: Db, book: Book, session: ClientSession | None = None) -> dict[str, Head]:
+def heads(database: Db, book: Ledger, session: ClientSession | None = None) -> dict[str, Head]:
     """Return the stored head of each of the ledger's chains, by chain name."""
     rows = database[book.accounts].find(
-        {"_id": {"$gte": HEADS, "$lt": HEADS[:-1] + ";"}}, session=session
+        {"_id": {"$gte": HEAD_PREFIX, "$lt": HEAD_PREFIX[:-1] + ";"}}, session=session
     )
     return {
-        row["_id"].removeprefix(HEADS): Head(row.get("number", 0), row.get("digest", b""))
+        row["_id"].removeprefix(HEAD_PREFIX): Head(row.get("number", 0), row.get("digest", b""))
         for row in rows
     }

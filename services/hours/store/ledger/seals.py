@@ -15,7 +15,7 @@ from pymongo.errors import DuplicateKeyError
 
 from services.hours.domain.ledger.blocks import BLOCK, Head, block_id
 from services.hours.domain.ledger.seals import Seal
-from services.hours.store.ledger.chains import BOOKS
+from services.hours.store.ledger.chains import LEDGERS
 from services.hours.store.ledger.reading import heads
 from shared.storage.mongo import Db, Document
 
@@ -33,7 +33,7 @@ class Seals:
     def heads(self) -> dict[str, Head]:
         """Return the head of every chain in both ledgers, by chain name."""
         by_chain: dict[str, Head] = {}
-        for book in BOOKS:
+        for book in LEDGERS:
             by_chain |= heads(self._database, book)
         return by_chain
 
@@ -42,7 +42,7 @@ class Seals:
 
     def journals(self, chain: str, after: int, to: int) -> int:
         """Count the journals in blocks ``after`` (exclusive) to ``to`` (inclusive)."""
-        book = next(ledger for ledger in BOOKS if chain.startswith(f"{ledger.name}:"))
+        book = next(ledger for ledger in LEDGERS if chain.startswith(f"{ledger.name}:"))
         blocks: Document = {
             "_id": {"$gt": block_id(chain, after), "$lte": block_id(chain, to)},
             "kind": BLOCK,

@@ -8,13 +8,13 @@ from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.blocks import BLOCK
-from services.hours.domain.ledger.drawing import Moved
+from services.hours.domain.ledger.wallet_deltas import WalletDelta
 from services.hours.store.ledger import currency_journals, wallets
-from services.hours.store.ledger.comparing import Difference, Numbers, compare
+from services.hours.store.ledger.comparison import Difference, Numbers, compare
 from shared.storage.mongo import Db, Document
 
-FIELDS = tuple(field.name for field in fields(Moved))
-_AT_ONCE = 5_000
+FIELDS = tuple(field.name for field in fields(WalletDelta))
+_BATCH_SIZE = 5_000
 
 
 def differences(
@@ -27,13 +27,13 @@ def differences(
     ``on_progress`` receives the approximate number of journals read (two lines each).
     """
     stored = database[wallets.COLLECTION].find(
-        {"minutes": {"$exists": True}}, batch_size=_AT_ONCE, session=session
+        {"minutes": {"$exists": True}}, batch_size=_BATCH_SIZE, session=session
     )
     rows = ((row["_id"], row) for row in stored.sort("_id", ASCENDING))
-    yield from compare(rows, _counted(database, session, on_progress), FIELDS)
+    yield from compare(rows, _recompute_balances(database, session, on_progress), FIELDS)
 
 
-def _counted(
+def _recompute_balances(
     database: Db, session: ClientSession | None, on_progress: Callable[[int], object]
 ) -> Iterator[tuple[str, Numbers]]:
     line = {"kind": 1, "purse": "$lines.purse", "minutes": "$lines.minutes"}
@@ -44,10 +44,10 @@ def _counted(
         {"$sort": {"purse": ASCENDING}},
     ]
     rows = database[currency_journals.COLLECTION].aggregate(
-        pipeline, allowDiskUse=True, batchSize=_AT_ONCE, session=session
+        pipeline, allowDiskUse=True, batchSize=_BATCH_SIZE, session=session
     )
     for name, lines in groupby(rows, lambda row: row["purse"]):
-        sums = Moved()
+        sums = WalletDelta()
         for wallet_line in lines:
             sums.add(wallet_line["kind"], wallet_line["minutes"])
         on_progress(-(-sums.journals // 2))

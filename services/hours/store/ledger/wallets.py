@@ -16,13 +16,13 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.blocks import Block
-from services.hours.domain.ledger.drawing import Moved
+from services.hours.domain.ledger.wallet_deltas import WalletDelta
 from services.hours.store.commands import run
 from services.hours.store.ledger.chains import CURRENCY, Chain
 from shared.storage.mongo import Db, Document
 
 COLLECTION = CURRENCY.accounts
-_EMPTY = asdict(Moved())
+_EMPTY = asdict(WalletDelta())
 
 
 class Wallets:
@@ -32,7 +32,9 @@ class Wallets:
         self._rows = database[COLLECTION]
         self._chain = chain
 
-    def of(self, names: Iterable[str], session: ClientSession | None = None) -> dict[str, Document]:
+    def get_many(
+        self, names: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, Document]:
         """Return the existing wallets and the chain head, by id."""
         keys = [*names, self._chain.key]
         rows = self._rows.find({"_id": {"$in": keys}}, batch_size=len(keys) + 1, session=session)
@@ -42,19 +44,19 @@ class Wallets:
         """Return a wallet, or an empty one if it has never been used."""
         return self._rows.find_one({"_id": name}, session=session) or {"_id": name, **_EMPTY}
 
-    def filled(self, after: str, limit: int) -> list[str]:
+    def list_funded_ids(self, after: str, limit: int) -> list[str]:
         """Return the next ids of wallets with a positive balance, of the same kind as ``after``."""
         kind = after.partition(":")[0]
         query = {"_id": {"$gt": after, "$lt": f"{kind};"}, "minutes": {"$gt": 0}}
         return [row["_id"] for row in self._rows.find(query, {"_id": 1}).sort("_id").limit(limit)]
 
-    def add(self, deltas: Mapping[str, Moved], block: Block, session: ClientSession) -> None:
+    def add(self, deltas: Mapping[str, WalletDelta], block: Block, session: ClientSession) -> None:
         """Apply the changes, creating missing wallets, and advance the chain head to ``block``."""
         updates = [
             {"q": {"_id": name}, "u": {"$inc": asdict(change)}, "upsert": True}
             for name, change in deltas.items()
         ]
-        updates.append(self._chain.turn(block))
+        updates.append(self._chain.head_update(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
         run(self._rows.database, command, session)
 

@@ -12,7 +12,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.journals import Journal
-from services.hours.domain.ledger.blocks import BLOCK, Block, block_id, names_of
+from services.hours.domain.ledger.blocks import BLOCK, Block, block_id, block_journal_ids
 from services.hours.domain.notice.batches import Batch, Deadline
 from shared.storage.mongo import Db, Document
 
@@ -23,7 +23,7 @@ INDEXES = [
     IndexModel([("lines.journal_id", ASCENDING)], name="lines"),
     IndexModel([("_id", DESCENDING), ("organisation_path", ASCENDING)], name="organisation"),
 ]
-_READ = dict.fromkeys(
+_PROJECTION = dict.fromkeys(
     (
         "kind",
         "volunteer_id",
@@ -38,7 +38,7 @@ _READ = dict.fromkeys(
     1,
 )
 
-_SHOWN = dict.fromkeys(
+_DISPLAY_PROJECTION = dict.fromkeys(
     ("activity_id", "activity_title", "organisation_id", "shift_start", "lines", "checked_in_by"), 1
 )
 
@@ -51,7 +51,7 @@ class Notices:
         self._followed = database["followed"]
         self._journals = database["journals"]
 
-    def blocks(self, chain: str, limit: int) -> list[Block]:
+    def unprocessed_blocks(self, chain: str, limit: int) -> list[Block]:
         """Return a chain's next unprocessed blocks; two round trips."""
         row = self._followed.find_one({"_id": chain})
         after = row["page"] if row else 0
@@ -66,10 +66,10 @@ class Notices:
 
     def journals(self, keys: Sequence[str], session: ClientSession | None = None) -> list[Journal]:
         """Return the journals that exist, with the fields needed to process notices."""
-        return list(self._journals.find({"_id": {"$in": list(keys)}}, _READ, session=session))
+        return list(self._journals.find({"_id": {"$in": list(keys)}}, _PROJECTION, session=session))
 
-    def on(self, block: Block) -> list[Journal]:
-        return self.journals(names_of(block))
+    def journals_in_block(self, block: Block) -> list[Journal]:
+        return self.journals(block_journal_ids(block))
 
     def open(self, batches: Iterable[Batch]) -> None:
         """Insert batches, ignoring any that already exist."""
@@ -80,7 +80,7 @@ class Notices:
         if writes:
             self._rows.bulk_write(writes, ordered=False)
 
-    def strike(self, journal_id: str) -> None:
+    def remove_line(self, journal_id: str) -> None:
         """Remove a reversed credit from its batch, if it is in one."""
         line = {"journal_id": journal_id}
         self._rows.update_many({"lines.journal_id": journal_id}, {"$pull": {"lines": line}})
@@ -108,13 +108,13 @@ class Notices:
             query["_id"] = {"$lte": first}
         return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))
 
-    def holding(self, journal_ids: Sequence[str]) -> list[Batch]:
+    def batches_containing(self, journal_ids: Sequence[str]) -> list[Batch]:
         """Return the batches that contain these journals."""
         return list(self._rows.find({"lines.journal_id": {"$in": list(journal_ids)}}))
 
-    def shown(self, keys: Sequence[str]) -> list[Journal]:
+    def journals_for_display(self, keys: Sequence[str]) -> list[Journal]:
         """Return the journals with the fields displayed in a notice."""
-        return list(self._journals.find({"_id": {"$in": list(keys)}}, _SHOWN))
+        return list(self._journals.find({"_id": {"$in": list(keys)}}, _DISPLAY_PROJECTION))
 
     def find(self, batch_id: str, session: ClientSession) -> Batch | None:
         return self._rows.find_one({"_id": batch_id}, session=session)

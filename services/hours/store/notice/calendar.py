@@ -17,7 +17,7 @@ from services.hours.domain.notice.working_days import WorkingDays
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "calendar"
-_KEPT_SECONDS = 5.0
+_CACHE_SECONDS = 5.0
 _FIRST_YEAR = 2017
 """The year the Volunteer Service Regulations took effect; earlier schedules are not loaded."""
 
@@ -31,22 +31,22 @@ class Calendar:
 
     def days(self) -> WorkingDays:
         cached, now = self._cached, time.monotonic()
-        if cached and now - cached[0] < _KEPT_SECONDS:
+        if cached and now - cached[0] < _CACHE_SECONDS:
             return cached[1]
         overrides = {date.fromisoformat(row["_id"]): row["working"] for row in self._rows.find()}
-        free, worked, years = _announced()
+        free, worked, years = _published_schedule()
         calendar = WorkingDays(free, worked, years, overrides)
         self._cached = (now, calendar)
         return calendar
 
-    def say(self, day: date, *, working: bool, by: str, at: datetime, reason: str) -> None:
+    def set_override(self, day: date, *, working: bool, by: str, at: datetime, reason: str) -> None:
         """Set whether a date is a working day, replacing any earlier override. Idempotent."""
         override = {"_id": day.isoformat(), "working": working, "by": by, "reason": reason}
         if self._rows.find_one(override) is None:
             self._rows.replace_one({"_id": override["_id"]}, {**override, "at": at}, upsert=True)
         self._cached = None
 
-    def forget(self, day: date) -> None:
+    def delete_override(self, day: date) -> None:
         self._rows.delete_one({"_id": day.isoformat()})
         self._cached = None
 
@@ -57,7 +57,7 @@ class Calendar:
 
 
 @cache
-def _announced() -> tuple[frozenset[date], frozenset[date], frozenset[int]]:
+def _published_schedule() -> tuple[frozenset[date], frozenset[date], frozenset[int]]:
     """Return the holidays, the make-up working days and the years with a published schedule.
 
     The package estimates later years from the lunar calendar; those are ignored.

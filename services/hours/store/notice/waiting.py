@@ -17,7 +17,7 @@ INDEXES = [outbox_index()]
 OPEN_ACTIVITIES = ("published", "ended")
 
 
-class Waiting:
+class PendingTasks:
     """Pending tasks, listed oldest first. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
@@ -27,19 +27,23 @@ class Waiting:
     def activities(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
         """Return activities that have ended but are not closed."""
         query = {"status": {"$in": OPEN_ACTIVITIES}, "end": {"$lte": now}, **_within(paths)}
-        return self._first("activities", query, "end", limit)
+        return self._list_oldest("activities", query, "end", limit)
 
-    def filed(self, name: str, status: str, paths: Sequence[str], limit: int) -> list[Document]:
+    def submissions(
+        self, name: str, status: str, paths: Sequence[str], limit: int
+    ) -> list[Document]:
         """Return back-entries or corrections with the given status."""
-        return self._first(name, {"status": status, **_within(paths)}, "filed_at", limit)
+        return self._list_oldest(name, {"status": status, **_within(paths)}, "filed_at", limit)
 
     def objections(self, paths: Sequence[str], limit: int) -> list[Document]:
         """Return open objections."""
-        return self._first("objections", {"status": "open", **_within(paths)}, "at", limit)
+        return self._list_oldest("objections", {"status": "open", **_within(paths)}, "at", limit)
 
     def long_days(self, paths: Sequence[str], limit: int) -> list[Document]:
         """Return days with extra hours pending approval."""
-        return self._first("approvals", {"waiting": True, **_within(paths, "path")}, "date", limit)
+        return self._list_oldest(
+            "approvals", {"waiting": True, **_within(paths, "path")}, "date", limit
+        )
 
     def remind(self, reminder: Document) -> bool:
         """Insert a reminder with its event; return False if it was already sent."""
@@ -49,12 +53,12 @@ class Waiting:
             return False
         return True
 
-    def reminded(self, keys: Sequence[str]) -> set[str]:
+    def sent_reminder_ids(self, keys: Sequence[str]) -> set[str]:
         """Return those of the reminder ids that were already sent."""
         rows = self._reminders.find({"_id": {"$in": list(keys)}}, {"_id": 1})
         return {row["_id"] for row in rows}
 
-    def _first(self, name: str, query: Document, order: str, limit: int) -> list[Document]:
+    def _list_oldest(self, name: str, query: Document, order: str, limit: int) -> list[Document]:
         rows = self._database[name].find(query, {"outbox": 0}, limit=limit)
         return list(rows.sort([(order, ASCENDING), ("_id", ASCENDING)]))
 

@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING, DESCENDING
 
 from services.hours.domain.claims import BACK_ENTRY
-from services.hours.domain.times import minute_of, volume_of
+from services.hours.domain.times import to_epoch_minute, volume_of
 from services.hours.store.journals import COLLECTION
 from shared.storage.mongo import Db, Document
 
 _A_DAY = timedelta(days=1)
-_READ = dict.fromkeys(
+_PROJECTION = dict.fromkeys(
     (
         "kind", "reverses", "volunteer_id", "activity_id", "activity_title", "activity_kind",
         "organisation_id", "organisation_path", "shift_id", "day", "role", "check_in_at",
@@ -21,7 +21,7 @@ _READ = dict.fromkeys(
 )  # fmt: skip
 
 
-class Services:
+class ServiceQueries:
     """Read-only queries on credited service. Each method is one round trip or a stream."""
 
     def __init__(self, database: Db) -> None:
@@ -35,7 +35,7 @@ class Services:
             "volunteer_id": volunteer_id,
             "check_in_at": {"$gte": first, "$lt": last},
         }
-        journals = list(self._rows.find(query, _READ, hint="volumes"))
+        journals = list(self._rows.find(query, _PROJECTION, hint="volumes"))
         reversed_ids = {
             journal["reverses"] for journal in journals if journal["kind"] == "reversal"
         }
@@ -47,19 +47,19 @@ class Services:
             for journal in at_activity
         )
 
-    def month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
+    def journals_in_month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
         """Yield the organisations' credits and reversals for one UTC month, sorted by volunteer."""
         query = {"volume": volume, "organisation_id": {"$in": list(organisation_ids)}}
         order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
-        yield from self._rows.find(query, _READ, hint="volumes", batch_size=5_000).sort(order)
+        yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
 
     def year(self, year: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
         """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes}."""
         key = {"volunteer": "$volunteer_id", "activity": "$activity_id", "kind": "$activity_kind"}
-        pipeline = [_of_year(year, organisation_ids), {"$group": {"_id": key, **_MINUTES}}]
+        pipeline = [_match_year(year, organisation_ids), {"$group": {"_id": key, **_MINUTES}}]
         yield from self._rows.aggregate(pipeline, allowDiskUse=True)
 
-    def kinds(self, year: int, organisation_ids: Sequence[str]) -> list[Document]:
+    def totals_by_kind(self, year: int, organisation_ids: Sequence[str]) -> list[Document]:
         """Return the year's {_id: activity kind, minutes, attendances}.
 
         An attendance is a volunteer, shift and day with an active, non-void credit.
@@ -76,7 +76,11 @@ class Services:
             "minutes": {"$sum": "$minutes"},
             "attendances": {"$sum": {"$cond": [{"$gt": ["$standing", 0]}, 1, 0]}},
         }
-        pipeline = [_of_year(year, organisation_ids), {"$group": per_attendance}, {"$group": kinds}]
+        pipeline = [
+            _match_year(year, organisation_ids),
+            {"$group": per_attendance},
+            {"$group": kinds},
+        ]
         return list(self._rows.aggregate([*pipeline, {"$sort": {"_id": 1}}], allowDiskUse=True))
 
 
@@ -85,7 +89,7 @@ _BACK = {"$cond": [{"$eq": ["$checked_in_by", BACK_ENTRY]}, _FIRST, 0]}
 _MINUTES: Document = {"minutes": {"$sum": _FIRST}, "back_minutes": {"$sum": _BACK}}
 
 
-def _of_year(year: int, organisation_ids: Sequence[str]) -> Document:
+def _match_year(year: int, organisation_ids: Sequence[str]) -> Document:
     """Match the journals posted to a year's accounts; check-ins are at most a month outside it."""
     return {
         "$match": {
@@ -100,6 +104,6 @@ def volumes(first: datetime, last: datetime) -> list[int]:
     """Return the ledger volumes (UTC months) that cover the time range."""
     months, month = [], datetime(first.year, first.month, 1, tzinfo=first.tzinfo)
     while month <= last:
-        months.append(volume_of(minute_of(month + _A_DAY)))
+        months.append(volume_of(to_epoch_minute(month + _A_DAY)))
         month = (month + timedelta(days=32)).replace(day=1)
-    return sorted({volume_of(minute_of(first)), *months, volume_of(minute_of(last))})
+    return sorted({volume_of(to_epoch_minute(first)), *months, volume_of(to_epoch_minute(last))})

@@ -17,7 +17,7 @@ INDEXES = {
     REGISTRATIONS: [IndexModel([("at", ASCENDING)], name="at")],
     EXPORTS: [IndexModel([("at", ASCENDING)], name="at")],
 }
-_BATCH = 2_000
+_BATCH_SIZE = 2_000
 
 
 class People:
@@ -28,7 +28,7 @@ class People:
         self._registrations = database[REGISTRATIONS]
         self._exports = database[EXPORTS]
 
-    def keep_registrations(self, registered: Iterable[tuple[str, datetime]]) -> None:
+    def save_registrations(self, registered: Iterable[tuple[str, datetime]]) -> None:
         """Store registration times, keeping the earliest per volunteer."""
         writes = [
             UpdateOne({"_id": volunteer_id}, {"$min": {"at": at}}, upsert=True)
@@ -39,15 +39,18 @@ class People:
 
     def within(self, path: str) -> Iterator[Document]:
         """Yield the volunteers of an organisation and its descendants, sorted by number."""
-        rows = self._people.find(_below(path), batch_size=_BATCH)
+        rows = self._people.find(_subtree_query(path), batch_size=_BATCH_SIZE)
         yield from rows.sort("number", ASCENDING)
 
-    def by_status(self, path: str) -> dict[str, int]:
+    def count_by_status(self, path: str) -> dict[str, int]:
         """Count the volunteers under ``path`` by status."""
-        pipeline = [{"$match": _below(path)}, {"$group": {"_id": "$status", "n": {"$sum": 1}}}]
+        pipeline = [
+            {"$match": _subtree_query(path)},
+            {"$group": {"_id": "$status", "n": {"$sum": 1}}},
+        ]
         return {row["_id"]: row["n"] for row in self._people.aggregate(pipeline)}
 
-    def new(self, path: str, first: datetime, last: datetime) -> int:
+    def count_registrations(self, path: str, first: datetime, last: datetime) -> int:
         """Count registrations under ``path`` from ``first`` until before ``last``."""
         pipeline: list[Document] = [
             {"$match": {"at": {"$gte": first, "$lt": last}}},
@@ -59,19 +62,23 @@ class People:
                     "as": "person",
                 }
             },
-            {"$match": {f"person.{name}": condition for name, condition in _below(path).items()}},
+            {
+                "$match": {
+                    f"person.{name}": condition for name, condition in _subtree_query(path).items()
+                }
+            },
             {"$count": "n"},
         ]
         return sum(row["n"] for row in self._registrations.aggregate(pipeline))
 
-    def note_export(self, row: Document) -> None:
+    def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)
 
     def export_written(self, key: str, rows: int) -> None:
         """Record the number of rows exported so far."""
         self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
 
-    def export_made(self, key: str) -> None:
+    def finish_export(self, key: str) -> None:
         self._exports.update_one({"_id": key}, {"$set": {"made": True}})
 
     def last_export(self, by: str) -> Document | None:
@@ -84,6 +91,6 @@ class People:
         return list(self._exports.find(query, limit=limit).sort("at", DESCENDING))
 
 
-def _below(path: str) -> Document:
+def _subtree_query(path: str) -> Document:
     # "0" sorts right after "/", so the range is a prefix match on the path.
     return {"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}}

@@ -29,7 +29,7 @@ from shared.storage.rows import Rows, indexes_by
 
 HONOURS, TRAININGS, EVALUATIONS = "honours", "trainings", "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
-_STANDING = IndexModel(
+_UNIQUE_KEY_INDEX = IndexModel(
     [("standing", ASCENDING)],
     name="standing",
     unique=True,
@@ -38,9 +38,9 @@ _STANDING = IndexModel(
 INDEXES = {
     HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
     TRAININGS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],
-    EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, _STANDING],
+    EVALUATIONS: [*indexes_by("volunteer_id"), _BY_DAY, _UNIQUE_KEY_INDEX],
 }
-_MOST_SHOWN = 100
+_MAX_LISTED = 100
 
 
 class Records(Rows):
@@ -52,7 +52,7 @@ class Records(Rows):
 
     def valid(self, volunteer_id: str) -> list[Document]:
         """Return a volunteer's latest 100 unrevoked records."""
-        return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MOST_SHOWN)
+        return self.latest({"volunteer_id": volunteer_id, "revoked": None}, None, _MAX_LISTED)
 
     def apply_voiding(
         self, activity_id: str, reason: str | None, at: datetime, session: ClientSession
@@ -68,26 +68,26 @@ class Records(Rows):
 
     def between(self, organisation_ids: Sequence[str], first: str, last: str) -> Iterator[Document]:
         """Yield the organisations' unrevoked records dated ``first`` to ``last``."""
-        rows = self._rows.find(_valid(organisation_ids, first, last), batch_size=2_000)
+        rows = self._rows.find(_valid_query(organisation_ids, first, last), batch_size=2_000)
         yield from rows.sort([("date", ASCENDING), ("_id", ASCENDING)])
 
     def count(self, organisation_ids: Sequence[str], first: str, last: str) -> int:
-        return self._rows.count_documents(_valid(organisation_ids, first, last))
+        return self._rows.count_documents(_valid_query(organisation_ids, first, last))
 
-    def scored(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
+    def score_summary(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
         """Return the evaluations' {count, average}; the average is None if there are none."""
         rows = self._group(
-            _valid(organisation_ids, first, last),
+            _valid_query(organisation_ids, first, last),
             {"_id": None, "count": {"$sum": 1}, "sum": {"$sum": "$score"}},
         )
         for row in rows:
             return {"count": row["count"], "average": round(row["sum"] / row["count"], 2)}
         return {"count": 0, "average": None}
 
-    def trained(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
+    def training_summary(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
         """Return the {count, participants, minutes} of training sessions."""
         rows = self._group(
-            _valid(organisation_ids, first, last),
+            _valid_query(organisation_ids, first, last),
             {
                 "_id": {name: f"${name}" for name in ("organisation_id", "title", "date", "unit")},
                 "participants": {"$sum": 1},
@@ -117,7 +117,7 @@ def publish_revocations(database: Db, progress: Progress) -> None:
     rewrite(database[TRAININGS], unpublished, with_event, progress)
 
 
-def _valid(organisation_ids: Sequence[str], first: str, last: str) -> Document:
+def _valid_query(organisation_ids: Sequence[str], first: str, last: str) -> Document:
     return {
         "organisation_id": {"$in": list(organisation_ids)},
         "date": {"$gte": first, "$lte": last},

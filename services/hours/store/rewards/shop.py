@@ -55,7 +55,7 @@ class Reservations(Rows):
     def __init__(self, database: Db) -> None:
         super().__init__(database, RESERVATIONS, NoSuchReservation)
 
-    def bearing(self, code: str, limit: int) -> list[Document]:
+    def list_by_code(self, code: str, limit: int) -> list[Document]:
         """Return uncollected reservations with this code, earliest deadline first."""
         query: Document = {"status": "reserved", "code": code}
         rows = self._rows.find(query, {"outbox": 0}, hint="waiting", limit=limit)

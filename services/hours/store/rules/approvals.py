@@ -43,7 +43,7 @@ class Approvals:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def approved(
+    def approved_limits(
         self, days: Iterable[tuple[str, date]], session: ClientSession | None = None
     ) -> dict[str, dict[date, int]]:
         """Return the approved limits by volunteer and date."""
@@ -58,7 +58,7 @@ class Approvals:
             by_date[date.fromisoformat(row["date"])] = row["limit"]
         return limits
 
-    def note(self, days: Iterable[Document], session: ClientSession) -> None:
+    def save_days(self, days: Iterable[Document], session: ClientSession) -> None:
         """Upsert the days' totals, marking those with held minutes as pending again."""
         writes = [
             UpdateOne(
@@ -84,7 +84,7 @@ class Approvals:
         write = {"$push": {"decisions": decision, **marking()}, "$set": changes}
         self._rows.update_one({"_id": key}, write, session=session)
 
-    def settle(self, key: str, waiting: bool, session: ClientSession) -> Document:
+    def set_pending(self, key: str, waiting: bool, session: ClientSession) -> Document:
         """Set whether the day is still pending and return the updated document."""
         row = self._rows.find_one_and_update(
             {"_id": key},
@@ -94,7 +94,7 @@ class Approvals:
         )
         return row or {}
 
-    def waiting(
+    def list_pending(
         self, paths: Sequence[str], approver_id: str, after: Sequence[str] | None, limit: int
     ) -> list[Document]:
         """List pending days under ``paths``, oldest first.
@@ -117,7 +117,7 @@ class Approvals:
             self._rows.find(query, limit=limit).sort([("date", ASCENDING), ("_id", ASCENDING)])
         )
 
-    def of_volunteer(
+    def list_for_volunteer(
         self, volunteer_id: str, after: Sequence[str] | None, limit: int
     ) -> list[Document]:
         """List a volunteer's days over the limit, newest first, after the cursor ``after``."""

@@ -18,7 +18,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rules import Row, RuleBook, Rules
-from services.hours.domain.rules.book import FOR_EVER
+from services.hours.domain.rules.book import NO_END_DATE
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "rules"
@@ -28,8 +28,8 @@ INDEXES = [
         name="organisation",
     )
 ]
-KEPT_SECONDS = 5.0
-_HOLDING: Document = {
+CACHE_SECONDS = 5.0
+_EFFECTIVE_QUERY: Document = {
     "taken_back": None,
     "$or": [{"confirmed": {"$exists": False}}, {"confirmed": {"$ne": None}}],
 }
@@ -49,9 +49,9 @@ class RuleRows:
 
         Caching is safe because a change takes effect the next day at the earliest.
         """
-        if fresh or monotonic() - self._read_at > KEPT_SECONDS:
+        if fresh or monotonic() - self._read_at > CACHE_SECONDS:
             read_at = monotonic()
-            rows = [row_of(document) for document in self._rows.find(_HOLDING)]
+            rows = [to_rule_row(document) for document in self._rows.find(_EFFECTIVE_QUERY)]
             if rows != list(self._book.rows):
                 self._book = RuleBook(rows, self._defaults)
             self._read_at = read_at
@@ -72,7 +72,7 @@ class RuleRows:
     def find(self, row_id: str) -> Document | None:
         return self._rows.find_one({"_id": row_id})
 
-    def take_back(self, row_id: str, withdrawal: Document) -> Document:
+    def withdraw(self, row_id: str, withdrawal: Document) -> Document:
         """Record a withdrawal ({by, at}) unless there already is one, and return the row."""
         self._rows.update_one(
             {"_id": row_id, "taken_back": None}, {"$set": {"taken_back": withdrawal}}
@@ -110,7 +110,7 @@ class RuleRows:
         return list(self._rows.find(query, limit=limit).sort(order))
 
 
-def row_of(document: Mapping[str, Any]) -> Row:
+def to_rule_row(document: Mapping[str, Any]) -> Row:
     """Convert a document to a rule book row, turning lists into tuples."""
     values: Document = {
         key: tuple(value) if isinstance(value, list) else value
@@ -122,5 +122,5 @@ def row_of(document: Mapping[str, Any]) -> Row:
         document["from"],
         values,
         document["at"],
-        document.get("to") or FOR_EVER,
+        document.get("to") or NO_END_DATE,
     )

@@ -70,7 +70,7 @@ class Trials:
     def find(self, key: str, session: ClientSession | None = None) -> Document | None:
         return self._rows.find_one({"_id": key}, session=session)
 
-    def of_organisation(
+    def list_for_organisation(
         self, organisation_id: str, after: str | None, limit: int
     ) -> list[Document]:
         """List an organisation's simulations by descending id, after the id ``after``."""
@@ -123,7 +123,7 @@ class Trials:
         if writes:
             self._lines.bulk_write(writes, ordered=False)
 
-    def forget(self, trial_id: str, people: Iterable[str]) -> None:
+    def delete_lines(self, trial_id: str, people: Iterable[str]) -> None:
         """Delete the volunteers' result lines left by an interrupted attempt."""
         self._lines.delete_many(
             {"_id": {"$in": [f"{trial_id}:{volunteer_id}" for volunteer_id in people]}}

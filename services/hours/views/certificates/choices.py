@@ -4,14 +4,14 @@ from datetime import date
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.certificates.period import Days
-from services.hours.domain.certificates.services import BACK_ENTRY, standing_credits
+from services.hours.domain.certificates.period import DateRange
+from services.hours.domain.certificates.services import BACK_ENTRY, active_credits
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import local
 
 
 def activities_to_certify(
-    volunteer_id: str, days: Days, today: date, *, context: Context
+    volunteer_id: str, days: DateRange, today: date, *, context: Context
 ) -> list[dict[str, Any]]:
     """Return [{activity_id, title, day, minutes, back_entry}], newest first.
 
@@ -21,7 +21,7 @@ def activities_to_certify(
     days.must_be_certifiable(today)
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))
     activities: dict[str, dict[str, Any]] = {}
-    for credit in standing_credits(journals, days, context.zone):
+    for credit in active_credits(journals, days, context.zone):
         key = credit["activity_id"]
         line = activities.setdefault(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}

@@ -10,10 +10,16 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_public_key,
 )
 
-from services.hours.domain.certificates.text import NotSigned, Signed, decode, encode, read
+from services.hours.domain.certificates.signed_text import (
+    NotSigned,
+    SignedText,
+    decode_signature,
+    encode_signature,
+    parse_signed_text,
+)
 from services.hours.store.certificates.keys import key_id_of
 
-_SEAL = re.compile(rb"(.+\n%Kindhours ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})\n", re.DOTALL)
+_SIGNATURE_LINE = re.compile(rb"(.+\n%Kindhours ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})\n", re.DOTALL)
 _TEXT = re.compile(rb"/Keywords \(kindhours:([A-Za-z0-9_-]+)\)")
 
 
@@ -23,7 +29,7 @@ class Forged(ValueError):
 
 def verify_text(text: str, key: Ed25519PublicKey) -> str:
     """Return the text if its signature is valid for ``key``. Raises NotSigned, Forged."""
-    _verify(read(text), key)
+    _verify(parse_signed_text(text), key)
     return text
 
 
@@ -32,28 +38,30 @@ def verify_file(pdf: bytes, key: Ed25519PublicKey) -> str:
 
     Raises NotSigned, Forged.
     """
-    signature_match = _SEAL.fullmatch(pdf)
+    signature_match = _SIGNATURE_LINE.fullmatch(pdf)
     text_match = _TEXT.search(pdf)
     if signature_match is None or text_match is None:
         raise NotSigned("this is not a certificate file, or it is incomplete")
     _verify(
-        Signed(
-            signature_match[1], signature_match[2].decode(), decode(signature_match[3].decode())
+        SignedText(
+            signature_match[1],
+            signature_match[2].decode(),
+            decode_signature(signature_match[3].decode()),
         ),
         key,
     )
-    return decode(text_match[1].decode()).decode()
+    return decode_signature(text_match[1].decode()).decode()
 
 
-def seal_file(pdf: bytes, key_id: str, key: Ed25519PrivateKey) -> bytes:
+def sign_pdf(pdf: bytes, key_id: str, key: Ed25519PrivateKey) -> bytes:
     """Append a PDF comment line with a signature over all preceding bytes."""
     message = pdf + f"%Kindhours {key_id} ".encode()
-    return message + encode(key.sign(message)).encode() + b"\n"
+    return message + encode_signature(key.sign(message)).encode() + b"\n"
 
 
-def keyword_of(text: str) -> str:
+def to_pdf_keyword(text: str) -> str:
     """Encode the signed text for the PDF's Keywords field."""
-    return f"kindhours:{encode(text.encode())}"
+    return f"kindhours:{encode_signature(text.encode())}"
 
 
 def read_key(pem: bytes) -> Ed25519PublicKey:
@@ -67,11 +75,11 @@ def read_key(pem: bytes) -> Ed25519PublicKey:
     return key
 
 
-def pem_of(key: Ed25519PublicKey) -> str:
+def to_pem(key: Ed25519PublicKey) -> str:
     return key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 
 
-def _verify(signed: Signed, key: Ed25519PublicKey) -> None:
+def _verify(signed: SignedText, key: Ed25519PublicKey) -> None:
     own = key_id_of(key.public_bytes_raw())
     if signed.key_id != own:
         raise Forged(f"the certificate names key {signed.key_id}, but the given key is {own}")

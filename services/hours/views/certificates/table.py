@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from datetime import tzinfo
 
-from services.hours.domain.certificates.services import Line
-from services.hours.domain.certificates.wording import clock_times, length
-from services.hours.domain.certificates.words import WORDS
-from shared.tables.paper import GREY, MARGIN, WIDTH, Sheet
+from services.hours.domain.certificates.formatting import format_duration, format_spans
+from services.hours.domain.certificates.labels import LABELS
+from services.hours.domain.certificates.services import ServiceLine
+from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet
 
 _COLUMNS = (("date", 27.0), ("activity", 54.0), ("role", 24.0), ("place", 35.0),
             ("in_charge", 16.0), ("time", 22.0))  # fmt: skip
@@ -22,25 +22,25 @@ class Table:
     ) -> None:
         self._sheet, self._language, self._zone = sheet, language, zone
         self._top, self._bottom = top, bottom
-        self._labels = WORDS[language]
+        self._labels = LABELS[language]
 
-    def draw(self, heading: str, lines: Sequence[Line], y: float) -> float:
+    def draw(self, heading: str, lines: Sequence[ServiceLine], y: float) -> float:
         """Draw the heading, rows and subtotal from ``y``; return the y position below them."""
         if y + 30 > self._bottom:
             y = self._next_page()
         self._sheet.write_at(MARGIN, y, heading, 11)
-        y = self._head(y + 8)
+        y = self._draw_header(y + 8)
         for line in lines:
             cells = self._cells(line)
             height = 2 * _PAD + _STEP * max(len(main) + len(small) for main, small in cells)
             if y + height > self._bottom:
-                y = self._head(self._next_page())
-            self._row(cells, y)
+                y = self._draw_header(self._next_page())
+            self._draw_row(cells, y)
             y += height
             self._sheet.rule(y)
         if y + 2 * _STEP > self._bottom:
             y = self._next_page()
-        total = length(sum(line["minutes"] for line in lines), self._language)
+        total = format_duration(sum(line["minutes"] for line in lines), self._language)
         subtotal = f"{self._labels['sum']} {total}"
         self._sheet.write_at(MARGIN, y + _PAD, subtotal, 9.5, width=WIDTH, align="R")
         return y + 2 * _PAD + _STEP
@@ -49,7 +49,7 @@ class Table:
         self._sheet.add_page()
         return self._top
 
-    def _head(self, y: float) -> float:
+    def _draw_header(self, y: float) -> float:
         self._sheet.rule(y, dark=True)
         x = MARGIN
         for name, width in _COLUMNS:
@@ -61,7 +61,7 @@ class Table:
         self._sheet.rule(y)
         return y
 
-    def _row(self, cells: Sequence[Cell], y: float) -> None:
+    def _draw_row(self, cells: Sequence[Cell], y: float) -> None:
         x = MARGIN
         for (name, width), (main, small) in zip(_COLUMNS, cells, strict=True):
             align = "R" if name == "time" else "L"
@@ -75,21 +75,21 @@ class Table:
                     at += _STEP
             x += width
 
-    def _cells(self, line: Line) -> list[Cell]:
+    def _cells(self, line: ServiceLine) -> list[Cell]:
         texts: dict[str, tuple[str, list[str]]] = {
-            "date": (line["date"], clock_times(line["spans"], self._zone, self._language)),
-            "activity": (line["title"], [line["unit"], *self._marks(line)]),
+            "date": (line["date"], format_spans(line["spans"], self._zone, self._language)),
+            "activity": (line["title"], [line["unit"], *self._notes(line)]),
             "role": (line["role"], []),
             "place": (line["place"] or "—", []),
             "in_charge": (line["in_charge"] or "—", []),
-            "time": (length(line["minutes"], self._language), []),
+            "time": (format_duration(line["minutes"], self._language), []),
         }
-        return [self._wrapped(*texts[name], width - 2) for name, width in _COLUMNS]
+        return [self._wrap_cell(*texts[name], width - 2) for name, width in _COLUMNS]
 
-    def _marks(self, line: Line) -> list[str]:
+    def _notes(self, line: ServiceLine) -> list[str]:
         return [self._labels["in_notice"]] if line["in_notice"] else []
 
-    def _wrapped(self, main: str, small: Sequence[str], width: float) -> Cell:
+    def _wrap_cell(self, main: str, small: Sequence[str], width: float) -> Cell:
         wrap = self._sheet.wrap
         below = [part for text in small for part in wrap(text, _SIZE - 1, width)]
         return wrap(main, _SIZE, width), below

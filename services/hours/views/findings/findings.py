@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.findings.explanations import explained
+from services.hours.domain.findings.explanations import describe_anomaly
 from services.hours.store import Store
-from services.hours.store.findings.rows import Wanted
+from services.hours.store.findings.rows import FindingFilter
 from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity
@@ -15,7 +15,7 @@ from shared.storage.mongo import Document
 
 def findings_in_scope(
     organisation_id: str | None,
-    filters: Wanted,
+    filters: FindingFilter,
     cursor: str | None,
     limit: int,
     *,
@@ -33,20 +33,20 @@ def findings_in_scope(
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]
     rows = store.findings.list(
-        filters._replace(paths=paths), paging.moment_and_key(cursor), limit + 1
+        filters._replace(paths=paths), paging.decode_time_cursor(cursor), limit + 1
     )
     page, next_cursor = rows[:limit], None
     if len(rows) > limit:
         next_cursor = paging.encode([page[-1]["found_at"], page[-1]["_id"]])
-    items = list(_named(page, store))
+    items = list(_serialise_all(page, store))
     return {
         "items": items,
         "next_cursor": next_cursor,
-        "looked_at": store.findings.look().get("at"),
+        "looked_at": store.findings.scan_state().get("at"),
     }
 
 
-def one_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
+def read_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
     """Return a finding with the credits behind it. Raises NoSuchFinding, OutOfScope."""
     store = context.store
     finding = store.findings.get(key)
@@ -54,19 +54,19 @@ def one_finding(key: str, *, by: Identity, context: Context) -> dict[str, Any]:
     log_read(finding["people"], by, context=context)
     services = store.journals.services(finding["evidence"])
     journals = [
-        {"journal_id": journal_id, **_service(services[journal_id])}
+        {"journal_id": journal_id, **_journal_summary(services[journal_id])}
         for journal_id in finding["evidence"]
         if journal_id in services
     ]
-    return {**shown(finding, store=store), "journals": journals}
+    return {**serialise_finding(finding, store=store), "journals": journals}
 
 
-def shown(finding: Document, *, store: Store) -> dict[str, Any]:
+def serialise_finding(finding: Document, *, store: Store) -> dict[str, Any]:
     """Serialise a finding with its description and people's names."""
-    return next(_named([finding], store))
+    return next(_serialise_all([finding], store))
 
 
-def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
+def _serialise_all(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
     ids = {person_id for row in rows for person_id in (*row["people"], *row["recorders"])}
     people = store.copies.people(ids) if ids else {}
     for row in rows:
@@ -74,9 +74,9 @@ def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
         yield {
             **row,
             "finding_id": row["_id"],
-            "explanation": explained(row["kind"], row["facts"]),
-            "people": list(_persons(row["people"], people)),
-            "recorders": list(_persons(row["recorders"], people)),
+            "explanation": describe_anomaly(row["kind"], row["facts"]),
+            "people": list(_person_summaries(row["people"], people)),
+            "recorders": list(_person_summaries(row["recorders"], people)),
             "settled_by": decision.get("number"),
             "settled_at": decision.get("at"),
             "reason": decision.get("reason"),
@@ -84,7 +84,7 @@ def _named(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
         }
 
 
-def _persons(ids: Iterable[str], people: dict[str, Document]) -> Iterator[dict[str, Any]]:
+def _person_summaries(ids: Iterable[str], people: dict[str, Document]) -> Iterator[dict[str, Any]]:
     for person_id in ids:
         person = people.get(person_id, {})
         yield {
@@ -94,7 +94,7 @@ def _persons(ids: Iterable[str], people: dict[str, Document]) -> Iterator[dict[s
         }
 
 
-def _service(journal: Document) -> dict[str, Any]:
+def _journal_summary(journal: Document) -> dict[str, Any]:
     return {
         "activity_title": journal["activity_title"],
         "check_in_at": journal["check_in_at"],

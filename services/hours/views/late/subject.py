@@ -7,7 +7,9 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def subject_of(journal_id: str, shift_id: str, *, by: Identity, store: Store) -> Document:
+def get_correction_subject(
+    journal_id: str, shift_id: str, *, by: Identity, store: Store
+) -> Document:
     """Return the title and times of the caller's entry, or of a shift with a missing entry.
 
     Exactly one of the ids must be "". Raises EitherLineOrShift, NoSuchJournal, NoSuchShift.

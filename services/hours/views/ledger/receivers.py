@@ -7,7 +7,7 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.refusal import NotYet
 
-_HIDDEN = "＊＊"
+_MASK = "＊＊"
 
 
 class Receiver(NamedTuple):
@@ -28,7 +28,7 @@ def receiver_by_number(number: str, by: Identity, *, store: Store) -> Receiver:
         raise NoSuchReceiver(field="number")
     if volunteer["_id"] == by.volunteer_id:
         raise ToOneself(field="number")
-    return Receiver(f"{volunteer['name'][:1]}{_HIDDEN}", volunteer["number"])
+    return Receiver(f"{volunteer['name'][:1]}{_MASK}", volunteer["number"])
 
 
 def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> Receiver:

@@ -20,7 +20,7 @@ from shared.storage.mongo import Document
 _SUMS = ("minutes", "earned", "received", "spent")
 
 
-def wallet_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
+def read_wallet(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
     """Return a volunteer's wallet, the rules that apply to it and their teams' wallets.
 
     ``minutes`` = earned + received - spent, and is negative if spent earnings were reversed.
@@ -30,20 +30,20 @@ def wallet_of(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]
     rules = store.rules.book().rules_for(person["organisation_path"], today)
     return {
         "volunteer_id": volunteer_id,
-        **_shown(store.wallets.find(volunteer_wallet(volunteer_id))),
+        **_serialise_wallet(store.wallets.find(volunteer_wallet(volunteer_id))),
         "cap_minutes": rules.cap_minutes or None,
         "redeem_from": rules.redeem_from,
-        "teams": _teams(person["team_ids"], volunteer_id, store),
+        "teams": _team_wallets(person["team_ids"], volunteer_id, store),
     }
 
 
-def team_wallet_of(team_id: str, by: Identity, *, store: Store) -> dict[str, Any]:
+def read_team_wallet(team_id: str, by: Identity, *, store: Store) -> dict[str, Any]:
     """Return a team's wallet, for its members and its organisation's coordinators.
 
     Raises NoSuchTeam, NotAMember.
     """
     team = must_reach_team(team_id, by, store=store)
-    return _team(team, store.wallets.find(team_wallet(team_id)), by.volunteer_id)
+    return _serialise_team_wallet(team, store.wallets.find(team_wallet(team_id)), by.volunteer_id)
 
 
 def must_reach_team(team_id: str, by: Identity, *, store: Store) -> Document:
@@ -73,27 +73,30 @@ def organisation_wallets(organisation_id: str, by: Identity, *, store: Store) ->
         "shop": shop_wallet(organisation_id),
         "expired": expired_wallet(organisation_id),
     }
-    wallets = store.wallets.of(names.values())
+    wallets = store.wallets.get_many(names.values())
     balances = {key: wallets.get(name, {}).get("minutes", 0) for key, name in names.items()}
     return {"organisation_id": organisation_id, **balances}
 
 
-def _teams(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:
+def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[dict[str, Any]]:
     teams = sorted(store.copies.teams(team_ids).values(), key=itemgetter("name"))
-    wallets = store.wallets.of([team_wallet(team["_id"]) for team in teams]) if teams else {}
-    return [_team(team, wallets.get(team_wallet(team["_id"]), {}), volunteer_id) for team in teams]
+    wallets = store.wallets.get_many([team_wallet(team["_id"]) for team in teams]) if teams else {}
+    return [
+        _serialise_team_wallet(team, wallets.get(team_wallet(team["_id"]), {}), volunteer_id)
+        for team in teams
+    ]
 
 
-def _team(team: Document, wallet: Document, volunteer_id: str) -> dict[str, Any]:
+def _serialise_team_wallet(team: Document, wallet: Document, volunteer_id: str) -> dict[str, Any]:
     return {
         "team_id": team["_id"],
         "name": team["name"],
         "leads": volunteer_id in team["leader_ids"],
-        **_shown(wallet),
+        **_serialise_wallet(wallet),
     }
 
 
-def _shown(wallet: Document) -> dict[str, Any]:
+def _serialise_wallet(wallet: Document) -> dict[str, Any]:
     frozen = wallet.get("frozen")
     return {
         **{name: wallet.get(name, 0) for name in _SUMS},

@@ -5,27 +5,27 @@ from datetime import tzinfo
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.ledger.explanations import explain, minutes_in, others_in
+from services.hours.domain.ledger.explanations import counterparty_wallets, explain, wallet_change
 from services.hours.store import Store
 from shared import paging
 from shared.storage.mongo import Document
 
-_OF_SERVICE = ("earn", "earn_reversal", "cap")
+_EARNING_KINDS = ("earn", "earn_reversal", "cap")
 
 
 def wallet_statement(
     wallet: str, cursor: str | None, limit: int, *, context: Context, language: str
 ) -> dict[str, Any]:
     """Return a page of the statement, newest first. Raises CursorInvalid."""
-    after = paging.moment_and_key(cursor)
+    after = paging.decode_time_cursor(cursor)
     rows = context.store.currency_journals.statement(wallet, after, limit + 1)
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["at"], page[-1]["_id"]]) if len(rows) > limit else None
-    lines = lines_of(page, wallet, context=context, language=language)
+    lines = serialise_wallet_entries(page, wallet, context=context, language=language)
     return {"items": lines, "next_cursor": next_cursor}
 
 
-def lines_of(
+def serialise_wallet_entries(
     journals: Sequence[Document], wallet: str, *, context: Context, language: str
 ) -> list[dict[str, Any]]:
     """Serialise journals for the owner of ``wallet``; ``minutes`` is negative for a debit.
@@ -33,18 +33,22 @@ def lines_of(
     Other volunteers are identified only by number (order 685, article 20).
     """
     services = context.store.journals.services(
-        [journal["refers"] for journal in journals if journal["kind"] in _OF_SERVICE]
+        [journal["refers"] for journal in journals if journal["kind"] in _EARNING_KINDS]
     )
-    names = _names(
-        {name for journal in journals for name in others_in(journal, wallet)}, context.store
+    names = _owner_names(
+        {name for journal in journals for name in counterparty_wallets(journal, wallet)},
+        context.store,
     )
     return [
         {
             "journal_id": journal["_id"],
             "kind": journal["kind"],
-            "minutes": minutes_in(journal, wallet),
+            "minutes": wallet_change(journal, wallet),
             "explanation": explain(
-                journal, wallet, _facts(journal, wallet, services, names, context.zone), language
+                journal,
+                wallet,
+                _explanation_details(journal, wallet, services, names, context.zone),
+                language,
             ),
             "reason": journal["reason"],
             "refers": journal["refers"],
@@ -54,7 +58,7 @@ def lines_of(
     ]
 
 
-def _facts(
+def _explanation_details(
     journal: Document,
     wallet: str,
     services: Mapping[str, Document],
@@ -65,13 +69,15 @@ def _facts(
     if service := services.get(journal["refers"] or ""):
         details["title"] = service["activity_title"]
         details["day"] = f"{service['check_in_at'].astimezone(zone):%Y-%m-%d}"
-    counterparties = [names[name] for name in others_in(journal, wallet) if name in names]
+    counterparties = [
+        names[name] for name in counterparty_wallets(journal, wallet) if name in names
+    ]
     if counterparties:
         details["other"] = counterparties[0]
     return details
 
 
-def _names(wallets: set[str], store: Store) -> dict[str, str]:
+def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
     """Return the display name of each wallet's owner."""
     by_kind: dict[str, list[str]] = {}
     for wallet in wallets:

@@ -27,7 +27,7 @@ def missing_schedule_warning(years: Sequence[int], language: str) -> str:
     return _NO_SCHEDULE[language].format(years=separator.join(map(str, years)))
 
 
-def year_of(year: int, *, store: Store, language: str) -> dict[str, Any]:
+def calendar_for_year(year: int, *, store: Store, language: str) -> dict[str, Any]:
     """Return the year's exceptions to Monday to Friday; only overrides have a ``reason``."""
     days = store.calendar.days()
     overrides = {date.fromisoformat(row["_id"]): row for row in store.calendar.overrides(year)}
@@ -35,13 +35,17 @@ def year_of(year: int, *, store: Store, language: str) -> dict[str, Any]:
     scheduled = (
         {day for day in (*days.free, *days.worked) if day.year == year} if announced else set()
     )
-    weekends_off = {day for day in scheduled if day.weekday() >= 5 and not days.works(day)}
+    weekends_off = {day for day in scheduled if day.weekday() >= 5 and not days.is_working_day(day)}
     return {
         "year": year,
         "announced": announced,
         "warning": None if announced else missing_schedule_warning([year], language),
         "days": [
-            {"day": day, "working": days.works(day), "reason": overrides.get(day, {}).get("reason")}
+            {
+                "day": day,
+                "working": days.is_working_day(day),
+                "reason": overrides.get(day, {}).get("reason"),
+            }
             for day in sorted((scheduled - weekends_off) | set(overrides))
         ],
     }

@@ -6,16 +6,16 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.domain.notice import duties
-from services.hours.domain.notice.duties import Count, Duty, duty
+from services.hours.domain.notice.duties import DeadlineCalendar, Duty, build_duty
 from services.hours.store import Store
-from services.hours.store.late.filed import BACK_ENTRIES, CORRECTIONS
+from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS
 from services.hours.views.notice.calendar import missing_schedule_warning
 from shared.auth import Identity
 
-MOST_OF_A_KIND = 200
+MAX_PER_KIND = 200
 
 
-def duties_of(
+def list_deadlines(
     organisation_id: str | None, *, by: Identity, context: Context, now: datetime, language: str
 ) -> dict[str, Any]:
     """Return {items, late, more, warning} for the caller's organisations, most urgent first.
@@ -28,44 +28,48 @@ def duties_of(
         organisation = context.store.copies.known_organisation(organisation_id)
         by.must_reach("organiser", organisation["path"])
         paths = [organisation["path"]]
-    calendar = Count.at(
+    calendar = DeadlineCalendar.at(
         now, context.store.rules.book(), context.store.calendar.days(), context.zone
     )
     tasks = sorted(
-        waiting(paths, context.store, now, calendar), key=lambda task: (task.due, task.about)
+        pending_duties(paths, context.store, now, calendar), key=lambda task: (task.due, task.about)
     )
     people = context.store.copies.people({task.person_id for task in tasks if task.person_id})
     kinds = [task.kind for task in tasks]
     last = max((task.due for task in tasks), default=calendar.today)
-    unscheduled = calendar.days.unknown(calendar.today, last)
+    unscheduled = calendar.days.unscheduled_years(calendar.today, last)
     return {
-        "items": [_shown(task, people) for task in tasks],
+        "items": [_serialise_duty(task, people) for task in tasks],
         "late": sum(task.late for task in tasks),
-        "more": any(kinds.count(kind) >= MOST_OF_A_KIND for kind in set(kinds)),
+        "more": any(kinds.count(kind) >= MAX_PER_KIND for kind in set(kinds)),
         "warning": missing_schedule_warning(unscheduled, language) if unscheduled else None,
     }
 
 
-def waiting(paths: Sequence[str], store: Store, now: datetime, calendar: Count) -> Iterator[Duty]:
+def pending_duties(
+    paths: Sequence[str], store: Store, now: datetime, calendar: DeadlineCalendar
+) -> Iterator[Duty]:
     """Yield all pending tasks under ``paths``."""
-    limit = MOST_OF_A_KIND
+    limit = MAX_PER_KIND
     for row in store.waiting.activities(paths, now, limit):
-        yield duty(duties.CLOSE, row, row["end"], calendar)
+        yield build_duty(duties.CLOSE, row, row["end"], calendar)
     for name, status, kind in (
         (BACK_ENTRIES, "filed", duties.APPROVE),
         (CORRECTIONS, "filed", duties.CHECK),
         (CORRECTIONS, "checked", duties.DECIDE),
     ):
-        for row in store.waiting.filed(name, status, paths, limit):
+        for row in store.waiting.submissions(name, status, paths, limit):
             since = row["shift_end"] if name == BACK_ENTRIES else row["filed_at"]
-            yield duty(kind, row, since, calendar)
+            yield build_duty(kind, row, since, calendar)
     for row in store.waiting.objections(paths, limit):
-        yield duty(duties.OBJECTION, row, row["at"], calendar)
+        yield build_duty(duties.OBJECTION, row, row["at"], calendar)
     for row in store.waiting.long_days(paths, limit):
-        yield duty(duties.LONG_DAY, _long_day(row), _end_of(row["date"], calendar.zone), calendar)
+        yield build_duty(
+            duties.LONG_DAY, _long_day_row(row), _end_of_day(row["date"], calendar.zone), calendar
+        )
 
 
-def _long_day(row: Mapping[str, Any]) -> dict[str, Any]:
+def _long_day_row(row: Mapping[str, Any]) -> dict[str, Any]:
     """Describe an extra-hours approval by its first activity and the approving organisation."""
     path: str = row["path"]
     title = next((claim["activity_title"] for claim in row["claims"]), "")
@@ -74,11 +78,11 @@ def _long_day(row: Mapping[str, Any]) -> dict[str, Any]:
     return {**summary, "organisation_path": path}
 
 
-def _end_of(day: str, zone: tzinfo) -> datetime:
+def _end_of_day(day: str, zone: tzinfo) -> datetime:
     return datetime.fromisoformat(day).replace(tzinfo=zone) + timedelta(hours=23, minutes=59)
 
 
-def _shown(task: Duty, people: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def _serialise_duty(task: Duty, people: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     person = people.get(task.person_id) if task.person_id else None
     return {
         "kind": task.kind,

@@ -20,36 +20,36 @@ def public_notice(
     Defaults to the caller's organisation. Open to members and staff. Raises NoSuchOrganisation,
     NotOfTheOrganisation, CursorInvalid.
     """
-    path = _path(organisation_id, by, context.store)
-    before, skip = _place(cursor)
+    path = _authorised_path(organisation_id, by, context.store)
+    before, skip = _decode_cursor(cursor)
     items: list[dict[str, Any]] = []
     for batch in context.store.notices.within(path, before, limit + 1):
         lines = batch["lines"][skip if batch["_id"] == before else 0 :]
         for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
             if len(items) == limit:
-                rows = _filled(items, context)
+                rows = _with_details(items, context)
                 return {"items": rows, "next_cursor": paging.encode([batch["_id"], offset])}
             items.append({**line, "batch": batch})
-    return {"items": _filled(items, context), "next_cursor": None}
+    return {"items": _with_details(items, context), "next_cursor": None}
 
 
 def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> dict[str, Any]:
     """Return one entry if the caller may see it. Raises NotInNotice, NotOfTheOrganisation."""
-    batches = context.store.notices.holding([journal_id])
+    batches = context.store.notices.batches_containing([journal_id])
     items = [
         {**line, "batch": batch}
         for batch in batches
         for line in batch["lines"]
         if line["journal_id"] == journal_id
     ]
-    entries = _filled(items[:1], context)
+    entries = _with_details(items[:1], context)
     if not entries:
         raise NotInNotice
-    _path(entries[0]["organisation_id"], by, context.store)
+    _authorised_path(entries[0]["organisation_id"], by, context.store)
     return entries[0]
 
 
-def _path(organisation_id: str | None, by: Identity, store: Store) -> str:
+def _authorised_path(organisation_id: str | None, by: Identity, store: Store) -> str:
     person = store.copies.person(by.volunteer_id) or {}
     own: str = person.get("organisation_path", "")
     if organisation_id is None:
@@ -66,7 +66,7 @@ def _path(organisation_id: str | None, by: Identity, store: Store) -> str:
     return path
 
 
-def _place(cursor: str | None) -> tuple[str | None, int]:
+def _decode_cursor(cursor: str | None) -> tuple[str | None, int]:
     if cursor is None:
         return None, 0
     batch, offset = paging.decode(cursor, 2)
@@ -75,13 +75,15 @@ def _place(cursor: str | None) -> tuple[str | None, int]:
     return batch, max(0, offset)
 
 
-def _filled(items: list[dict[str, Any]], context: Context) -> list[dict[str, Any]]:
+def _with_details(items: list[dict[str, Any]], context: Context) -> list[dict[str, Any]]:
     """Add journal and volunteer details to notice lines; two round trips."""
     keys = [item["journal_id"] for item in items]
-    journals = {journal["_id"]: journal for journal in context.store.notices.shown(keys)}
+    journals = {
+        journal["_id"]: journal for journal in context.store.notices.journals_for_display(keys)
+    }
     people = context.store.copies.people({item["volunteer_id"] for item in items})
     return [
-        _line(
+        _serialise_entry(
             item, journals[item["journal_id"]], people.get(item["volunteer_id"], {}), context.zone
         )
         for item in items
@@ -89,7 +91,7 @@ def _filled(items: list[dict[str, Any]], context: Context) -> list[dict[str, Any
     ]
 
 
-def _line(
+def _serialise_entry(
     item: Mapping[str, Any], journal: Mapping[str, Any], person: Mapping[str, Any], zone: tzinfo
 ) -> dict[str, Any]:
     return {

@@ -9,7 +9,7 @@ from services.hours.views.totals import READER, totals_by_month, totals_by_organ
 from shared.auth import Identity
 
 
-def figures_of(
+def annual_totals(
     organisation_id: str | None, year: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
     """Return {total, by_month, by_organisation} for a subtree, or the caller's whole scope.
@@ -26,17 +26,17 @@ def figures_of(
     }
 
 
-def kinds_of(paths: Sequence[str], year: int, *, store: Store) -> list[dict[str, Any]]:
+def totals_by_kind(paths: Sequence[str], year: int, *, store: Store) -> list[dict[str, Any]]:
     """Return {kind, minutes, attendances} per activity kind under ``paths``.
 
     Scans all of the year's journals, which can take seconds.
     """
     ids = [row["_id"] for row in store.copies.within(paths)]
-    rows = store.services.kinds(year, ids)
+    rows = store.services.totals_by_kind(year, ids)
     return [{"kind": row.pop("_id"), **row} for row in rows]
 
 
-def paths_of(organisation_id: str | None, *, by: Identity, store: Store) -> list[str]:
+def paths_in_scope(organisation_id: str | None, *, by: Identity, store: Store) -> list[str]:
     """Return the organisation's path or, for None, all paths in the caller's scope.
 
     Raises NoSuchOrganisation, OutOfScope.

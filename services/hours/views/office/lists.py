@@ -14,7 +14,9 @@ def rules_to_confirm(by: Identity, today: date, limit: int, *, store: Store) -> 
     """Return other people's rule changes that the caller can confirm, earliest start first."""
     rows = store.rules.unconfirmed(by.paths(COORDINATOR), today.isoformat(), limit)
     others = [row for row in rows if row["by"] != by.volunteer_id]
-    return with_units(with_people(others, "by", store=store), "organisation_id", store=store)
+    return with_organisations(
+        with_people(others, "by", store=store), "organisation_id", store=store
+    )
 
 
 def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Document]:
@@ -28,7 +30,7 @@ def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Do
     return [{**row, "people": names} for row in rows]
 
 
-def with_units(rows: Iterable[Document], *fields: str, store: Store) -> list[Document]:
+def with_organisations(rows: Iterable[Document], *fields: str, store: Store) -> list[Document]:
     """Add ``units`` ({id: name}) to each row, for the organisation ids in ``fields``."""
     all_rows = list(rows)
     ids = {row[name] for row in all_rows for name in fields if row.get(name)}

@@ -9,22 +9,22 @@ from functools import cached_property
 from itertools import count, islice
 from typing import Any
 
-from services.hours.domain.certificates.period import Days
-from services.hours.domain.certificates.services import standing_credits
+from services.hours.domain.certificates.period import DateRange
+from services.hours.domain.certificates.services import active_credits
+from services.hours.domain.rewards.attendances import AttendanceMerger
 from services.hours.domain.rewards.export import (
     AWARD,
     EVALUATION,
     KINDS,
-    MOST_ROWS,
+    MAX_ROWS,
     PERSON,
     SERVICE,
     TRAINING,
     TooManyRows,
-    columns_of,
-    title_of,
-    word,
+    column_headings,
+    sheet_title,
+    value_label,
 )
-from services.hours.domain.rewards.turnouts import Turnouts
 from services.hours.domain.times import local
 from services.hours.store import Store
 from services.hours.store.rewards.credits import volumes
@@ -32,7 +32,7 @@ from services.hours.store.rewards.records import Records
 from shared.storage.mongo import Document
 from shared.tables import fill_sheet, workbook, write_csv
 
-_BATCH = 1_000
+_BATCH_SIZE = 1_000
 Row = Sequence[object]
 
 
@@ -44,7 +44,7 @@ class Export:
     """
 
     path: str
-    days: Days
+    days: DateRange
     store: Store
     zone: tzinfo
     language: str
@@ -53,13 +53,13 @@ class Export:
     def rows(self, kind: str) -> Iterator[Row]:
         """Yield the rows of one record type. Raises TooManyRows."""
         producers: Mapping[str, Any] = {
-            PERSON: self._persons,
-            SERVICE: self._services,
-            TRAINING: lambda: self._records(
+            PERSON: self._volunteer_rows,
+            SERVICE: self._service_rows,
+            TRAINING: lambda: self._record_rows(
                 self.store.trainings, "title", "content", "minutes", "unit", "date"
             ),
-            AWARD: lambda: self._records(self.store.honours, "title", "unit", "date"),
-            EVALUATION: lambda: self._records(
+            AWARD: lambda: self._record_rows(self.store.honours, "title", "unit", "date"),
+            EVALUATION: lambda: self._record_rows(
                 self.store.evaluations,
                 "activity_title",
                 "kind",
@@ -72,11 +72,11 @@ class Export:
         }
         for row in producers[kind]():
             if self.tell:
-                self.tell(next(self._taken))
+                self.tell(next(self._row_counter))
             yield row
 
     @cached_property
-    def _taken(self) -> Iterator[int]:
+    def _row_counter(self) -> Iterator[int]:
         return count(1)
 
     @cached_property
@@ -87,68 +87,70 @@ class Export:
             for organisation in self.store.copies.within([self.path])
         }
 
-    def _persons(self) -> Iterator[Row]:
+    def _volunteer_rows(self) -> Iterator[Row]:
         for person in self.store.people.within(self.path):
             yield (
                 person["number"],
                 person["name"],
-                word(person["sex"], self.language),
+                value_label(person["sex"], self.language),
                 person["birth_date"],
                 (person["phone"] or "").removeprefix("+86"),
                 self.units.get(person["organisation_id"], ""),
-                word(person["status"], self.language),
+                value_label(person["status"], self.language),
             )
 
-    def _services(self) -> Iterator[Row]:
-        attendances = self._turnouts()
-        for offset in count(0, _BATCH):
-            if not (batch := list(islice(attendances, _BATCH))):
+    def _service_rows(self) -> Iterator[Row]:
+        attendances = self._attendances()
+        for offset in count(0, _BATCH_SIZE):
+            if not (batch := list(islice(attendances, _BATCH_SIZE))):
                 return
-            if offset + len(batch) > MOST_ROWS:
-                raise TooManyRows(most=f"{MOST_ROWS:,}")
-            yield from self._named(batch, self._service)
+            if offset + len(batch) > MAX_ROWS:
+                raise TooManyRows(most=f"{MAX_ROWS:,}")
+            yield from self._with_volunteer_columns(batch, self._service_cells)
 
-    def _turnouts(self) -> Iterator[Document]:
+    def _attendances(self) -> Iterator[Document]:
         """Yield one merged record per attendance, matching how totals count them."""
-        merger = Turnouts()
+        merger = AttendanceMerger()
         for volume in volumes(*self.days.around(self.zone)):
-            month = self.store.services.month(volume, list(self.units))
-            for batch in _by_people(month):
-                yield from merger.of(volume, standing_credits(batch, self.days, self.zone))
-        yield from merger.rest()
+            month = self.store.services.journals_in_month(volume, list(self.units))
+            for batch in _batch_by_volunteer(month):
+                yield from merger.add_month(volume, active_credits(batch, self.days, self.zone))
+        yield from merger.flush()
 
-    def _service(self, attendance: Document) -> Row:
+    def _service_cells(self, attendance: Document) -> Row:
         return (
             local(attendance["day"], self.zone)[0].isoformat(),
             attendance["activity_title"],
             attendance["activity_kind"],
             attendance["role"],
             self.units[attendance["organisation_id"]],
-            self._clock(attendance["check_in_at"]),
-            self._clock(attendance["check_out_at"]),
+            self._format_time(attendance["check_in_at"]),
+            self._format_time(attendance["check_out_at"]),
             attendance["minutes"] - attendance["back_minutes"],
             attendance["back_minutes"],
         )
 
-    def _records(self, repository: Records, *fields: str) -> Iterator[Row]:
+    def _record_rows(self, repository: Records, *fields: str) -> Iterator[Row]:
         first, last = self.days.first.isoformat(), self.days.last.isoformat()
         records = repository.between(list(self.units), first, last)
-        while batch := list(islice(records, _BATCH)):
-            yield from self._named(
+        while batch := list(islice(records, _BATCH_SIZE)):
+            yield from self._with_volunteer_columns(
                 batch,
                 lambda record: [
-                    word(record[name], self.language) if name in ("kind", "late") else record[name]
+                    value_label(record[name], self.language)
+                    if name in ("kind", "late")
+                    else record[name]
                     for name in fields
                 ],
             )
 
-    def _named(self, batch: Sequence[Document], to_cells: Any) -> Iterator[Row]:
+    def _with_volunteer_columns(self, batch: Sequence[Document], to_cells: Any) -> Iterator[Row]:
         people = self.store.copies.people({record["volunteer_id"] for record in batch})
         for record in batch:
             person = people.get(record["volunteer_id"], {})
             yield (person.get("number"), person.get("name"), *to_cells(record))
 
-    def _clock(self, moment: datetime) -> str:
+    def _format_time(self, moment: datetime) -> str:
         return f"{moment.astimezone(self.zone):%Y-%m-%d %H:%M}"
 
 
@@ -157,7 +159,7 @@ def as_xlsx(export: Export) -> bytes:
     out = io.BytesIO()
     with workbook(out) as book:
         for kind in KINDS:
-            names = (title_of(kind, export.language), columns_of(kind, export.language))
+            names = (sheet_title(kind, export.language), column_headings(kind, export.language))
             fill_sheet(book, *names, export.rows(kind))
     return out.getvalue()
 
@@ -167,16 +169,16 @@ def as_csv(export: Export) -> bytes:
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
         for index, kind in enumerate(KINDS, 1):
-            table = write_csv(columns_of(kind, export.language), export.rows(kind))
-            archive.writestr(f"{index}-{title_of(kind, export.language)}.csv", table)
+            table = write_csv(column_headings(kind, export.language), export.rows(kind))
+            archive.writestr(f"{index}-{sheet_title(kind, export.language)}.csv", table)
     return out.getvalue()
 
 
-def _by_people(journals: Iterable[Document]) -> Iterator[list[Document]]:
+def _batch_by_volunteer(journals: Iterable[Document]) -> Iterator[list[Document]]:
     """Yield batches of journals without splitting one volunteer's across batches."""
     batch: list[Document] = []
     for journal in journals:
-        if len(batch) >= _BATCH and journal["volunteer_id"] != batch[-1]["volunteer_id"]:
+        if len(batch) >= _BATCH_SIZE and journal["volunteer_id"] != batch[-1]["volunteer_id"]:
             yield batch
             batch = []
         batch.append(journal)

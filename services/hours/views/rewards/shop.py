@@ -4,11 +4,13 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.store import Store
-from services.hours.views.rewards.pages import of_organisation
+from services.hours.views.rewards.access import get_authorised_organisation
 from shared.auth import Identity
 
 
-def offers_for(by: Identity, cursor: str | None, limit: int, *, context: Context) -> dict[str, Any]:
+def list_available_offers(
+    by: Identity, cursor: str | None, limit: int, *, context: Context
+) -> dict[str, Any]:
     """Return a page of the rewards available from the caller's organisation and its ancestors."""
     person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
     now = context.clock()
@@ -21,22 +23,22 @@ def offers_for(by: Identity, cursor: str | None, limit: int, *, context: Context
     return context.store.offers.page(query, cursor, limit)
 
 
-def offers_of(
+def list_organisation_offers(
     organisation_id: str, by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
     """Return a page of all of an organisation's rewards. Raises NoSuchOrganisation, OutOfScope."""
-    of_organisation(organisation_id, "organiser", by, store=store)
+    get_authorised_organisation(organisation_id, "organiser", by, store=store)
     return store.offers.page({"organisation_id": organisation_id}, cursor, limit)
 
 
-def reservations_by(
+def list_own_reservations(
     by: Identity, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
     """Return a page of the caller's reservations, with their collection codes."""
     return store.reservations.page({"volunteer_id": by.volunteer_id}, cursor, limit)
 
 
-def reservations_at(
+def list_organisation_reservations(
     organisation_id: str,
     status: str | None,
     by: Identity,
@@ -49,7 +51,7 @@ def reservations_at(
 
     Callers must not reveal the collection codes. Raises NoSuchOrganisation, OutOfScope.
     """
-    of_organisation(organisation_id, "organiser", by, store=store)
+    get_authorised_organisation(organisation_id, "organiser", by, store=store)
     query = {"organisation_id": organisation_id} | ({"status": status} if status else {})
     page = store.reservations.page(query, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page["items"]})

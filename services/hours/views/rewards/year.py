@@ -7,25 +7,27 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.domain.periods import Period
 from services.hours.store import Store
-from services.hours.views.rewards.pages import of_organisation
+from services.hours.views.rewards.access import get_authorised_organisation
 from services.hours.views.totals import totals_by_month
 from shared.auth import Identity
 
 READER = "organiser"
 
 
-def year_of(organisation_id: str, year: int, by: Identity, *, context: Context) -> dict[str, Any]:
+def annual_statistics(
+    organisation_id: str, year: int, by: Identity, *, context: Context
+) -> dict[str, Any]:
     """Return the year's statistics for an organisation and its descendants.
 
     Minutes and attendances come from the monthly totals, by the month a shift began. The breakdown
     by kind comes from the journals and has the same sum. Raises NoSuchOrganisation, OutOfScope.
     """
-    organisation = of_organisation(organisation_id, READER, by, store=context.store)
+    organisation = get_authorised_organisation(organisation_id, READER, by, store=context.store)
     period = Period(f"{year}-01", f"{year}-12")
     totals = totals_by_month(organisation_id, period, by, store=context.store)
     ids = [descendant["_id"] for descendant in context.store.copies.within([organisation["path"]])]
-    kinds, active, activities = _from_the_ledger(ids, year, context.store)
-    people = context.store.people.by_status(organisation["path"])
+    kinds, active, activities = _ledger_totals(ids, year, context.store)
+    people = context.store.people.count_by_status(organisation["path"])
     begin, end = (
         datetime(boundary_year, 1, 1, tzinfo=context.zone) for boundary_year in (year, year + 1)
     )
@@ -35,19 +37,19 @@ def year_of(organisation_id: str, year: int, by: Identity, *, context: Context) 
         "name": organisation["name"],
         "year": year,
         "registered": sum(people.values()) - people.get("left", 0),
-        "new": context.store.people.new(organisation["path"], begin, end),
+        "new": context.store.people.count_registrations(organisation["path"], begin, end),
         "active": active,
         "activities": activities,
         **totals["total"],
-        "trainings": context.store.trainings.trained(ids, *days),
+        "trainings": context.store.trainings.training_summary(ids, *days),
         "honours": context.store.honours.count(ids, *days),
-        "evaluations": context.store.evaluations.scored(ids, *days),
+        "evaluations": context.store.evaluations.score_summary(ids, *days),
         "by_month": totals["items"],
         "by_kind": kinds,
     }
 
 
-def _from_the_ledger(
+def _ledger_totals(
     ids: list[str], year: int, store: Store
 ) -> tuple[list[dict[str, Any]], int, int]:
     """Return totals by activity kind and the numbers of volunteers and activities with hours."""

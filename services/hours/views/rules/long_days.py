@@ -9,39 +9,43 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def waiting_for(by: Identity, cursor: str | None, limit: int, *, store: Store) -> dict[str, Any]:
+def list_pending_approvals(
+    by: Identity, cursor: str | None, limit: int, *, store: Store
+) -> dict[str, Any]:
     """Return a page of days that the caller can approve, oldest first.
 
     Omits days on which the caller approved another stage. Raises CursorInvalid.
     """
     paths = by.paths("coordinator")
-    rows = store.approvals.waiting(paths, by.volunteer_id, _after(cursor, 2), limit + 1)
+    rows = store.approvals.list_pending(
+        paths, by.volunteer_id, _decode_cursor(cursor, 2), limit + 1
+    )
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["date"], page[-1]["_id"]]) if len(rows) > limit else None
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
         row | {"name": people.get(row["volunteer_id"], {}).get("name")}
         for row in page
-        if not _gave_the_other(row, by)
+        if not _approved_other_stage(row, by)
     ]
     return {"items": items, "next_cursor": next_cursor}
 
 
-def long_days_of(
+def list_volunteer_long_days(
     volunteer_id: str, cursor: str | None, limit: int, *, store: Store
 ) -> dict[str, Any]:
     """Return a page of a volunteer's days over the limit, with decisions, newest first."""
-    rows = store.approvals.of_volunteer(volunteer_id, _after(cursor, 1), limit + 1)
+    rows = store.approvals.list_for_volunteer(volunteer_id, _decode_cursor(cursor, 1), limit + 1)
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["date"]]) if len(rows) > limit else None
     return {"items": page, "next_cursor": next_cursor}
 
 
-def _after(cursor: str | None, length: int) -> Sequence[str] | None:
+def _decode_cursor(cursor: str | None, length: int) -> Sequence[str] | None:
     return [str(part) for part in paging.decode(cursor, length)] if cursor else None
 
 
-def _gave_the_other(row: Document, by: Identity) -> bool:
+def _approved_other_stage(row: Document, by: Identity) -> bool:
     return any(
         decision["by"] == by.volunteer_id
         and decision["decision"] == "approved"

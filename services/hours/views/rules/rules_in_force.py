@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from services.hours.domain.rules import Row
-from services.hours.domain.rules.book import FOR_EVER, NAMES
+from services.hours.domain.rules.book import NO_END_DATE, RULE_NAMES
 from services.hours.store import Store
 from shared import paging
 from shared.auth import Identity
@@ -29,12 +29,12 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
             "name": names[owner],
             "inherited": owner != organisation_id,
             "since": row.first,
-            "until": None if row.last == FOR_EVER else row.last,
+            "until": None if row.last == NO_END_DATE else row.last,
             "row_id": row.row_id,
         }
 
     items = []
-    for key in NAMES:
+    for key in RULE_NAMES:
         value, row = book.origin(key, path, day)
         items.append({"key": key, "value": value, "source": row and source(row)})
     version = book.rules_for(path, day).version

@@ -15,10 +15,10 @@ _COLUMNS = {
     "en": ("Number", "Name", "Attendances", "Minutes before", "Minutes after", "Difference"),
 }
 _TITLE = {"zh": "规则试算", "en": "Trial of rules"}
-_AT_ONCE = 1_000
+_BATCH_SIZE = 1_000
 
 
-def trial_of(trial_id: str, *, by: Identity, store: Store) -> Document:
+def read_simulation(trial_id: str, *, by: Identity, store: Store) -> Document:
     """Return a simulation. Raises NoSuchTrial, OutOfScope."""
     trial = store.trials.find(trial_id)
     if trial is None:
@@ -28,19 +28,19 @@ def trial_of(trial_id: str, *, by: Identity, store: Store) -> Document:
     return trial
 
 
-def trials_of(
+def list_simulations(
     organisation_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
     """Return a page of simulations. Raises NoSuchOrganisation, OutOfScope, CursorInvalid."""
     organisation = store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
     after = str(paging.decode(cursor, 1)[0]) if cursor else None
-    rows = store.trials.of_organisation(organisation_id, after, limit + 1)
+    rows = store.trials.list_for_organisation(organisation_id, after, limit + 1)
     next_cursor = paging.encode([rows[limit - 1]["_id"]]) if len(rows) > limit else None
     return {"items": rows[:limit], "next_cursor": next_cursor}
 
 
-def lines_of(
+def list_simulation_results(
     trial_id: str, cursor: str | None, limit: int, *, by: Identity, store: Store
 ) -> dict[str, Any]:
     """Return a page of results, largest loss first.
@@ -48,22 +48,24 @@ def lines_of(
     Volunteers with no net change are included if the calculation of an attendance would change.
     Raises NoSuchTrial, OutOfScope, CursorInvalid.
     """
-    trial_of(trial_id, by=by, store=store)
-    rows = store.trials.lines(trial_id, _after(cursor), limit + 1)
+    read_simulation(trial_id, by=by, store=store)
+    rows = store.trials.lines(trial_id, _decode_cursor(cursor), limit + 1)
     page = rows[:limit]
     last = [page[-1]["difference"], page[-1]["_id"]] if len(rows) > limit else None
     return {
-        "items": list(_named(page, store)),
+        "items": list(_with_names(page, store)),
         "next_cursor": last and paging.encode(last),
     }
 
 
-def table_of(trial_id: str, kind: str, language: str, *, by: Identity, store: Store) -> bytes:
+def export_simulation_results(
+    trial_id: str, kind: str, language: str, *, by: Identity, store: Store
+) -> bytes:
     """Export all results; ``kind`` is "csv" or "xlsx". Raises NoSuchTrial, OutOfScope."""
-    trial_of(trial_id, by=by, store=store)
+    read_simulation(trial_id, by=by, store=store)
     rows = [
         (line["number"], line["name"], *(line[key] for key in _FIGURES))
-        for line in _named(store.trials.lines(trial_id, None), store)
+        for line in _with_names(store.trials.lines(trial_id, None), store)
     ]
     if kind == "csv":
         return write_csv(_COLUMNS[language], rows)
@@ -73,18 +75,18 @@ def table_of(trial_id: str, kind: str, language: str, *, by: Identity, store: St
 _FIGURES = ("attendances", "before", "after", "difference")
 
 
-def _named(lines: Iterable[Document], store: Store) -> Iterator[Document]:
+def _with_names(lines: Iterable[Document], store: Store) -> Iterator[Document]:
     """Add volunteers' names and numbers to the lines, looking them up in batches."""
     rows = list(lines)
-    for start in range(0, len(rows), _AT_ONCE):
-        batch = rows[start : start + _AT_ONCE]
+    for start in range(0, len(rows), _BATCH_SIZE):
+        batch = rows[start : start + _BATCH_SIZE]
         people = store.copies.people({line["volunteer_id"] for line in batch})
         for line in batch:
             person = people.get(line["volunteer_id"], {})
             yield line | {"name": person.get("name"), "number": person.get("number")}
 
 
-def _after(cursor: str | None) -> list[Any] | None:
+def _decode_cursor(cursor: str | None) -> list[Any] | None:
     if cursor is None:
         return None
     difference, key = paging.decode(cursor, 2)

@@ -18,16 +18,16 @@ from collections.abc import Mapping
 from datetime import datetime, tzinfo
 from typing import Any
 
-WHATS = (
+ROW_TYPES = (
     "session", "course", "presence", "learner", "honour", "team", "organisation", "place",
     "reported", "spent",
 )  # fmt: skip
 Line = dict[str, Any]
-Heard = Mapping[str, Any]
+EventData = Mapping[str, Any]
 """An event or its data."""
 
 
-def home_of(path: str) -> str:
+def organisation_id_of(path: str) -> str:
     """Return the id of the organisation at a path."""
     return path.rstrip("/").rpartition("/")[2]
 

@@ -3,12 +3,12 @@
 from datetime import tzinfo
 from typing import Any
 
-from services.registers.domain.lines import Heard, Line, day_of
+from services.registers.domain.lines import EventData, Line, day_of
 
-_HELD = ("published", "ended", "closed")
+_COUNTED_STATUSES = ("published", "ended", "closed")
 
 
-def lines_of(activity: Heard, event_time: str, zone: tzinfo) -> list[Line]:
+def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Line]:
     """Build the rows for an activity's latest state.
 
     Results go on the course row, or else on the last shift's. For a cancelled activity, only shifts
@@ -19,7 +19,7 @@ def lines_of(activity: Heard, event_time: str, zone: tzinfo) -> list[Line]:
     event_time = activity.get("cancelled_at", event_time)
     shifts = sorted(activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"]))
     held_at: str = activity.get("held_at") or ""
-    if activity["status"] not in _HELD:
+    if activity["status"] not in _COUNTED_STATUSES:
         cancelled = activity["status"] == "cancelled"
         shifts, held_at = (
             [shift for shift in shifts if cancelled and shift["end"] <= event_time],
@@ -27,12 +27,12 @@ def lines_of(activity: Heard, event_time: str, zone: tzinfo) -> list[Line]:
         )
     if not (shifts or held_at):
         return []
-    ids = [activity["activity_id"], *belongings(activity)]
+    ids = [activity["activity_id"], *linked_ids(activity)]
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
     if not shifts:
         session = {"_id": activity["activity_id"], "what": "session", "day": day_of(held_at, zone)}
         return [{**session, **common, **_results(activity)}]
-    lessons = [shift for shift in shifts if activity.get("course") and _teaches(shift)]
+    lessons = [shift for shift in shifts if activity.get("course") and _is_lesson(shift)]
     lines = [
         {"_id": shift["shift_id"], "what": "session", "day": day_of(shift["start"], zone), **common}
         for shift in shifts
@@ -45,18 +45,18 @@ def lines_of(activity: Heard, event_time: str, zone: tzinfo) -> list[Line]:
     return lines
 
 
-def _teaches(shift: Heard) -> bool:
+def _is_lesson(shift: EventData) -> bool:
     """Check whether a course's shift is a lesson, which is the default."""
     return "training" in shift.get("gives", ["training"])
 
 
-def belongings(activity: Heard) -> list[str]:
+def linked_ids(activity: EventData) -> list[str]:
     """Return the ids of the activity's plan items, projects, teams and venue."""
     place = activity.get("place_id")
     ids = [*activity.get("belongs_to", ()), *activity.get("team_ids", ())]
     return [*ids, place] if place else ids
 
 
-def _results(activity: Heard) -> dict[str, Any]:
+def _results(activity: EventData) -> dict[str, Any]:
     results = activity.get("results") or {"guests": 0, "goods": {}, "fen": 0}
     return {"people": results["guests"], "goods": dict(results["goods"]), "fen": results["fen"]}

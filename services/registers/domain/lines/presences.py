@@ -11,15 +11,15 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta, tzinfo
 from typing import Any
 
-from services.registers.domain.lines import Heard, Line, day_of
+from services.registers.domain.lines import EventData, Line, day_of
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
 _COUNTED = ("what", "day", "people", "minutes")
-LEAVES = {"service": "presence", "training": "learner"}
+ROW_TYPE_BY_CREDIT = {"service": "presence", "training": "learner"}
 
 
-def attended(line: Line | None, event: Heard, zone: tzinfo) -> Line:
+def apply_attendance(line: Line | None, event: EventData, zone: tzinfo) -> Line:
     """Apply ``attendance_recorded`` to the row."""
     data = event["data"]
     check_in, shift_start = (
@@ -31,12 +31,14 @@ def attended(line: Line | None, event: Heard, zone: tzinfo) -> Line:
         "day": day_of(data["shift_start"], zone),
         "turn": (check_in - shift_start + _EARLY) // timedelta(days=1),
     }
-    what = LEAVES[data.get("gives", "service")]
-    dimensions = _about(what, data, [data["activity_id"], *data.get("team_ids", ())])
-    return _with(line, data["attendance_id"], part, "revision", ("2" + event["id"], dimensions))
+    what = ROW_TYPE_BY_CREDIT[data.get("gives", "service")]
+    dimensions = _dimensions(what, data, [data["activity_id"], *data.get("team_ids", ())])
+    return _merge_part(
+        line, data["attendance_id"], part, "revision", ("2" + event["id"], dimensions)
+    )
 
 
-def credited(line: Line | None, event: Heard, zone: tzinfo) -> Line:
+def apply_credit(line: Line | None, event: EventData, zone: tzinfo) -> Line:
     """Apply ``hours_credited`` or ``hours_corrected`` to the row."""
     data = event["data"]
     part = {
@@ -45,16 +47,18 @@ def credited(line: Line | None, event: Heard, zone: tzinfo) -> Line:
         "stands": data["minutes"] > 0 or "minutes_before" not in data,
         "entered": day_of(data["check_in_at"], zone),
     }
-    dimensions = _about("presence", data, [data["activity_id"]])
-    return _with(line, data["attendance_id"], part, "journal", ("1" + event["id"], dimensions))
+    dimensions = _dimensions("presence", data, [data["activity_id"]])
+    return _merge_part(
+        line, data["attendance_id"], part, "journal", ("1" + event["id"], dimensions)
+    )
 
 
-def _about(what: str, data: Heard, ids: list[str]) -> Line:
+def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
     kind, path = data.get("kind", ""), data["organisation_path"]
     return {"for": what, "kind": kind, "path": path, "ids": ids, "who": data["volunteer_id"]}
 
 
-def _with(
+def _merge_part(
     line: Line | None,
     attendance_id: str,
     part: Line,
@@ -69,12 +73,12 @@ def _with(
     rank, dimensions = ranked_dimensions
     if line["told"] < rank:
         line = {**line, **dimensions, "told": rank}
-    return _counted(line)
+    return _with_totals(line)
 
 
-def _counted(line: Line) -> Line:
+def _with_totals(line: Line) -> Line:
     """Recompute the row's totals from its parts."""
-    valid_parts = [part for part in line["parts"].values() if _was_there(part)]
+    valid_parts = [part for part in line["parts"].values() if _is_valid(part)]
     line = {name: value for name, value in line.items() if name not in _COUNTED}
     if not valid_parts:
         return line
@@ -88,6 +92,6 @@ def _counted(line: Line) -> Line:
     }
 
 
-def _was_there(part: Mapping[str, Any]) -> bool:
+def _is_valid(part: Mapping[str, Any]) -> bool:
     """Check whether a part counts. A back-entry has only a credit and no attendance."""
     return not part["void"] if "void" in part else bool(part["stands"])

@@ -2,10 +2,10 @@
 
 from datetime import tzinfo
 
-from services.registers.domain.lines import Heard, Line, day_of
+from services.registers.domain.lines import EventData, Line, day_of
 
 
-def founded(line: Line | None, event: Heard, what: str, zone: tzinfo) -> Line:
+def apply_unit_change(line: Line | None, event: EventData, what: str, zone: tzinfo) -> Line:
     """Apply ``organisation_changed`` or ``team_changed`` to the row."""
     data, day = event["data"], day_of(event["time"], zone)
     first = min(day, line["day"]) if line else day

@@ -3,13 +3,13 @@
 from datetime import date, timedelta
 from typing import NamedTuple
 
-AHEAD = timedelta(days=14)
+REMIND_BEFORE = timedelta(days=14)
 """How long before the deadline the reminder appears."""
-_AFTER = timedelta(days=30)
+_REMIND_AFTER = timedelta(days=30)
 """How long after the deadline the reminder remains, as some offices submit reports elsewhere."""
 
 
-class Due(NamedTuple):
+class DueReport(NamedTuple):
     """A report and its deadline (``day``); ``half`` is None for the annual report."""
 
     year: int
@@ -17,7 +17,7 @@ class Due(NamedTuple):
     day: date
 
 
-def due_on(today: date, days: tuple[str, str]) -> Due | None:
+def due_on(today: date, days: tuple[str, str]) -> DueReport | None:
     """Return the report that is currently due, if any.
 
     ``days`` holds the half-year and annual deadlines, like "07-10". An annual deadline before July
@@ -26,6 +26,6 @@ def due_on(today: date, days: tuple[str, str]) -> Due | None:
     for year in (today.year, today.year + 1):
         for text, half in zip(days, (1, None), strict=True):
             day = date.fromisoformat(f"{year}-{text}")
-            if day - AHEAD <= today <= day + _AFTER:
-                return Due(year - (half is None and day.month < 7), half, day)
+            if day - REMIND_BEFORE <= today <= day + _REMIND_AFTER:
+                return DueReport(year - (half is None and day.month < 7), half, day)
     return None

@@ -7,14 +7,14 @@ from typing import NamedTuple
 _WAN = 10_000
 _NEARLY = 0.98
 """A value at or above this fraction of a round number is "nearly" that number."""
-_ABOUT_FROM = 100
-_SAID = re.compile(
+_MIN_APPROXIMATE = 100
+_NUMBER_PATTERN = re.compile(
     r"(?P<near>近|约|nearly |about |over )?(?P<digits>\d[\d,]*(?:\.\d+)?)?"
     r"(?P<more>[多余])?(?P<wan>万)?(?P<after>[多余])?"
 )
 
 
-class Said(NamedTuple):
+class NumberMention(NamedTuple):
     """A number found in a text: its position and the range of values it could stand for."""
 
     start: int
@@ -24,56 +24,64 @@ class Said(NamedTuple):
     about: bool
 
 
-def exactly(value: float, unit: str, language: str) -> str:
+def format_exact(value: float, unit: str, language: str) -> str:
     """Format an exact value. In Chinese, 10,000 yuan or more is given in 万元."""
     if unit == "元":
         if language == "en":
-            return f"{_plain(value, ',')} yuan"
-        return f"{_plain(round(value / _WAN, 2))}万元" if value >= _WAN else f"{_plain(value)}元"
-    return _plain(value, "," if language == "en" else "")
+            return f"{_format_decimal(value, ',')} yuan"
+        return (
+            f"{_format_decimal(round(value / _WAN, 2))}万元"
+            if value >= _WAN
+            else f"{_format_decimal(value)}元"
+        )
+    return _format_decimal(value, "," if language == "en" else "")
 
 
-def about(value: float, unit: str, language: str) -> str:
+def format_approximate(value: float, unit: str, language: str) -> str:
     """Format an approximate value: 1,312 as 1300多, 9,800 as 近万, 710,000 as 70多万.
 
     171 becomes 170多, since 100多 would understate it. Small numbers and percentages stay exact.
     """
-    if value < _ABOUT_FROM or unit == "%":
-        return exactly(value, unit, language)
+    if value < _MIN_APPROXIMATE or unit == "%":
+        return format_exact(value, unit, language)
     size = 10 ** floor(log10(value))
     above = (floor(value / size) + 1) * size
     money = " yuan" if unit == "元" and language == "en" else "元" if unit == "元" else ""
     if value >= above * _NEARLY:
-        return (f"nearly {above:,}" if language == "en" else f"近{_round(above)}") + money
+        return (f"nearly {above:,}" if language == "en" else f"近{_format_round(above)}") + money
     finer = value < 2 * size or _WAN > value >= 1_000 or _WAN <= value < 10 * _WAN
     step = size // 10 if finer else size
     below = floor(value / step) * step
     if below == value:
-        return exactly(value, unit, language)
+        return format_exact(value, unit, language)
     if language == "en":
         return f"over {below:,}{money}"
     tens = below >= 10 * _WAN and below % (10 * _WAN) == 0
-    return (f"{_plain(below / _WAN)}多万" if tens else f"{_round(below)}多") + money
+    return (f"{_format_decimal(below / _WAN)}多万" if tens else f"{_format_round(below)}多") + money
 
 
-def said_in(text: str) -> list[Said]:
+def find_numbers(text: str) -> list[NumberMention]:
     """Find the numbers in a text, in order."""
-    matches = _SAID.finditer(text)
+    matches = _NUMBER_PATTERN.finditer(text)
     return [
-        _said(match) for match in matches if match["digits"] or (match["near"] and match["wan"])
+        _parse_mention(match)
+        for match in matches
+        if match["digits"] or (match["near"] and match["wan"])
     ]
 
 
-def _said(match: re.Match[str]) -> Said:
+def _parse_mention(match: re.Match[str]) -> NumberMention:
     digits = (match["digits"] or "1").replace(",", "")
     number = float(digits) * (_WAN if match["wan"] else 1)
     near, more = (match["near"] or "").strip(), match["more"] or match["after"]
     if more or near == "over":
-        return Said(*match.span(), number, number + _last_place(number) - 0.01, True)
+        return NumberMention(*match.span(), number, number + _last_place(number) - 0.01, True)
     if near:
-        return Said(*match.span(), number * 0.9, number * (1 if near != "约" else 1.1), True)
+        return NumberMention(
+            *match.span(), number * 0.9, number * (1 if near != "约" else 1.1), True
+        )
     half = 0.5 * 10.0 ** -len(digits.partition(".")[2]) * (_WAN if match["wan"] else 1)
-    return Said(*match.span(), number - half / 1.0001, number + half / 1.0001, False)
+    return NumberMention(*match.span(), number - half / 1.0001, number + half / 1.0001, False)
 
 
 def _last_place(number: float) -> float:
@@ -84,13 +92,13 @@ def _last_place(number: float) -> float:
     return place
 
 
-def _plain(value: float, group: str = "") -> str:
+def _format_decimal(value: float, group: str = "") -> str:
     text = f"{value:,.2f}".rstrip("0").rstrip(".")
     return text.replace(",", group)
 
 
-def _round(value: float) -> str:
+def _format_round(value: float) -> str:
     """Format a round number in Chinese: 万, 3000, 20万, 1.2万."""
     if value == _WAN:
         return "万"
-    return f"{_plain(value / _WAN)}万" if value > _WAN else _plain(value)
+    return f"{_format_decimal(value / _WAN)}万" if value > _WAN else _format_decimal(value)

@@ -7,7 +7,7 @@ from services.registers.domain.figures import Figure
 from services.registers.domain.report.wording import Number, Piece
 from shared.english import agree
 
-_WHOLE = 100
+_MAX_PERCENT = 100
 Words = tuple[str, str]
 """A text in Chinese and English."""
 
@@ -35,26 +35,28 @@ class Sentence:
     lead: Words = ("", "")
 
 
-def composed(sentence: Sentence, numbers: Mapping[str, Number], language: str) -> list[Piece]:
+def compose_sentence(
+    sentence: Sentence, numbers: Mapping[str, Number], language: str
+) -> list[Piece]:
     """Compose a sentence from its reportable clauses, or return [] if it has none."""
     chinese = language != "en"
     pieces: list[Piece] = []
     for clause in sentence.clauses:
-        if not _tells(numbers[clause.name]):
+        if not _is_reportable(numbers[clause.name]):
             continue
         template = clause.zh if chinese else agree(clause.en, numbers[clause.name].value or 0)
         before, _, after = template.partition("{}")
         joint = sentence.lead[not chinese] if not pieces else clause.joint if chinese else ", "
         pieces += [joint + before, {"figure": clause.name, "about": False}, after]
-    return _joined([*pieces, "。" if chinese else "."]) if pieces else []
+    return _merge_text([*pieces, "。" if chinese else "."]) if pieces else []
 
 
-def _tells(number: Number) -> bool:
+def _is_reportable(number: Number) -> bool:
     """Reject zero, and rates above 100%, whose denominator has not been fully reported."""
-    return number.value != 0 and not (number.unit == "%" and (number.value or 0) > _WHOLE)
+    return number.value != 0 and not (number.unit == "%" and (number.value or 0) > _MAX_PERCENT)
 
 
-def _joined(pieces: Sequence[Piece]) -> list[Piece]:
+def _merge_text(pieces: Sequence[Piece]) -> list[Piece]:
     merged: list[Piece] = []
     for piece in pieces:
         if isinstance(piece, str) and merged and isinstance(merged[-1], str):

@@ -7,7 +7,7 @@ corrections.
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from services.registers.domain.report.numbers import about, exactly, said_in
+from services.registers.domain.report.numbers import find_numbers, format_approximate, format_exact
 
 Piece = str | Mapping[str, Any]
 """Text, or {figure: its name, about: whether it is rounded}."""
@@ -21,15 +21,15 @@ class Number(NamedTuple):
     unit: str
 
 
-def pieces_of(text: str, numbers: Mapping[str, Number], least: float = 0) -> list[Piece]:
+def link_figures(text: str, numbers: Mapping[str, Number], least: float = 0) -> list[Piece]:
     """Split text into pieces, linking each matching figure once.
 
     Values below ``least`` are not linked, since a small number could match by chance.
     """
     pieces: list[Piece] = []
     unlinked, position = dict(numbers), 0
-    for mention in said_in(text):
-        name = _meant(mention.least, mention.most, unlinked, least)
+    for mention in find_numbers(text):
+        name = _matching_figure(mention.least, mention.most, unlinked, least)
         if name is None:
             continue
         pieces += [text[position : mention.start], {"figure": name, "about": mention.about}]
@@ -41,14 +41,14 @@ def pieces_of(text: str, numbers: Mapping[str, Number], least: float = 0) -> lis
     return [piece for piece in (*pieces, text[position:]) if piece]
 
 
-def text_of(
+def render_text(
     pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
 ) -> str:
     """Render a sentence with the current values."""
-    return "".join(said_of(piece, numbers, language, threshold) for piece in pieces)
+    return "".join(piece_text(piece, numbers, language, threshold) for piece in pieces)
 
 
-def said_of(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
+def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
     """Render one piece: text, a number, or the stand-in for a suppressed value."""
     if isinstance(piece, str):
         return piece
@@ -57,15 +57,17 @@ def said_of(piece: Piece, numbers: Mapping[str, Number], language: str, threshol
         if unit == "%":
             return "—"
         return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
-    return (about if piece["about"] else exactly)(value, unit, language)
+    return (format_approximate if piece["about"] else format_exact)(value, unit, language)
 
 
-def rounded(pieces: Sequence[Piece]) -> list[Piece]:
+def mark_approximate(pieces: Sequence[Piece]) -> list[Piece]:
     """Mark all of a sentence's figures as approximate."""
     return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
 
 
-def _meant(low: float, high: float, numbers: Mapping[str, Number], least: float) -> str | None:
+def _matching_figure(
+    low: float, high: float, numbers: Mapping[str, Number], least: float
+) -> str | None:
     for name, (value, _) in numbers.items():
         if value is not None and value >= least and low <= value <= high:
             return name

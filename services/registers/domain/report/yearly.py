@@ -4,64 +4,80 @@ from services.registers.domain.figures import Figure
 from services.registers.domain.report.sentences import Clause, Sentence
 
 
-def _of(what: str, take: str = "rows", when: str = "in", share: str = "", **filters: str) -> Figure:
+def _figure(
+    what: str, take: str = "rows", when: str = "in", share: str = "", **filters: str
+) -> Figure:
     return Figure(take, {"what": what, **filters}, when, share)
 
 
-def _people(kind: str) -> Figure:
+def _reported_count(kind: str) -> Figure:
     """Return the figure for a manually reported count."""
-    return _of("reported", "sum:people", kind=kind)
+    return _figure("reported", "sum:people", kind=kind)
 
 
-def _money(kind: str) -> Figure:
-    return _of("reported", "sum:fen", kind=kind)
+def _reported_money(kind: str) -> Figure:
+    return _figure("reported", "sum:fen", kind=kind)
 
 
 HELD = Sentence(
     "held",
     (
-        Clause("sessions", "开展活动{}场", "{} session[s] held", "场", _of("session")),
+        Clause("sessions", "开展活动{}场", "{} session[s] held", "场", _figure("session")),
         Clause(
             "guests",
             "服务群众{}人次",
             "{} [person|people] reached",
             "人次",
-            _of("session", "sum:people"),
+            _figure("session", "sum:people"),
         ),
-        Clause("given", "发放慰问款物{}", "{} in aid distributed", "元", _of("session", "sum:fen")),
+        Clause(
+            "given", "发放慰问款物{}", "{} in aid distributed", "元", _figure("session", "sum:fen")
+        ),
     ),
 )
 VOLUNTEERS = Sentence(
     "volunteers",
     (
         Clause(
-            "people", "参与志愿者{}人", "{} volunteer[s]", "人", _of("presence", "different:who")
+            "people",
+            "参与志愿者{}人",
+            "{} volunteer[s]",
+            "人",
+            _figure("presence", "different:who"),
         ),
-        Clause("times", "服务{}人次", "{} attendance[s]", "人次", _of("presence", "sum:people")),
-        Clause("hours", "共{}小时", "{} hour[s]", "小时", _of("presence", "sum:minutes")),
+        Clause(
+            "times", "服务{}人次", "{} attendance[s]", "人次", _figure("presence", "sum:people")
+        ),
+        Clause("hours", "共{}小时", "{} hour[s]", "小时", _figure("presence", "sum:minutes")),
     ),
 )
 COURSES = Sentence(
     "courses",
     (
-        Clause("courses", "举办{}期培训", "{} course[s]", "期", _of("course")),
-        Clause("learners", "{}人次", "{} learner[s]", "人次", _of("learner"), ""),
+        Clause("courses", "举办{}期培训", "{} course[s]", "期", _figure("course")),
+        Clause("learners", "{}人次", "{} learner[s]", "人次", _figure("learner"), ""),
     ),
 )
 HELP = Sentence(
     "help",
     (
         Clause(
-            "visits", "接待来信来访{}人次", "{} by letter or in person", "人次", _people("visits")
+            "visits",
+            "接待来信来访{}人次",
+            "{} by letter or in person",
+            "人次",
+            _reported_count("visits"),
         ),
-        Clause("calls", "来电{}人次", "{} by phone", "人次", _people("calls"), "、"),
-        Clause("legal_aid", "法律援助{}人", "{} received legal aid", "人", _people("legal_aid")),
+        Clause("calls", "来电{}人次", "{} by phone", "人次", _reported_count("calls"), "、"),
+        Clause(
+            "legal_aid", "法律援助{}人", "{} received legal aid", "人", _reported_count("legal_aid")
+        ),
         Clause(
             "handled",
             "处理率{}%",
             "{}% handled",
             "%",
-            _of("reported", "sum:people", share="help", kind="handled"),
+            _figure("reported", "sum:people", share="help", kind="handled"),
         ),
     ),
     ("", "Help requests: "),
@@ -74,18 +90,34 @@ CONSOLED = Sentence(
             "慰问{}人次",
             "{} [person|people] received support visits",
             "人次",
-            _people("consoled"),
+            _reported_count("consoled"),
         ),
-        Clause("money", "发放慰问金{}", "{} in aid distributed", "元", _money("consolation_money")),
-        Clause("parcels", "母亲邮包{}个", "{} parcel[s] for mothers", "个", _people("parcels")),
+        Clause(
+            "money",
+            "发放慰问金{}",
+            "{} in aid distributed",
+            "元",
+            _reported_money("consolation_money"),
+        ),
+        Clause(
+            "parcels", "母亲邮包{}个", "{} parcel[s] for mothers", "个", _reported_count("parcels")
+        ),
     ),
 )
 CHILDREN = Sentence(
     "children",
     (
-        Clause("visits", "儿童慰问与结对活动{}次", "{} visit[s]", "次", _people("children_visits")),
-        Clause("gifts", "赠物{}", "gifts worth {}", "元", _money("children_money")),
-        Clause("children", "受益{}人", "{} [child|children] helped", "人", _people("children")),
+        Clause(
+            "visits",
+            "儿童慰问与结对活动{}次",
+            "{} visit[s]",
+            "次",
+            _reported_count("children_visits"),
+        ),
+        Clause("gifts", "赠物{}", "gifts worth {}", "元", _reported_money("children_money")),
+        Clause(
+            "children", "受益{}人", "{} [child|children] helped", "人", _reported_count("children")
+        ),
     ),
     ("", "For children: "),
 )
@@ -97,14 +129,14 @@ PLACES = Sentence(
             "打造{}个妇女之家示范点",
             "{} new model women's home[s]",
             "个",
-            _of("place", kind="women_model"),
+            _figure("place", kind="women_model"),
         ),
         Clause(
             "children",
             "建有儿童之家{}个",
             "{} children's home[s]",
             "个",
-            _of("place", when="standing", kind="children"),
+            _figure("place", when="standing", kind="children"),
             "；",
         ),
     ),
@@ -112,36 +144,48 @@ PLACES = Sentence(
 POSTS = Sentence(
     "posts",
     (
-        Clause("county", "县级{}个", "{} at county level", "个", _people("posts_county")),
-        Clause("city", "市级{}个", "{} at city level", "个", _people("posts_city")),
-        Clause("province", "省级{}个", "{} at provincial level", "个", _people("posts_province")),
+        Clause("county", "县级{}个", "{} at county level", "个", _reported_count("posts_county")),
+        Clause("city", "市级{}个", "{} at city level", "个", _reported_count("posts_city")),
+        Clause(
+            "province",
+            "省级{}个",
+            "{} at provincial level",
+            "个",
+            _reported_count("posts_province"),
+        ),
     ),
     ("表彰巾帼文明岗", "Women's model workplace awards: "),
 )
 HONOURS = Sentence(
     "honours",
     (
-        Clause("honours", "{}人次", "{}", "人次", _of("honour")),
+        Clause("honours", "{}人次", "{}", "人次", _figure("honour")),
         Clause(
-            "nation", "国家级{}人次", "{} at national level", "人次", _of("honour", level="nation")
+            "nation",
+            "国家级{}人次",
+            "{} at national level",
+            "人次",
+            _figure("honour", level="nation"),
         ),
         Clause(
             "province",
             "省级{}人次",
             "{} at provincial level",
             "人次",
-            _of("honour", level="province"),
+            _figure("honour", level="province"),
         ),
-        Clause("city", "市级{}人次", "{} at city level", "人次", _of("honour", level="city")),
-        Clause("county", "县级{}人次", "{} at county level", "人次", _of("honour", level="county")),
+        Clause("city", "市级{}人次", "{} at city level", "人次", _figure("honour", level="city")),
+        Clause(
+            "county", "县级{}人次", "{} at county level", "人次", _figure("honour", level="county")
+        ),
     ),
     ("志愿者获得荣誉", "Honours awarded to volunteers: "),
 )
 TEAMS = Sentence(
     "teams",
     (
-        Clause("founded", "新成立{}支", "{} founded", "支", _of("team")),
-        Clause("standing", "现有{}支", "{} in total", "支", _of("team", when="standing")),
+        Clause("founded", "新成立{}支", "{} founded", "支", _figure("team")),
+        Clause("standing", "现有{}支", "{} in total", "支", _figure("team", when="standing")),
     ),
     ("志愿服务队", "Volunteer teams: "),
 )
@@ -149,14 +193,18 @@ UNITS = Sentence(
     "units",
     (
         Clause(
-            "founded", "新建单位妇联组织{}个", "{} founded", "个", _of("organisation", kind="unit")
+            "founded",
+            "新建单位妇联组织{}个",
+            "{} founded",
+            "个",
+            _figure("organisation", kind="unit"),
         ),
         Clause(
             "share",
             "组建率{}%",
             "{}% coverage",
             "%",
-            _of("organisation", when="standing", share="units", kind="unit"),
+            _figure("organisation", when="standing", share="units", kind="unit"),
         ),
     ),
     ("", "Workplace women's federations: "),
@@ -169,13 +217,13 @@ OTHERS = Sentence(
             "两癌普查{}人次",
             "{} [woman|women] screened for cancer",
             "人次",
-            _people("screened"),
+            _reported_count("screened"),
         ),
-        Clause("loans", "发放小额贷款{}", "{} in small loans", "元", _money("loans")),
+        Clause("loans", "发放小额贷款{}", "{} in small loans", "元", _reported_money("loans")),
     ),
     ("", "Reported by other bodies: "),
 )
-FIRST = (HELD, VOLUNTEERS)
+BEFORE_THE_PLAN = (HELD, VOLUNTEERS)
 AFTER_THE_PLAN = (
     COURSES,
     HELP,
@@ -191,10 +239,10 @@ AFTER_THE_PLAN = (
 """The sentences for plan items and projects go between these two groups."""
 
 
-def of_item(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
+def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
     """Build the sentence for a plan item; ``goods`` names the goods distributed."""
-    sessions, reached = _of("session", ids=key), _of("session", "sum:people", ids=key)
-    courses, learners = _of("course", ids=key), _of("learner", ids=key)
+    sessions, reached = _figure("session", ids=key), _figure("session", "sum:people", ids=key)
+    courses, learners = _figure("course", ids=key), _figure("learner", ids=key)
     return Sentence(
         key,
         (
@@ -208,7 +256,7 @@ def of_item(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
                     f"发放{name}{{}}份",
                     f"{{}} × {name}",
                     "份",
-                    _of("session", f"sum:goods.{name}", ids=key),
+                    _figure("session", f"sum:goods.{name}", ids=key),
                 )
                 for name in goods
             ),
@@ -217,14 +265,14 @@ def of_item(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
                 "发放款物{}",
                 "{} in aid distributed",
                 "元",
-                _of("session", "sum:fen", ids=key),
+                _figure("session", "sum:fen", ids=key),
             ),
         ),
         (title, f"{title}: "),
     )
 
 
-def of_project(key: str, title: str) -> Sentence:
+def project_sentence(key: str, title: str) -> Sentence:
     """Build the sentence for a project or campaign."""
     return Sentence(
         key,
@@ -234,15 +282,15 @@ def of_project(key: str, title: str) -> Sentence:
                 "参与志愿者{}人",
                 "{} volunteer[s]",
                 "人",
-                _of("presence", "different:who", ids=key),
+                _figure("presence", "different:who", ids=key),
             ),
-            Clause("sessions", "开展活动{}次", "{} session[s]", "次", _of("session", ids=key)),
+            Clause("sessions", "开展活动{}次", "{} session[s]", "次", _figure("session", ids=key)),
             Clause(
                 "given",
                 "发放款物{}",
                 "{} in aid distributed",
                 "元",
-                _of("session", "sum:fen", ids=key),
+                _figure("session", "sum:fen", ids=key),
             ),
         ),
         (f"{title}：", f"{title}: "),

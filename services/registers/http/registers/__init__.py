@@ -7,12 +7,12 @@ from marshmallow import Schema, fields
 
 from services.registers.context import Context
 from services.registers.domain.figures import period_of
-from services.registers.http.registers.held import ACTIVITIES, COURSES
-from services.registers.http.registers.lasting import PLACES_REGISTER, PROJECTS_REGISTER
+from services.registers.http.registers.activities import ACTIVITIES, COURSES
+from services.registers.http.registers.cases import PLACES_REGISTER, PROJECTS_REGISTER
 from services.registers.http.registers.people import HONOURS, TEAMS
 from services.registers.http.registers.register import Register, Row
-from services.registers.views.figures import Asked
-from services.registers.views.organisations import organisation_of
+from services.registers.views.figures import FigureScope
+from services.registers.views.organisations import resolve_organisation
 from shared.cases.refusals import NoSuchCase
 from shared.pages import t
 from shared.storage.mongo import Document
@@ -69,7 +69,7 @@ def blueprint(context: Context) -> Blueprint:
         ``name`` is activities, courses, teams, places, projects or honours. Returns the latest
         5,000 rows at most.
         """
-        organisation = organisation_of(
+        organisation = resolve_organisation(
             args["organisation_id"], current(), context=context, role="organiser"
         )
         register = register_of(name).at(organisation["path"], context)
@@ -81,7 +81,9 @@ def blueprint(context: Context) -> Blueprint:
             ],
             "items": [
                 {column.name: row.get(column.name) for column in register.columns}
-                for row in rows_of(register, organisation, args["year"], args["half"], context)
+                for row in register_rows(
+                    register, organisation, args["year"], args["half"], context
+                )
             ],
         }
 
@@ -95,10 +97,10 @@ def register_of(name: str) -> Register:
     return REGISTERS[name]
 
 
-def rows_of(
+def register_rows(
     register: Register, organisation: Document, year: int | None, half: int | None, context: Context
 ) -> list[Row]:
     """Return a register's rows up to today; the year defaults to the current one."""
     today = context.today
     period = period_of(year or today.year, half).until(today.isoformat())
-    return register.rows(Asked(organisation, period, current(), context))
+    return register.rows(FigureScope(organisation, period, current(), context))

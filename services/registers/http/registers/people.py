@@ -2,8 +2,8 @@
 
 from services.registers.domain.figures import Figure
 from services.registers.domain.headings import Column
-from services.registers.http.registers.register import DAY, MOST, UNIT, Register, Row
-from services.registers.views.figures import Asked
+from services.registers.http.registers.register import DAY, MAX_ROWS, UNIT, Register, Row
+from services.registers.views.figures import FigureScope
 from shared.pages import t
 
 _LEVELS = {
@@ -16,9 +16,9 @@ _LEVELS = {
 }
 
 
-def _teams(scope: Asked) -> list[Row]:
+def _team_rows(scope: FigureScope) -> list[Row]:
     """Return the teams that exist on the last day of the period."""
-    rows = scope.page(Figure(of={"what": "team"}, when="standing"), None, MOST)["items"]
+    rows = scope.page(Figure(of={"what": "team"}, when="standing"), None, MAX_ROWS)["items"]
     copies = scope.context.store.copies
     teams = copies.teams(row["id"] for row in rows)
     people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
@@ -35,10 +35,10 @@ def _teams(scope: Asked) -> list[Row]:
     ]
 
 
-def _honours(scope: Asked) -> list[Row]:
-    rows = scope.page(Figure(of={"what": "honour"}), None, MOST)["items"]
+def _honour_rows(scope: FigureScope) -> list[Row]:
+    rows = scope.page(Figure(of={"what": "honour"}), None, MAX_ROWS)["items"]
     people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
-    honours = scope.context.store.honours.those(row["id"] for row in rows)
+    honours = scope.context.store.honours.get_many(row["id"] for row in rows)
     return [
         {
             **row,
@@ -58,7 +58,7 @@ TEAMS = Register(
         Column("leaders", "负责人", "Leaders", ("队长", "联系人")),
         DAY._replace(zh="成立日期", en="Since", also=("成立时间", "日期")),
     ),
-    _teams,
+    _team_rows,
 )
 HONOURS = Register(
     ("荣誉台账", "Honours"),
@@ -70,5 +70,5 @@ HONOURS = Register(
         Column("unit", "授予单位", "Given by", ("颁奖单位", "表彰单位")),
         UNIT,
     ),
-    _honours,
+    _honour_rows,
 )

@@ -5,11 +5,11 @@ from typing import Any, NamedTuple
 
 from services.registers.context import Context
 from services.registers.domain.headings import Column
-from services.registers.views.figures import Asked
+from services.registers.views.figures import FigureScope
 from shared.fields import Words
 
 Row = Mapping[str, Any]
-MOST = 5_000
+MAX_ROWS = 5_000
 """The maximum number of rows in a register; the latest are shown."""
 
 
@@ -22,7 +22,7 @@ class Register(NamedTuple):
 
     title: Words
     columns: tuple[Column, ...]
-    rows: Callable[[Asked], list[Row]]
+    rows: Callable[[FigureScope], list[Row]]
     own: Callable[[str, Context], Iterable[Column]] = lambda path, context: ()
 
     def at(self, path: str, context: Context) -> "Register":

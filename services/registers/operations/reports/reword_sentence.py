@@ -5,13 +5,13 @@ from dataclasses import dataclass
 
 from services.registers.context import Context
 from services.registers.domain.report.wording import Piece
-from services.registers.operations.reports.write_report import Which, write_report
+from services.registers.operations.reports.write_report import ReportRef, write_report
 from shared.ids import command_id
 from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
-class Reword:
+class SentenceEdit:
     """An edit to the sentence ``name``, or a new sentence if that is None.
 
     Empty ``pieces`` restore a generated sentence or delete an added one. ``left`` excludes it from
@@ -24,7 +24,7 @@ class Reword:
     left: bool = False
 
 
-def reword_sentence(ref: Which, edit: Reword, *, context: Context) -> Document:
+def reword_sentence(ref: ReportRef, edit: SentenceEdit, *, context: Context) -> Document:
     """Apply the edit and return the report. Raises OutOfScope, ReportSent."""
     name = edit.name or f"own-{command_id()}"
 

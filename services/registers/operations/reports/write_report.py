@@ -9,11 +9,11 @@ from services.registers.context import Context
 from services.registers.domain.refusals import ReportSent
 from shared.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat, marked
+from shared.storage.repeats import command_id_field, is_repeat
 
 
 @dataclass(frozen=True, slots=True)
-class Which:
+class ReportRef:
     """A report's organisation and period, and the user who is changing it."""
 
     organisation: Document
@@ -23,7 +23,7 @@ class Which:
 
 
 def write_report(
-    ref: Which, change: Callable[[Document], None], *, context: Context, sent: bool = False
+    ref: ReportRef, change: Callable[[Document], None], *, context: Context, sent: bool = False
 ) -> Document:
     """Apply ``change`` and return the report. Only the organisation's own coordinators may.
 
@@ -39,7 +39,7 @@ def write_report(
         if bool(report["sent"]) is not sent:
             raise ReportSent
         change(report)
-        report["commands"] = [*report["commands"], *marked().get("commands", ())][-8:]
+        report["commands"] = [*report["commands"], *command_id_field().get("commands", ())][-8:]
         context.store.reports.save(report, session)
         return report
 

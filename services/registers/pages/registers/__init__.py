@@ -6,15 +6,15 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.registers.context import Context
-from services.registers.http.registers import REGISTERS, register_of, rows_of
-from services.registers.http.registers.register import MOST, NUMBER, Register
-from services.registers.pages.registers.layouts import read_heads
-from services.registers.pages.sheets import Back, sheet
-from services.registers.pages.where import home_of
+from services.registers.http.registers import REGISTERS, register_of, register_rows
+from services.registers.http.registers.register import MAX_ROWS, NUMBER, Register
+from services.registers.pages.registers.layouts import read_headings
+from services.registers.pages.selection import selected_organisation
+from services.registers.pages.sheets import Back, table_response
+from services.registers.views.papers.labels import SOURCES
 from services.registers.views.papers.tables import Table
-from services.registers.views.papers.words import SOURCES
 from shared.pages import Form, Pages, done, show, t
-from shared.pages.filling import asked
+from shared.pages.form_data import load_query
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import Input, QueryNumber, Text
@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        layouts = _layouts(context, home_of(context))
+        layouts = _layouts(context, selected_organisation(context))
         return show(
             "registers/registers.html", title=t("台账", "Registers"), own=layouts,
             registers=[(name, t(*definition.title)) for name, definition in REGISTERS.items()],
@@ -48,12 +48,12 @@ def pages(context: Context) -> Pages:
     @routes.get("/<string:name>")
     @allow("organiser")
     def register(name: str) -> Response:
-        return _register(context, name)
+        return _register_page(context, name)
 
     @routes.route("/<string:name>/columns", methods=["GET", "POST"])
     @allow("organiser")
     def columns(name: str) -> Response:
-        return _columns(context, name)
+        return _layout_page(context, name)
 
     @routes.post("/layouts/<string:key>/delete")
     @allow("organiser")
@@ -70,17 +70,17 @@ def pages(context: Context) -> Pages:
 
 def _layouts(context: Context, home: Document) -> list[Document]:
     """Return the custom layouts of the organisation and its ancestors."""
-    return context.store.layouts.of(home["path"].strip("/").split("/"))
+    return context.store.layouts.list_for_organisations(home["path"].strip("/").split("/"))
 
 
-def _register(context: Context, name: str) -> Response:
-    home, args = home_of(context), asked(RegisterArgs())
+def _register_page(context: Context, name: str) -> Response:
+    home, args = selected_organisation(context), load_query(RegisterArgs())
     definition = register_of(name).at(home["path"], context)
     year = args["year"] or context.today.year
-    rows = rows_of(definition, home, year, args["half"], context)
+    rows = register_rows(definition, home, year, args["half"], context)
     layouts = [layout for layout in _layouts(context, home) if layout["register"] == name]
     selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
-    heads = selected["heads"] if selected else _own(definition)
+    heads = selected["heads"] if selected else _default_headings(definition)
     halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
     when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
     table = Table(
@@ -93,18 +93,18 @@ def _register(context: Context, name: str) -> Response:
             [{**row, NUMBER.name: number}.get(head["column"], "") for head in heads]
             for number, row in enumerate(rows, 1)
         ],
-        _note(definition, heads),
+        _source_note(definition, heads),
     )
-    return sheet(
+    return table_response(
         table, f"{name}-{year}", Back(HREF, t("台账", "Registers")), "registers/register.html",
         register=name, layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}),
-        about=_about(heads, rows),
+        about=_notice(heads, rows),
     )  # fmt: skip
 
 
-def _note(definition: Register, heads: list[dict[str, str]]) -> str:
+def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
     """Write the footnote on which columns come from check-ins and which from manual counts."""
     by_source: dict[str, list[str]] = {}
     sources = {column.name: column.source for column in definition.columns if column.source}
@@ -116,12 +116,12 @@ def _note(definition: Register, heads: list[dict[str, str]]) -> str:
     )
 
 
-def _own(definition: Register) -> list[dict[str, str]]:
+def _default_headings(definition: Register) -> list[dict[str, str]]:
     columns = (NUMBER, *definition.columns)
     return [{"head": t(column.zh, column.en), "column": column.name} for column in columns]
 
 
-def _about(heads: list[dict[str, str]], rows: list[Any]) -> str:
+def _notice(heads: list[dict[str, str]], rows: list[Any]) -> str:
     """Write the notice about unmatched columns and truncated rows."""
     empty = t("、", ", ").join(head["head"] for head in heads if not head["column"])
     unmatched = t(
@@ -129,25 +129,27 @@ def _about(heads: list[dict[str, str]], rows: list[Any]) -> str:
         f"These columns have no matching data and are blank: {empty}.",
     )
     truncated = (
-        t(f"只显示最近{MOST}条。", f"Showing the latest {MOST} rows.") if len(rows) >= MOST else ""
+        t(f"只显示最近{MAX_ROWS}条。", f"Showing the latest {MAX_ROWS} rows.")
+        if len(rows) >= MAX_ROWS
+        else ""
     )
     return f"{unmatched if empty else ''}{truncated}"
 
 
-def _columns(context: Context, name: str) -> Response:
-    home, form = home_of(context), Form()
+def _layout_page(context: Context, name: str) -> Response:
+    home, form = selected_organisation(context), Form()
     definition = register_of(name).at(home["path"], context)
 
     def save() -> Document:
         data = form.load(NewLayout())
         file = request.files.get("file")
         selected = form.list("columns")
-        available = {head["column"]: head for head in _own(definition)}
+        available = {head["column"]: head for head in _default_headings(definition)}
         heads = [available[column] for column in selected if column in available]
         if file and file.filename:
-            heads = read_heads(file, (NUMBER, *definition.columns))
+            heads = read_headings(file, (NUMBER, *definition.columns))
         return context.store.layouts.save(
-            home["_id"], name, data["name"], heads or _own(definition)
+            home["_id"], name, data["name"], heads or _default_headings(definition)
         )
 
     if form.sent and form.attempt(save):
@@ -155,6 +157,6 @@ def _columns(context: Context, name: str) -> Response:
         return done(url, "已保存。", "Layout saved.")
     return show(
         "registers/columns.html", title=t("自定义表头", "Custom columns"), form=form,
-        status=form.status, columns=[(head["column"], head["head"]) for head in _own(definition)],
+        status=form.status, columns=[(head["column"], head["head"]) for head in _default_headings(definition)],
         back=(f"{HREF}/{name}", t(*definition.title)),
     )  # fmt: skip

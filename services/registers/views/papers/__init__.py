@@ -17,7 +17,7 @@ class Kind(NamedTuple):
     write: Callable[[Report, str], bytes]
 
 
-FILES = {
+FILE_FORMATS = {
     "docx": Kind(f"{_OFFICE}.wordprocessingml.document", as_docx),
     "xlsx": Kind(f"{_OFFICE}.spreadsheetml.sheet", as_xlsx),
 }

@@ -2,8 +2,8 @@
 
 import io
 
+from services.registers.views.papers.labels import title_of
 from services.registers.views.papers.tables import tables_of
-from services.registers.views.papers.words import title_of
 from services.registers.views.report import Report
 
 

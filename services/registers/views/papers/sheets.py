@@ -3,7 +3,7 @@
 import io
 
 from services.registers.views.papers.tables import Table
-from services.registers.views.papers.word import add_table, new_paper
+from services.registers.views.papers.word import add_table, new_document
 from shared.text import clean_text
 
 
@@ -20,7 +20,7 @@ def sheet_as_docx(table: Table) -> bytes:
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Pt
 
-    document = new_paper(table.title)
+    document = new_document(table.title)
     page = document.sections[0]
     page.orientation = WD_ORIENT.LANDSCAPE
     page.page_width, page.page_height = page.page_height, page.page_width

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from services.registers.views.papers.words import (
+from services.registers.views.breakdowns import COLUMNS, by_month, by_organisation
+from services.registers.views.papers.labels import (
     BEFORE,
     EARLIER,
     HEADS,
@@ -16,7 +17,6 @@ from services.registers.views.papers.words import (
     WHOLE_EARLIER,
 )
 from services.registers.views.report import Report
-from services.registers.views.spread import COLUMNS, by_month, by_unit
 
 Cell = str | float | None
 
@@ -35,7 +35,7 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
 
     Each includes the previous year's values if there are any.
     """
-    side, compared, before = 1 if language == "en" else 0, report.compared, report.before
+    side, compared, before = 1 if language == "en" else 0, report.has_comparison, report.before
     rows: list[list[Cell]] = [
         [
             sentence["text"] if index == 0 else "", figure["value"], figure["unit"],
@@ -49,15 +49,15 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
     yield Table(TABLE[side], [labels[side] for labels in (*HEADS, *([earlier] * compared))], rows)
     for title, head, breakdown in (
         (MONTHS, MONTH, by_month(report)),
-        (UNITS, UNIT, by_unit(report)),
+        (UNITS, UNIT, by_organisation(report)),
     ):
         heads = [head[side]]
         for labels in COLUMNS.values():
             heads += [labels[side], *([BEFORE[side]] * compared)]
-        yield Table(title[side], heads, [_line(row, compared) for row in breakdown])
+        yield Table(title[side], heads, [_row_cells(row, compared) for row in breakdown])
 
 
-def _line(row: dict[str, Any], compared: bool) -> list[Cell]:
+def _row_cells(row: dict[str, Any], compared: bool) -> list[Cell]:
     """Return a row's cells; with ``compared``, each value is followed by the previous year's."""
     cells: list[Cell] = [row["name"]]
     for name in COLUMNS:

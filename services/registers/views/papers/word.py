@@ -4,13 +4,13 @@ import io
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from services.registers.views.papers.labels import format_number, title_of
 from services.registers.views.papers.tables import Cell, Table, tables_of
-from services.registers.views.papers.words import plain, title_of
 from services.registers.views.report import Report
 from shared.text import clean_text
 
 _SHORTEST, _LONGEST = 6, 36
-_TITLE, _TEXT = "SimHei", "FangSong"
+_TITLE_FONT, _BODY_FONT = "SimHei", "FangSong"
 """The fonts for official documents (GB/T 9704). Word substitutes others if they are missing."""
 
 
@@ -25,7 +25,7 @@ def written(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> by
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Pt
 
-    document = new_paper(title)
+    document = new_document(title)
     document.add_heading(clean_text(title), 1).alignment = WD_ALIGN_PARAGRAPH.CENTER
     for sentence in sentences:
         paragraph = document.add_paragraph(clean_text(sentence))
@@ -40,7 +40,7 @@ def written(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> by
     return out.getvalue()
 
 
-def new_paper(title: str) -> Any:
+def new_document(title: str) -> Any:
     """Create an empty A4 document with the official fonts and only the title as metadata."""
     from docx import Document  # imported lazily: it uses 20 MB
     from docx.shared import Cm, Pt
@@ -53,14 +53,14 @@ def new_paper(title: str) -> Any:
     page = document.sections[0]
     page.page_width, page.page_height = Cm(21), Cm(29.7)
     page.left_margin = page.right_margin = Cm(2.7)
-    _numbered(page, Pt(12))
-    _face(document.styles["Normal"], _TEXT, Pt(14))
-    _face(document.styles["Heading 1"], _TITLE, Pt(20))
-    _face(document.styles["Heading 2"], _TITLE, Pt(14))
+    _add_page_numbers(page, Pt(12))
+    _set_font(document.styles["Normal"], _BODY_FONT, Pt(14))
+    _set_font(document.styles["Heading 1"], _TITLE_FONT, Pt(20))
+    _set_font(document.styles["Heading 2"], _TITLE_FONT, Pt(14))
     return document
 
 
-def _face(style: Any, name: str, size: Any) -> None:
+def _set_font(style: Any, name: str, size: Any) -> None:
     """Set a style's font, including Word's separate East Asian font."""
     from docx.oxml.ns import qn
     from docx.shared import RGBColor
@@ -74,13 +74,13 @@ def add_table(document: Any, table: Table, size: Any) -> None:
     """Add a full-width table with columns sized to their content."""
     grid = document.add_table(len(table.rows) + 1, len(table.heads), style="Table Grid")
     grid.autofit = False
-    rows = [table.heads, *([_said(value) for value in row] for row in table.rows)]
+    rows = [table.heads, *([_cell_text(value) for value in row] for row in table.rows)]
     page = document.sections[0]
     widths = _widths(rows, page.page_width - page.left_margin - page.right_margin)
     for column, width in zip(grid.columns, widths, strict=True):
         column.width = width  # LibreOffice reads these, Word those of the cells
-    _repeated(grid.rows[0])
-    style = _in_cells(document, size)
+    _repeat_header(grid.rows[0])
+    style = _cell_style_id(document, size)
     for line, row in zip(grid.rows, rows, strict=True):
         for cell, text, width in zip(line.cells, row, widths, strict=True):
             cell.width = width
@@ -91,24 +91,24 @@ def add_table(document: Any, table: Table, size: Any) -> None:
         cell.paragraphs[0].runs[0].bold = True
 
 
-def _in_cells(document: Any, size: Any) -> Any:
+def _cell_style_id(document: Any, size: Any) -> Any:
     """Return the id of the cell style for this font size. Using the id avoids a lookup per cell."""
     from docx.enum.style import WD_STYLE_TYPE
 
     name = f"Cell {size.pt:g}"
     if name not in document.styles:
-        _face(document.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH), _TEXT, size)
+        _set_font(document.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH), _BODY_FONT, size)
     return document.styles[name].style_id
 
 
-def _repeated(row: Any) -> None:
+def _repeat_header(row: Any) -> None:
     """Repeat the header row on every page."""
     from docx.oxml import OxmlElement
 
     row._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
 
 
-def _numbered(page: Any, size: Any) -> None:
+def _add_page_numbers(page: Any, size: Any) -> None:
     """Add page numbers to the footer."""
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.oxml import OxmlElement
@@ -122,8 +122,8 @@ def _numbered(page: Any, size: Any) -> None:
     foot.style.font.size = size
 
 
-def _said(value: Cell) -> str:
-    return value if isinstance(value, str) else plain(value)
+def _cell_text(value: Cell) -> str:
+    return value if isinstance(value, str) else format_number(value)
 
 
 def _widths(rows: Sequence[Sequence[str]], total_width: int) -> list[int]:

@@ -7,7 +7,7 @@ from services.volunteers.operations.accounts.set_password import PasswordDiffers
 from shared.auth import Identity
 from shared.refusal import Invalid
 
-_JUST_NOW = timedelta(minutes=10)
+_RECENT_SIGN_IN = timedelta(minutes=10)
 
 
 class PasswordNeeded(Invalid):
@@ -25,8 +25,8 @@ def confirm_password(
     Raises PasswordNeeded, PasswordDiffers, TooManyTries.
     """
     at = context.clock()
-    signed_in_at = context.store.sessions.began(actor.session_id)
-    if not always and signed_in_at and at - signed_in_at <= _JUST_NOW:
+    signed_in_at = context.store.sessions.get_start_time(actor.session_id)
+    if not always and signed_in_at and at - signed_in_at <= _RECENT_SIGN_IN:
         return
     if not password:
         raise PasswordNeeded(field="password")
@@ -35,4 +35,4 @@ def confirm_password(
         password, context.store.people.get(actor.volunteer_id)["password_hash"]
     ):
         raise PasswordDiffers(field="password")
-    context.store.throttles.take_back("password", actor.volunteer_id, at=at)
+    context.store.throttles.refund_attempt("password", actor.volunteer_id, at=at)

@@ -7,20 +7,20 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.domain.numbers import is_number
-from services.volunteers.domain.patience import (
+from services.volunteers.domain.backoff import (
     FREE_CODES,
-    FREE_CODES_OF_ADDRESS,
-    LONGEST_SECONDS_OF_CODES,
-    OWN_CODE_MINUTES,
-    OWN_CODE_TRIES,
+    FREE_CODES_PER_IP,
+    MAX_CODE_DELAY_SECONDS,
+    MAX_RESET_CODE_ATTEMPTS,
+    RESET_CODE_MINUTES,
 )
-from services.volunteers.operations.accounts.set_password import is_set, replace_password
+from services.volunteers.domain.numbers import is_volunteer_number
+from services.volunteers.operations.accounts.set_password import is_password_retry, replace_password
 from services.volunteers.operations.accounts.sign_in import SeveralAccounts
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.phones import read_phone, takes_sms
-from shared.contracts.envelope import instant
+from services.volunteers.store.phones import can_receive_sms, parse_phone
+from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.refusal import Conflict, Invalid
 from shared.storage.mongo import Document
@@ -45,36 +45,36 @@ class OwnCodeWrong(Invalid):
     en = "That code is incorrect or has expired. Check it or request a new one."
 
 
-def codes_by(context: Context) -> set[str]:
+def available_channels(context: Context) -> set[str]:
     """Return the usable channels ("sms", "email"). Environment variables take precedence."""
     configured = {**context.store.sending.codes(), **context.settings.codes_by}
     return {channel for channel, enabled in configured.items() if enabled}
 
 
-def ask_for_code(raw_login: object, *, address: str, context: Context) -> None:
+def request_reset_code(raw_login: object, *, address: str, context: Context) -> None:
     """Send a reset code to the accounts with this phone or volunteer number.
 
     Rate limiting and timing are the same for unknown accounts, to prevent enumeration. Raises
     NoCodesHere, PhoneUnreadable, TooManyTries.
     """
-    channels = codes_by(context)
+    channels = available_channels(context)
     if not channels:
         raise NoCodesHere()
-    at, login = context.clock(), _who(raw_login, context.settings)
-    throttles, max_delay = context.store.throttles, LONGEST_SECONDS_OF_CODES
-    accounts = _holders(login, context.store)
+    at, login = context.clock(), _parse_login(raw_login, context.settings)
+    throttles, max_delay = context.store.throttles, MAX_CODE_DELAY_SECONDS
+    accounts = _find_accounts(login, context.store)
     if any(is_repeat(account) for account in accounts):
         return
-    throttles.count("ask for a code", address, at=at, free=FREE_CODES_OF_ADDRESS)
+    throttles.count("ask for a code", address, at=at, free=FREE_CODES_PER_IP)
     throttles.count("ask for a code to", login, at=at, free=FREE_CODES, longest=max_delay)
     by_phone = [
-        account for account in accounts if "sms" in channels and takes_sms(account["phone"])
+        account for account in accounts if "sms" in channels and can_receive_sms(account["phone"])
     ]
     by_mail = [[account] for account in accounts if "email" in channels and account["email"]]
     if by_phone:  # accounts that share a phone share one code
         by_mail = []
     for people in by_mail or [by_phone]:
-        _send(people, "sms" if by_phone else "email", context.store, at)
+        _issue_code(people, "sms" if by_phone else "email", context.store, at)
 
 
 def recover_password(
@@ -85,13 +85,13 @@ def recover_password(
     channel in the browser, because that person could have received the code. Raises OwnCodeWrong,
     SeveralAccounts, PhoneUnreadable, TooManyTries.
     """
-    at, login = context.clock(), _who(raw_login, context.settings)
+    at, login = context.clock(), _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
-    accounts = {account["_id"]: account for account in _holders(login, context.store)}
+    accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
     for account in accounts.values():
-        if is_set(account, new, context.store):
+        if is_password_retry(account, new, context.store):
             return str(account["number"])
-    stored_codes = context.store.own_codes.take_tries(list(accounts), at)
+    stored_codes = context.store.own_codes.consume_attempts(list(accounts), at)
     if not stored_codes:
         context.store.passwords.fits(code, None)
     matches = [row for row in stored_codes if context.store.passwords.fits(code, row["hash"])]
@@ -107,45 +107,51 @@ def recover_password(
         raise SeveralAccounts(field="phone")
     person = accounts[owner_ids[0]]
     channel = matches[0]["by"]
-    intermediary_id = context.store.accesses.givers(person)[channel] or _who_set_up(
-        channel, context
-    )
+    intermediary_id = context.store.accesses.contact_editors(person)[
+        channel
+    ] or _get_channel_editor(channel, context)
     extra = (
         {"provisional_by": intermediary_id} if intermediary_id not in (None, person["_id"]) else {}
     )
     replace_password(person["_id"], new, context, **extra)
-    context.store.throttles.succeeded("own code", login, address)
+    context.store.throttles.reset("own code", login, address)
     return str(person["number"])
 
 
-def _who_set_up(channel: str, context: Context) -> str | None:
+def _get_channel_editor(channel: str, context: Context) -> str | None:
     """Return the ID of the user who configured the channel, or None if the environment did."""
     config = None if channel in context.settings.codes_by else context.store.sending.get(channel)
     return config["by"] if config else None
 
 
-def _who(raw_login: object, settings: VolunteerSettings) -> str:
+def _parse_login(raw_login: object, settings: VolunteerSettings) -> str:
     """Return the input as a volunteer number or a normalised phone number."""
     compact = "".join(str(raw_login).split())
-    return compact if is_number(compact) else read_phone(raw_login, settings.phone_region)
+    return (
+        compact if is_volunteer_number(compact) else parse_phone(raw_login, settings.phone_region)
+    )
 
 
-def _holders(login: str, store: Store) -> list[Document]:
-    return store.people.of_number(login) if is_number(login) else store.people.of_phone(login)
+def _find_accounts(login: str, store: Store) -> list[Document]:
+    return (
+        store.people.find_by_number(login)
+        if is_volunteer_number(login)
+        else store.people.find_by_phone(login)
+    )
 
 
-def _send(people: Sequence[Document], by: str, store: Store, at: datetime) -> None:
+def _issue_code(people: Sequence[Document], by: str, store: Store, at: datetime) -> None:
     """Issue one code for all the accounts. It is hashed even for none, to equalise timing."""
     code = f"{secrets.randbelow(10**6):06}"
     hashed = store.passwords.hash(code)
     if not people:
         return
-    ids, until = [account["_id"] for account in people], at + timedelta(minutes=OWN_CODE_MINUTES)
-    payload = {"volunteer_id": ids[0], "by": by, "code": code, "until": instant(until)}
+    ids, until = [account["_id"] for account in people], at + timedelta(minutes=RESET_CODE_MINUTES)
+    payload = {"volunteer_id": ids[0], "by": by, "code": code, "until": format_instant(until)}
     event = fact(PasswordCodeRequested, ids[0], payload, at=at)
 
     def work(session: ClientSession) -> None:
-        store.own_codes.put(ids, by, hashed, OWN_CODE_TRIES, until, session)
-        store.people.tell(ids[0], event, session)
+        store.own_codes.put(ids, by, hashed, MAX_RESET_CODE_ATTEMPTS, until, session)
+        store.people.append_event(ids[0], event, session)
 
     store.transaction(work)

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from services.volunteers.context import Context
-from services.volunteers.operations.accounts.sign_in import Signed, signed
+from services.volunteers.operations.accounts.sign_in import SessionTokens, signed
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.store.records import again
@@ -23,7 +23,7 @@ class SessionOver(NotSignedIn):
     en = "Your session has expired. Sign in again."
 
 
-def refresh_session(token: str, *, context: Context) -> Signed:
+def refresh_session(token: str, *, context: Context) -> SessionTokens:
     """Issue new tokens with the user's current roles. Raises SessionOver.
 
     Reuse of a rotated token indicates theft: the session ends and the owner is notified. Reuse
@@ -32,13 +32,13 @@ def refresh_session(token: str, *, context: Context) -> Signed:
     at = context.clock()
     rotated = context.store.sessions.rotate(token, at)
     if rotated is None:
-        session = context.store.sessions.of(token)
+        session = context.store.sessions.find_by_token(token)
         if session and at < session["expires_at"] and at - session["rotated_at"] > _GRACE:
-            _end_stolen(session, context.store, at)
+            _end_stolen_session(session, context.store, at)
         raise SessionOver()
     session, next_token = rotated
     person = context.store.people.get(session["volunteer_id"])
-    if _left_lying(session, person, context.settings, at):
+    if _is_idle(session, person, context.settings, at):
         context.store.transaction(
             lambda db_session: context.store.sessions.end(session, at, db_session)
         )
@@ -46,7 +46,7 @@ def refresh_session(token: str, *, context: Context) -> Signed:
     return signed(person, next_token, context.settings, at)
 
 
-def _left_lying(
+def _is_idle(
     session: Document, person: Document, settings: VolunteerSettings, at: datetime
 ) -> bool:
     """Return whether a coordinator's or administrator's session has passed the idle timeout."""
@@ -55,7 +55,7 @@ def _left_lying(
     return bool(is_staff and idle and at - session["rotated_at"] > idle)
 
 
-def _end_stolen(session: Document, store: Store, at: datetime) -> None:
+def _end_stolen_session(session: Document, store: Store, at: datetime) -> None:
     volunteer_id = session["volunteer_id"]
     logger().warning("refresh token used twice", volunteer_id=volunteer_id)
     event = fact(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)

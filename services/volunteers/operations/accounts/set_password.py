@@ -16,17 +16,17 @@ from services.volunteers.domain import roles
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import StandingUnfit
 from services.volunteers.store import Store
+from services.volunteers.store.encryption import KeyRetired
 from services.volunteers.store.passwords import personal_data
 from services.volunteers.store.records import again
-from services.volunteers.store.sealing import KeyRetired
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact, fact
+from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import is_repeat
 
-_LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
+_CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
 _CODE_LENGTH = 10
 
 
@@ -55,7 +55,7 @@ def change_password(old: str, new: str, *, actor: Identity, context: Context) ->
     """
     context.store.throttles.count("password", actor.volunteer_id, at=context.clock())
     person = context.store.people.get(actor.volunteer_id)
-    if is_set(person, new, context.store):
+    if is_password_retry(person, new, context.store):
         return
     if not context.store.passwords.fits(old, person["password_hash"]):
         raise PasswordDiffers(field="old_password")
@@ -70,7 +70,7 @@ def issue_sign_in_code(
     The code gives access to the account, so the volunteer is notified and the issuer appears in
     their access log. Raises OutOfScope, RanksAbove, StandingUnfit.
     """
-    code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
+    code = "".join(secrets.choice(_CODE_ALPHABET) for _ in range(_CODE_LENGTH))
     hashed = context.store.passwords.hash(code)
     at = context.clock()
     expires_at = at + timedelta(days=context.settings.sign_in_code_days)
@@ -78,7 +78,7 @@ def issue_sign_in_code(
     def work() -> Document:
         person = context.store.people.get(volunteer_id)
         actor.must_reach("coordinator", person["organisation_path"])
-        issuer = context.store.people.authority(actor.volunteer_id)
+        issuer = context.store.people.get_actor(actor.volunteer_id)
         roles.check_rank(issuer, person)
         if person["status"] == "left":
             raise StandingUnfit()
@@ -95,7 +95,7 @@ def issue_sign_in_code(
         )
 
     again(work)
-    context.store.accesses.note(actor.volunteer_id, [volunteer_id], "sign_in_code", at)
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "sign_in_code", at)
     return code, expires_at
 
 
@@ -107,8 +107,8 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
     """
     at = context.clock()
     context.store.throttles.count("code", number, address, at=at)
-    accounts = context.store.people.of_number(number)
-    if accounts and is_set(accounts[0], new, context.store):
+    accounts = context.store.people.find_by_number(number)
+    if accounts and is_password_retry(accounts[0], new, context.store):
         return
     stored_code = accounts[0]["sign_in_code"] if accounts else None
     if not context.store.passwords.fits(
@@ -117,19 +117,19 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
         raise CodeWrong(field="code")
     if not stored_code or stored_code["expires_at"] <= at:
         raise CodeWrong(field="code")
-    context.store.throttles.succeeded("code", number, address)
+    context.store.throttles.reset("code", number, address)
     replace_password(accounts[0]["_id"], new, context, provisional_by=stored_code["by"])
     # Log the use under the issuer, who could also have used the code.
-    context.store.accesses.note(stored_code["by"], [accounts[0]["_id"]], "sign_in_code_used", at)
+    context.store.accesses.record(stored_code["by"], [accounts[0]["_id"]], "sign_in_code_used", at)
 
 
-def sign_in_changed(person: Document, what: str, at: datetime) -> Fact:
+def credential_changed_event(person: Document, what: str, at: datetime) -> OutboxEntry:
     """Build the event that alerts the owner, at their previous email, to a credential change."""
     payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
     return fact(SignInChanged, person["_id"], payload, at=at)
 
 
-def is_set(person: Document, new: str, store: Store) -> bool:
+def is_password_retry(person: Document, new: str, store: Store) -> bool:
     """Return whether this is a retry of a command that already set this password.
 
     Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
@@ -146,7 +146,7 @@ def replace_password(volunteer_id: str, new: str, context: Context, **extra: str
     numbers, born = [person["number"]], date.fromisoformat(person["birth_date"])
     if person["identity"]["kind"] != UNVERIFIED:
         with suppress(KeyRetired, InvalidTag):  # a lost key must not lock the owner out
-            numbers.append(context.store.vault.open(person["identity"], volunteer_id).number)
+            numbers.append(context.store.vault.decrypt(person["identity"], volunteer_id).number)
     owner = personal_data(person["name"], person["phone"], born, *numbers)
     context.store.passwords.check(new, owner=owner, field="new_password")
     hashed = context.store.passwords.hash(new)
@@ -155,9 +155,9 @@ def replace_password(volunteer_id: str, new: str, context: Context, **extra: str
         latest = context.store.people.get(volunteer_id, session)
         changes = {"password_hash": hashed, "sign_in_code": None, **extra}
         at = context.clock()
-        events = [sign_in_changed(latest, "password", at)]
+        events = [credential_changed_event(latest, "password", at)]
         context.store.people.change_silently(latest, changes, session, events)
-        context.store.own_codes.end(volunteer_id, session)
+        context.store.own_codes.invalidate(volunteer_id, session)
         context.store.sessions.end_all(volunteer_id, at, session)
 
     context.store.transaction(work)

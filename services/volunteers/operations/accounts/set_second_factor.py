@@ -6,14 +6,14 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
-from services.volunteers.domain.patience import (
-    FREE_TRIES_OF_ACCOUNT,
-    LONGEST_SECONDS_OF_ACCOUNT,
+from services.volunteers.domain.backoff import (
+    FREE_ATTEMPTS_PER_ACCOUNT,
+    MAX_ACCOUNT_DELAY_SECONDS,
 )
 from services.volunteers.operations.accounts.confirm_password import confirm_password
-from services.volunteers.operations.accounts.set_password import sign_in_changed
+from services.volunteers.operations.accounts.set_password import credential_changed_event
 from services.volunteers.store import Store
-from services.volunteers.store.second_factors import address_of
+from services.volunteers.store.second_factors import provisioning_uri
 from shared.auth import Identity
 from shared.refusal import Forbidden, Invalid
 from shared.storage.mongo import Document
@@ -52,21 +52,23 @@ def check_one_time_code(
         raise OneTimeCodeNeeded(field="one_time_code")
     throttles, account = store.throttles, ("second factor", person["_id"])
     throttles.count(*account, address, at=at)
-    free, longest = FREE_TRIES_OF_ACCOUNT, LONGEST_SECONDS_OF_ACCOUNT
+    free, longest = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
     throttles.count(*account, at=at, free=free, longest=longest)
-    if not store.second_factors.take(person, code, at):
+    if not store.second_factors.consume_code(person, code, at):
         raise OneTimeCodeWrong(field="one_time_code")
-    throttles.succeeded(*account, address)
-    throttles.take_back(*account, at=at)
+    throttles.reset(*account, address)
+    throttles.refund_attempt(*account, at=at)
 
 
-def offer_second_factor(
+def start_second_factor_setup(
     password: str | None, *, actor: Identity, context: Context
 ) -> tuple[str, str]:
     """Generate a secret and its otpauth URI. Raises the errors of confirm_password."""
     confirm_password(password, actor=actor, context=context)
-    secret = context.store.second_factors.offer(context.store.people.get(actor.volunteer_id))
-    return secret, address_of(secret, actor.number)
+    secret = context.store.second_factors.create_pending(
+        context.store.people.get(actor.volunteer_id)
+    )
+    return secret, provisioning_uri(secret, actor.number)
 
 
 def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
@@ -82,7 +84,7 @@ def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
         _notify_and_sign_out(person, actor, context, session)
 
     context.store.transaction(work)
-    context.store.throttles.succeeded("second factor", actor.volunteer_id)
+    context.store.throttles.reset("second factor", actor.volunteer_id)
 
 
 def turn_off_second_factor(password: str | None, *, actor: Identity, context: Context) -> None:
@@ -91,7 +93,7 @@ def turn_off_second_factor(password: str | None, *, actor: Identity, context: Co
     _remove(actor.volunteer_id, actor, context)
 
 
-def recover_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
     """Reset two-step verification for a volunteer who lost their device; notify and log it.
 
     Raises NotForHerself, OutOfScope, RanksAbove.
@@ -100,8 +102,8 @@ def recover_second_factor(volunteer_id: str, *, actor: Identity, context: Contex
         raise NotForHerself()
     person = context.store.people.get(volunteer_id)
     actor.must_reach("coordinator", person["organisation_path"])
-    roles.check_rank(context.store.people.authority(actor.volunteer_id), person)
-    context.store.accesses.note(
+    roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
+    context.store.accesses.record(
         actor.volunteer_id, [volunteer_id], "second_factor", context.clock()
     )
     return _remove(volunteer_id, actor, context)
@@ -123,5 +125,7 @@ def _notify_and_sign_out(
 ) -> None:
     """Notify the owner, and end every session but the one that made the change."""
     at = context.clock()
-    context.store.people.tell(person["_id"], sign_in_changed(person, "second_factor", at), session)
+    context.store.people.append_event(
+        person["_id"], credential_changed_event(person, "second_factor", at), session
+    )
     context.store.sessions.end_others(person["_id"], actor.session_id, at, session)

@@ -5,17 +5,17 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from services.volunteers.context import Context
-from services.volunteers.domain.numbers import is_number
-from services.volunteers.domain.patience import (
-    FREE_TRIES_OF_ACCOUNT,
-    FREE_TRIES_OF_ADDRESS,
-    LONGEST_SECONDS_OF_ACCOUNT,
+from services.volunteers.domain.backoff import (
+    FREE_ATTEMPTS_PER_ACCOUNT,
+    FREE_ATTEMPTS_PER_IP,
+    MAX_ACCOUNT_DELAY_SECONDS,
 )
+from services.volunteers.domain.numbers import is_volunteer_number
 from services.volunteers.operations.accounts.set_second_factor import check_one_time_code
 from services.volunteers.operations.accounts.sign_out import sign_out
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.phones import read_phone
+from services.volunteers.store.phones import parse_phone
 from services.volunteers.store.throttles import TooManyTries
 from shared.auth import Grant, Identity
 from shared.logs import logger
@@ -39,7 +39,7 @@ class SeveralAccounts(Conflict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SignIn:
+class SignInRequest:
     """The credentials and client IP address of a sign-in request."""
 
     phone: object
@@ -54,7 +54,7 @@ class SignIn:
 
 
 @dataclass(frozen=True, slots=True)
-class Signed:
+class SessionTokens:
     """The access and refresh tokens of a session."""
 
     volunteer_id: str
@@ -63,43 +63,45 @@ class Signed:
     refresh_token: str = field(repr=False)
 
 
-def sign_in(credentials: SignIn, *, context: Context) -> Signed:
+def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     """Start a session. Raises SignInFailed, SeveralAccounts, TooManyTries, PhoneUnreadable."""
     at = context.clock()
     raw_login = str(credentials.phone)
     login = (
         raw_login
-        if is_number(raw_login)
-        else read_phone(credentials.phone, context.settings.phone_region)
+        if is_volunteer_number(raw_login)
+        else parse_phone(credentials.phone, context.settings.phone_region)
     )
-    accounts = _holders(login, context.store)
-    attempt = _Trace(context.store, [account["_id"] for account in accounts], credentials, at)
+    accounts = _find_accounts(login, context.store)
+    attempt = _SignInAttempt(
+        context.store, [account["_id"] for account in accounts], credentials, at
+    )
     try:
-        known_ip = _count(login, attempt)
+        known_ip = _apply_rate_limits(login, attempt)
     except TooManyTries:
         attempt.log("refused")
         raise
-    matches = _fitting(accounts, credentials.password, context.store)
+    matches = _match_password(accounts, credentials.password, context.store)
     if not matches:
-        context.store.throttles.failed(
-            "address", credentials.address, at=at, free=FREE_TRIES_OF_ADDRESS
+        context.store.throttles.count_failure(
+            "address", credentials.address, at=at, free=FREE_ATTEMPTS_PER_IP
         )
-        attempt.leave("failed")
+        attempt.record("failed")
         raise SignInFailed()
     if not known_ip:
-        context.store.throttles.take_back("account", login, at=at)
+        context.store.throttles.refund_attempt("account", login, at=at)
     if len(accounts) > 1:  # on a shared phone, success must not reset the failure count
-        context.store.throttles.take_back("sign in", login, credentials.address, at=at)
+        context.store.throttles.refund_attempt("sign in", login, credentials.address, at=at)
     else:
-        context.store.throttles.succeeded("sign in", login, credentials.address)
+        context.store.throttles.reset("sign in", login, credentials.address)
     if len(matches) > 1:
         raise SeveralAccounts(field="phone")
     person = matches[0]
     attempt = replace(attempt, volunteer_ids=[person["_id"]])
     if person.get("second_factor") and not credentials.known:
-        _ask_for_code(person, attempt)
-    _renew_hash(person, credentials.password, context.store)
-    attempt.leave("signed in")
+        _check_second_factor(person, attempt)
+    _rehash_if_outdated(person, credentials.password, context.store)
+    attempt.record("signed in")
     token = context.store.sessions.begin(person["_id"], credentials.device, at)
     if _credentials_version(context.store.people.get(person["_id"])) != _credentials_version(
         person
@@ -110,28 +112,28 @@ def sign_in(credentials: SignIn, *, context: Context) -> Signed:
 
 
 @dataclass(frozen=True, slots=True)
-class _Trace:
+class _SignInAttempt:
     """A sign-in attempt, recorded in the application log and the user's sign-in history."""
 
     store: Store
     volunteer_ids: list[str]
-    credentials: SignIn
+    credentials: SignInRequest
     at: datetime
 
     @property
     def place(self) -> str:
-        return self.store.vault.place(self.credentials.address)
+        return self.store.vault.hash_ip(self.credentials.address)
 
     def log(self, outcome: str) -> None:
         logger().info(
             "sign-in", outcome=outcome, volunteer_ids=self.volunteer_ids, place=self.place
         )
 
-    def leave(self, outcome: str) -> None:
+    def record(self, outcome: str) -> None:
         self.log(outcome)
         succeeded = outcome == "signed in"
         device = self.credentials.device
-        self.store.sign_ins.note(
+        self.store.sign_ins.record(
             self.volunteer_ids, self.place, device, self.at, went_well=succeeded
         )
 
@@ -140,20 +142,20 @@ def _credentials_version(person: Document) -> tuple[datetime | None, datetime | 
     return person.get("not_before"), (person.get("second_factor") or {}).get("since")
 
 
-def _ask_for_code(person: Document, attempt: _Trace) -> None:
+def _check_second_factor(person: Document, attempt: _SignInAttempt) -> None:
     """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
     code, address = attempt.credentials.one_time_code, attempt.credentials.address
     try:
         check_one_time_code(person, code, address, store=attempt.store, at=attempt.at)
     except Invalid:
         if code:
-            attempt.leave("failed")
+            attempt.record("failed")
         else:
             attempt.log("code asked for")
         raise
 
 
-def _count(login: str, attempt: _Trace) -> bool:
+def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
     """Apply the rate limits and return whether the account has used this IP address before.
 
     There are three limits: per login and IP address, so attackers cannot lock the owner out; per IP
@@ -163,25 +165,25 @@ def _count(login: str, attempt: _Trace) -> bool:
     throttles, address, at = attempt.store.throttles, attempt.credentials.address, attempt.at
     throttles.check("address", address, at=at)
     throttles.count("sign in", login, address, at=at)
-    if attempt.store.sign_ins.was_there(attempt.volunteer_ids, attempt.place):
+    if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.place):
         return True
-    free, max_delay = FREE_TRIES_OF_ACCOUNT, LONGEST_SECONDS_OF_ACCOUNT
+    free, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
     throttles.count("account", login, at=at, free=free, longest=max_delay)
     return False
 
 
 def signed(
     person: Document, refresh_token: str, settings: VolunteerSettings, at: datetime
-) -> Signed:
+) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
     minutes = settings.access_token_minutes
     session_id = refresh_token.partition(".")[0]
-    identity = replace(identity_of(person), session_id=session_id)
+    identity = replace(build_identity(person), session_id=session_id)
     token = sign(identity, settings.token_private_key, at=at, minutes=minutes)
-    return Signed(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
+    return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 
 
-def identity_of(person: Document) -> Identity:
+def build_identity(person: Document) -> Identity:
     """Build the token's identity. Suspended and provisional accounts get no roles."""
     provisional = person.get("provisional_by") is not None
     grants = person["grants"] if person["status"] == "active" and not provisional else []
@@ -196,13 +198,17 @@ def identity_of(person: Document) -> Identity:
     )
 
 
-def _holders(login: str, store: Store) -> list[Document]:
+def _find_accounts(login: str, store: Store) -> list[Document]:
     """Return the accounts with this phone or volunteer number that have a password."""
-    accounts = store.people.of_number(login) if is_number(login) else store.people.of_phone(login)
+    accounts = (
+        store.people.find_by_number(login)
+        if is_volunteer_number(login)
+        else store.people.find_by_phone(login)
+    )
     return [person for person in accounts if person["password_hash"]]
 
 
-def _fitting(accounts: Sequence[Document], password: str, store: Store) -> list[Document]:
+def _match_password(accounts: Sequence[Document], password: str, store: Store) -> list[Document]:
     """Return the accounts that match the password. With none, a dummy check equalises timing."""
     if not accounts:
         store.passwords.fits(password, None)
@@ -211,9 +217,9 @@ def _fitting(accounts: Sequence[Document], password: str, store: Store) -> list[
     ]
 
 
-def _renew_hash(person: Document, password: str, store: Store) -> None:
+def _rehash_if_outdated(person: Document, password: str, store: Store) -> None:
     """Rehash the password if the hash parameters changed. On a write conflict, skip it."""
-    if store.passwords.outdated(person["password_hash"]):
+    if store.passwords.needs_rehash(person["password_hash"]):
         try:
             store.people.change_silently(person, {"password_hash": store.passwords.hash(password)})
         except Changed:

@@ -12,7 +12,7 @@ def sign_out(token: str, *, context: Context) -> None:
 
     An unknown token is ignored (RFC 7009, section 2.2), so the call is idempotent.
     """
-    if user_session := context.store.sessions.of(token):
+    if user_session := context.store.sessions.find_by_token(token):
         context.store.transaction(
             lambda session: context.store.sessions.end(user_session, context.clock(), session)
         )

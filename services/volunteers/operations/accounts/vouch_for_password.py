@@ -50,7 +50,7 @@ def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) 
             raise VouchesForHerself()
         if is_repeat(person):
             return person
-        roles.check_rank(context.store.people.authority(actor.volunteer_id), person)
+        roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
         issuer = person.get("provisional_by")
         if issuer is None:
             raise NothingToVouch()
@@ -59,5 +59,5 @@ def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) 
         return context.store.people.change_silently(person, {"provisional_by": None})
 
     person = again(work)
-    context.store.accesses.note(actor.volunteer_id, [volunteer_id], "vouched", context.clock())
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", context.clock())
     return person

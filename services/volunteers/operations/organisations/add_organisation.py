@@ -6,7 +6,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.domain.organisations import check_place, path_of, read_code
+from services.volunteers.domain.organisations import build_path, check_placement, parse_area_code
 from services.volunteers.store.districts import is_district
 from shared.auth import Identity
 from shared.ids import command_id
@@ -36,10 +36,12 @@ def add_organisation(details: NewOrganisation, *, actor: Identity, context: Cont
         context.store.organisations.lock(session)
         if existing := context.store.organisations.find(node_id, session):
             return existing
-        parent = context.store.organisations.chosen(details.parent_id, session, field="parent_id")
+        parent = context.store.organisations.get_active(
+            details.parent_id, session, field="parent_id"
+        )
         actor.must_reach("administrator", parent["path"])
-        check_place(details.level, parent)
-        code = read_code(details.level, details.code, is_district)
+        check_placement(details.level, parent)
+        code = parse_area_code(details.level, details.code, is_district)
         node = new_node(node_id, details.name, details.level, code, parent, context.clock())
         context.store.organisations.insert(node, node["created_at"], session)
         return node
@@ -57,7 +59,7 @@ def new_node(
         "level": level,
         "code": code,
         "parent_id": parent["_id"] if parent else None,
-        "path": path_of(node_id, parent),
+        "path": build_path(node_id, parent),
         "status": "active",
         "revision": 1,
         "created_at": at,

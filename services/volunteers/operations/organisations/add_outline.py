@@ -3,14 +3,14 @@
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
-from services.volunteers.domain.organisations import check_place, read_code
+from services.volunteers.domain.organisations import check_placement, parse_area_code
 from services.volunteers.domain.outlines import (
     CodeDiffers,
     Line,
     check_level,
     level_below,
-    read_outline,
-    refusal_at,
+    line_error,
+    parse_outline,
 )
 from services.volunteers.operations.organisations.add_organisation import new_node
 from services.volunteers.store.districts import is_district
@@ -26,26 +26,26 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
     Existing names are skipped, so a list can be resubmitted. Raises OutOfScope, NoSuchOrganisation,
     TooManyLines, LineRefused.
     """
-    lines = read_outline(text)
+    lines = parse_outline(text)
 
     def work(session: ClientSession) -> int:
         context.store.organisations.lock(session)
-        top = context.store.organisations.chosen(parent_id, session, field="rows")
+        top = context.store.organisations.get_active(parent_id, session, field="rows")
         actor.must_reach("administrator", top["path"])
         ancestors, created = [top], 0
         for line in lines:
             parent = ancestors[line.depth]
-            node = context.store.organisations.child(parent["_id"], line.name, session)
+            node = context.store.organisations.find_child(parent["_id"], line.name, session)
             try:
                 if node is None:
-                    node, created = _add(line, parent, context, session), created + 1
-                elif read_code(node["level"], line.code, is_district) not in (
+                    node, created = _create_from_line(line, parent, context, session), created + 1
+                elif parse_area_code(node["level"], line.code, is_district) not in (
                     None,
                     node.get("code"),
                 ):
                     raise CodeDiffers
             except Refusal as error:
-                raise refusal_at(line.number, line.name, error) from error
+                raise line_error(line.number, line.name, error) from error
             ancestors[line.depth + 1 :] = [node]
         return created
 
@@ -56,11 +56,13 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
         raise
 
 
-def _add(line: Line, parent: Document, context: Context, session: ClientSession) -> Document:
+def _create_from_line(
+    line: Line, parent: Document, context: Context, session: ClientSession
+) -> Document:
     level = level_below(parent["level"], line.unit)
-    check_place(level, parent)
+    check_placement(level, parent)
     check_level(line, level)
-    code = read_code(level, line.code, is_district)
+    code = parse_area_code(level, line.code, is_district)
     key = id_from(parent["_id"], line.name, new_id())
     node = new_node(key, line.name, level, code, parent, context.clock())
     context.store.organisations.insert(node, node["created_at"], session)

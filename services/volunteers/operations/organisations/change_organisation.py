@@ -7,14 +7,14 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import (
-    MOST_BELOW,
+    MAX_DESCENDANTS,
     ParentClosed,
     TooManyBelow,
+    build_path,
     check_move,
-    path_of,
-    read_code,
+    parse_area_code,
 )
-from services.volunteers.operations.organisations.tell_carried import tell_carried
+from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from shared.auth import Identity
@@ -38,43 +38,46 @@ def change_organisation(
         actor.must_reach("administrator", node["path"])
         updates = {key: patch[key] for key in ("name", "status") if key in patch}
         if "code" in patch:
-            updates["code"] = read_code(node["level"], patch["code"], is_district)
+            updates["code"] = parse_area_code(node["level"], patch["code"], is_district)
         if patch.get("parent_id", node["parent_id"]) != node["parent_id"]:
-            updates |= _move(node, patch["parent_id"], actor, context.store, session)
+            updates |= _plan_move(node, patch["parent_id"], actor, context.store, session)
             updates["moved_from"] = [*node.get("moved_from", ()), {"path": node["path"], "at": at}]
         if updates.get("status") == "active":
             _check_parent_open({**node, **updates}, context.store, session)
         changes = {key: value for key, value in updates.items() if node.get(key) != value}
         if not changes:
             return node
-        _carry(node, changes, context.store, session)
+        _cascade(node, changes, context.store, session)
         return context.store.organisations.change(node, changes, at=at, session=session)
 
     changed = context.store.transaction(work)
-    tell_carried(context=context, rounds=1)
+    publish_cascaded_changes(context=context, rounds=1)
     return changed
 
 
-def _carry(node: Document, changes: Document, store: Store, session: ClientSession) -> None:
+def _cascade(node: Document, changes: Document, store: Store, session: ClientSession) -> None:
     path, closing = str({**node, **changes}["path"]), changes.get("status") == "closed"
     if not closing and path == node["path"]:
         return
-    if store.organisations.count_below(node["path"], MOST_BELOW + 1, session) > MOST_BELOW:
-        raise TooManyBelow(most=MOST_BELOW)
-    store.organisations.carry(node["path"], path, closing=closing, session=session)
+    if (
+        store.organisations.count_below(node["path"], MAX_DESCENDANTS + 1, session)
+        > MAX_DESCENDANTS
+    ):
+        raise TooManyBelow(most=MAX_DESCENDANTS)
+    store.organisations.cascade(node["path"], path, closing=closing, session=session)
 
 
-def _move(
+def _plan_move(
     node: Document,
     parent_id: str,
     actor: Identity,
     store: Store,
     session: ClientSession,
 ) -> dict[str, Any]:
-    parent = store.organisations.chosen(parent_id, session, field="parent_id")
+    parent = store.organisations.get_active(parent_id, session, field="parent_id")
     actor.must_reach("administrator", parent["path"])
     check_move(node, parent, store.organisations.levels_below(node["path"], session))
-    return {"parent_id": parent_id, "path": path_of(node["_id"], parent)}
+    return {"parent_id": parent_id, "path": build_path(node["_id"], parent)}
 
 
 def _check_parent_open(node: Mapping[str, Any], store: Store, session: ClientSession) -> None:

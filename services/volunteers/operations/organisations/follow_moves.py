@@ -4,12 +4,12 @@ from contextlib import suppress
 from datetime import timedelta
 
 from services.volunteers.context import Context
-from services.volunteers.operations.organisations.tell_carried import tell_carried
+from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
 from services.volunteers.store import Store
 from shared.refusal import Changed
 
 # Keep checking for this long: a registration that read the old path may still be in flight.
-_WATCHED = timedelta(minutes=5)
+_RECHECK_PERIOD = timedelta(minutes=5)
 
 
 def follow_moves(*, context: Context) -> int:
@@ -18,37 +18,37 @@ def follow_moves(*, context: Context) -> int:
     Safe to interrupt or rerun, because it compares against the current tree. A record with a write
     conflict is retried on the next run.
     """
-    tell_carried(context=context)
+    publish_cascaded_changes(context=context)
     changed = 0
-    for node in context.store.organisations.moved():
+    for node in context.store.organisations.list_recently_moved():
         at = context.clock()
         old_paths = {move["path"] for move in node["moved_from"]} - {node["path"]}
         for path in sorted(old_paths):
-            paths = _Paths(context.store)
-            changed += _people(path, paths, context)
-            changed += _teams(path, paths, context)
-            changed += _roles(path, paths, context.store)
-        context.store.organisations.forget_moves(node, at - _WATCHED)
+            paths = _PathCache(context.store)
+            changed += _update_people(path, paths, context)
+            changed += _update_teams(path, paths, context)
+            changed += _update_roles(path, paths, context.store)
+        context.store.organisations.prune_moves(node, at - _RECHECK_PERIOD)
     return changed
 
 
-class _Paths:
+class _PathCache:
     """A cache of current organisation paths."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
         self._paths: dict[str, str] = {}
 
-    def of(self, organisation_id: str) -> str:
+    def get(self, organisation_id: str) -> str:
         if organisation_id not in self._paths:
             self._paths[organisation_id] = self._store.organisations.get(organisation_id)["path"]
         return self._paths[organisation_id]
 
 
-def _people(old_path: str, paths: _Paths, context: Context) -> int:
+def _update_people(old_path: str, paths: _PathCache, context: Context) -> int:
     changed = 0
-    for person in context.store.people.below(old_path):
-        path = paths.of(person["organisation_id"])
+    for person in context.store.people.iter_in_subtree(old_path):
+        path = paths.get(person["organisation_id"])
         if path != person["organisation_path"]:
             with suppress(Changed):
                 changes = {"organisation_path": path}
@@ -57,10 +57,10 @@ def _people(old_path: str, paths: _Paths, context: Context) -> int:
     return changed
 
 
-def _teams(old_path: str, paths: _Paths, context: Context) -> int:
+def _update_teams(old_path: str, paths: _PathCache, context: Context) -> int:
     changed = 0
-    for team in context.store.teams.below(old_path):
-        path = paths.of(team["organisation_id"])
+    for team in context.store.teams.iter_in_subtree(old_path):
+        path = paths.get(team["organisation_id"])
         if path != team["organisation_path"]:
             with suppress(Changed):
                 context.store.teams.change(team, {"organisation_path": path}, at=context.clock())
@@ -68,11 +68,11 @@ def _teams(old_path: str, paths: _Paths, context: Context) -> int:
     return changed
 
 
-def _roles(old_path: str, paths: _Paths, store: Store) -> int:
+def _update_roles(old_path: str, paths: _PathCache, store: Store) -> int:
     changed = 0
     for person in store.people.with_roles_below(old_path):
         grants = [
-            {**grant, "organisation_path": paths.of(grant["organisation_id"])}
+            {**grant, "organisation_path": paths.get(grant["organisation_id"])}
             for grant in person["grants"]
         ]
         if grants != person["grants"]:

@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
 from services.volunteers.domain.teams import NotActive
-from services.volunteers.operations.people.change_standing import keep_an_administrator
+from services.volunteers.operations.people.change_status import check_not_last_administrator
 from services.volunteers.store.records import again
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -15,7 +15,7 @@ from shared.storage.repeats import is_repeat
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Giving:
+class RoleAssignment:
     """A role, its holder and the root of the subtree where it applies."""
 
     volunteer_id: str
@@ -23,7 +23,7 @@ class Giving:
     organisation_id: str
 
 
-def grant_role(assignment: Giving, *, actor: Identity, context: Context) -> Document:
+def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Document:
     """Grant a role and return the holder. It takes effect with their next token.
 
     Permission is checked against the actor's stored roles. Raises OwnRole, RoleNotYours, NotActive.
@@ -32,11 +32,11 @@ def grant_role(assignment: Giving, *, actor: Identity, context: Context) -> Docu
         raise roles.OwnRole(field="volunteer_id")
 
     def work() -> Document:
-        organisation = context.store.organisations.chosen(
+        organisation = context.store.organisations.get_active(
             assignment.organisation_id, field="organisation_id"
         )
-        grantor = context.store.people.authority(actor.volunteer_id)
-        roles.check_giving(grantor["grants"], assignment.role, organisation["path"])
+        grantor = context.store.people.get_actor(actor.volunteer_id)
+        roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
         person = context.store.people.get(assignment.volunteer_id)
         if is_repeat(person):
             return person
@@ -59,7 +59,7 @@ def grant_role(assignment: Giving, *, actor: Identity, context: Context) -> Docu
     return again(work)
 
 
-def withdraw_role(assignment: Giving, *, actor: Identity, context: Context) -> Document:
+def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Document:
     """Revoke a role, if held, and return the volunteer.
 
     Their access tokens are revoked but their sessions continue. Anyone may give up their own role.
@@ -70,18 +70,18 @@ def withdraw_role(assignment: Giving, *, actor: Identity, context: Context) -> D
         organisation = context.store.organisations.get(assignment.organisation_id, session)
         person = context.store.people.get(assignment.volunteer_id, session)
         if assignment.volunteer_id != actor.volunteer_id:
-            grantor = context.store.people.authority(actor.volunteer_id, session)
-            roles.check_giving(grantor["grants"], assignment.role, organisation["path"])
+            grantor = context.store.people.get_actor(actor.volunteer_id, session)
+            roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
         remaining = roles.without_role(
             person["grants"], assignment.role, assignment.organisation_id
         )
         if remaining == person["grants"]:
             return person
         revoked = [grant for grant in person["grants"] if grant not in remaining]
-        keep_an_administrator({**person, "grants": revoked}, context.store, session)
+        check_not_last_administrator({**person, "grants": revoked}, context.store, session)
         at = context.clock()
-        context.store.endings.note(person["_id"], at, session)
-        changes = roles.taken(person, remaining, by=actor.volunteer_id, at=at)
+        context.store.endings.revoke(person["_id"], at, session)
+        changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
         return context.store.people.change_silently(person, changes, session)
 
     return context.store.transaction(work)

@@ -7,16 +7,16 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import documents
 from services.volunteers.domain.ages import GuardianNeeded, TooYoung
-from services.volunteers.domain.organisations import read_code
+from services.volunteers.domain.organisations import parse_area_code
 from services.volunteers.domain.setup import (
     AdministratorTooYoung,
     AlreadySetUp,
     RequiredWithoutIdentity,
     SetupLinkInvalid,
 )
-from services.volunteers.domain.unverified import listed_person, unverified
+from services.volunteers.domain.unverified import build_external_key, placeholder_document
 from services.volunteers.operations.organisations.add_organisation import new_node
-from services.volunteers.operations.organisations.found_first_organisation import (
+from services.volunteers.operations.organisations.bootstrap import (
     first_grant,
     name_site,
 )
@@ -73,10 +73,10 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Documen
         check_link(token, context, session)
         root = store.organisations.find_root(session)
         if root is None:
-            code = read_code(form.level, form.code, is_district)
+            code = parse_area_code(form.level, form.code, is_district)
             root = new_node(new_id(), form.federation, form.level, code, None, at)
             store.organisations.insert(root, at, session)
-        registration = _registration(form, root["_id"], person_id)
+        registration = _build_registration(form, root["_id"], person_id)
         person = build_person(
             registration, person_id=person_id, organisation=root, context=context, at=at, by=None
         )
@@ -93,11 +93,11 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Documen
         raise AdministratorTooYoung(field="birth_date") from None
 
 
-def _registration(form: OfficeSetup, organisation_id: str, person_id: str) -> Registration:
+def _build_registration(form: OfficeSetup, organisation_id: str, person_id: str) -> Registration:
     if form.identity:
-        document = documents.read_document(documents.RESIDENT_CARD, form.identity["number"])
+        document = documents.parse_document(documents.RESIDENT_CARD, form.identity["number"])
     else:
-        document = unverified(listed_person(organisation_id, "set-up", person_id))
+        document = placeholder_document(build_external_key(organisation_id, "set-up", person_id))
     birth_date, sex = form.birth_date or document.birth_date(), form.sex or document.sex()
     if not birth_date or not sex:
         raise RequiredWithoutIdentity(field="sex" if birth_date else "birth_date")

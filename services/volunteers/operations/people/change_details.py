@@ -7,21 +7,21 @@ from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, names, roles, volunteers
-from services.volunteers.domain.ages import Ages, check_age
-from services.volunteers.domain.days import read_day
-from services.volunteers.domain.organisations import read_area
+from services.volunteers.domain.ages import AgeLimits, check_age
+from services.volunteers.domain.dates import parse_date
+from services.volunteers.domain.organisations import parse_residence_code
 from services.volunteers.operations.accounts.confirm_password import confirm_password
-from services.volunteers.operations.accounts.set_password import sign_in_changed
-from services.volunteers.operations.people.register_volunteer import check_phone, read_guardian
+from services.volunteers.operations.accounts.set_password import credential_changed_event
+from services.volunteers.operations.people.register_volunteer import check_phone, parse_guardian
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
-from services.volunteers.store.phones import read_phone
+from services.volunteers.store.phones import parse_phone
 from services.volunteers.store.records import again
 from shared.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.outbox import Fact
+from shared.storage.outbox import OutboxEntry
 
-_AS_GIVEN = ("sex", "email", "wants_email", "language")
+_VERBATIM_FIELDS = ("sex", "email", "wants_email", "language")
 
 
 def change_details(
@@ -49,7 +49,7 @@ def change_details(
         _check_actor(person, actor, context.store)
         if person["status"] == "left":
             raise volunteers.StandingUnfit()
-        updates = _read(person, patch, context)
+        updates = _parse_patch(person, patch, context)
         if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
             actor.must_reach("coordinator", updates["organisation_path"])
         changes = {key: value for key, value in updates.items() if person.get(key) != value}
@@ -60,16 +60,18 @@ def change_details(
             confirm_password(
                 patch.get("password"), actor=actor, context=context, always=not trust_recent_sign_in
             )
-        changes |= _givers(person, changed_contacts, actor, context.store)
-        events = [sign_in_changed(person, name, context.clock()) for name in changed_contacts]
+        changes |= _contact_editor_changes(person, changed_contacts, actor, context.store)
+        events = [
+            credential_changed_event(person, name, context.clock()) for name in changed_contacts
+        ]
         return _save(person, changes, events, context)
 
     changed = again(work)
-    context.store.accesses.note(actor.volunteer_id, [volunteer_id], "change", context.clock())
+    context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", context.clock())
     return changed
 
 
-def _givers(
+def _contact_editor_changes(
     person: Document, changed_contacts: Sequence[str], actor: Identity, store: Store
 ) -> dict[str, Any]:
     """Return the update that records who entered the phone and email (None for the owner).
@@ -80,15 +82,15 @@ def _givers(
         return {}
     by = None if actor.volunteer_id == person["_id"] else actor.volunteer_id
     editors = {"sms" if name == "phone" else name: by for name in changed_contacts}
-    return {"reached_by": {**store.accesses.givers(person), **editors}}
+    return {"reached_by": {**store.accesses.contact_editors(person), **editors}}
 
 
 def _save(
-    person: Document, changes: dict[str, Any], events: Sequence[Fact], context: Context
+    person: Document, changes: dict[str, Any], events: Sequence[OutboxEntry], context: Context
 ) -> Document:
     change_type = "qualifications" if set(changes) == {"qualifications"} else "details"
     if "reached_by" in changes:
-        context.store.own_codes.end(person["_id"])
+        context.store.own_codes.invalidate(person["_id"])
     try:
         return context.store.people.change(
             person, changes, told=change_type, at=context.clock(), events=events
@@ -100,27 +102,27 @@ def _save(
 def _check_actor(person: Document, actor: Identity, store: Store) -> None:
     if actor.volunteer_id != person["_id"]:
         actor.must_reach("coordinator", person["organisation_path"])
-        roles.check_rank(store.people.authority(actor.volunteer_id), person)
+        roles.check_rank(store.people.get_actor(actor.volunteer_id), person)
 
 
-def _read(person: Document, patch: Mapping[str, Any], context: Context) -> dict[str, Any]:
+def _parse_patch(person: Document, patch: Mapping[str, Any], context: Context) -> dict[str, Any]:
     """Normalise the submitted fields and validate them individually and in combination."""
-    updates = {key: patch[key] for key in _AS_GIVEN if key in patch}
-    updates |= volunteers.told(patch)
+    updates = {key: patch[key] for key in _VERBATIM_FIELDS if key in patch}
+    updates |= volunteers.extract_profile_fields(patch)
     if "qualifications" in patch:
-        updates["qualifications"] = volunteers.words(
+        updates["qualifications"] = volunteers.clean_tags(
             patch["qualifications"], field="qualifications"
         )
     if "name" in patch:
-        updates["name"] = names.read_name(patch["name"])
+        updates["name"] = names.parse_name(patch["name"])
     if "phone" in patch:
-        updates["phone"] = read_phone(patch["phone"], context.settings.phone_region)
+        updates["phone"] = parse_phone(patch["phone"], context.settings.phone_region)
         if updates["phone"] != person["phone"]:
             check_phone(updates["phone"], context)
     if "residence_code" in patch:
-        updates["residence_code"] = read_area(patch["residence_code"], is_district)
+        updates["residence_code"] = parse_residence_code(patch["residence_code"], is_district)
     if "organisation_id" in patch:
-        organisation = context.store.organisations.chosen(
+        organisation = context.store.organisations.get_active(
             patch["organisation_id"], field="organisation_id"
         )
         updates |= {
@@ -128,13 +130,13 @@ def _read(person: Document, patch: Mapping[str, Any], context: Context) -> dict[
             "organisation_path": organisation["path"],
         }
     if patch.keys() & {"sex", "birth_date", "identity", "guardian"}:
-        updates |= _read_real_person(person, patch, context)
+        updates |= _parse_identity_fields(person, patch, context)
     merged = {**person, **updates}
     volunteers.check_mail(merged["email"], merged["wants_email"])
     return updates
 
 
-def _read_real_person(
+def _parse_identity_fields(
     person: Document, patch: Mapping[str, Any], context: Context
 ) -> dict[str, Any]:
     """Cross-check birth date, sex, ID document and guardian, as at registration."""
@@ -142,23 +144,23 @@ def _read_real_person(
     updates: dict[str, Any] = {}
     if "identity" in patch:
         identity = patch["identity"]
-        document = documents.read_document(
+        document = documents.parse_document(
             identity["kind"], identity["number"], identity.get("country") or ""
         )
-        if document != context.store.vault.open(person["identity"], person["_id"]):
+        if document != context.store.vault.decrypt(person["identity"], person["_id"]):
             updates["identity"] = context.store.vault.seal(document, person["_id"])
         if person.get("by_name_only"):  # the details recorded on site were estimates
             updates["by_name_only"] = False
-            patch = {**_told_by(document), **patch}
+            patch = {**_details_from_document(document), **patch}
     else:
-        document = context.store.vault.open(person["identity"], person["_id"])
+        document = context.store.vault.decrypt(person["identity"], person["_id"])
     if "guardian" in patch:
-        guardian = read_guardian(patch["guardian"], context.settings, at)
-        if not _same_but_for_the_moment(guardian, person["guardian"]):
+        guardian = parse_guardian(patch["guardian"], context.settings, at)
+        if not _is_same_guardian(guardian, person["guardian"]):
             updates["guardian"] = guardian
-    birth_date = read_day(patch.get("birth_date", person["birth_date"]))
-    documents.compare(document, birth_date, patch.get("sex", person["sex"]))
-    ages = Ages(
+    birth_date = parse_date(patch.get("birth_date", person["birth_date"]))
+    documents.check_matches_holder(document, birth_date, patch.get("sex", person["sex"]))
+    ages = AgeLimits(
         context.settings.minimum_age,
         context.settings.accompanied_age,
         context.settings.guardian_age,
@@ -169,14 +171,12 @@ def _read_real_person(
     return {**updates, **sex, "birth_date": birth_date.isoformat()}
 
 
-def _told_by(document: documents.IdentityDocument) -> dict[str, str]:
+def _details_from_document(document: documents.IdentityDocument) -> dict[str, str]:
     """Return the birth date and sex encoded in the ID number, where available."""
     details = {"birth_date": document.birth_date(), "sex": document.sex()}
     return {name: str(value) for name, value in details.items() if value is not None}
 
 
-def _same_but_for_the_moment(
-    first: Mapping[str, Any] | None, second: Mapping[str, Any] | None
-) -> bool:
+def _is_same_guardian(first: Mapping[str, Any] | None, second: Mapping[str, Any] | None) -> bool:
     """Compare guardians ignoring the consent time, so that resubmitting is not a new consent."""
     return {**(first or {}), "consented_at": None} == {**(second or {}), "consented_at": None}

@@ -7,7 +7,7 @@ organisation's area.
 from typing import Any
 
 from services.volunteers.domain import documents
-from services.volunteers.domain.organisations import AreaMissing, ids_of
+from services.volunteers.domain.organisations import AreaMissing, split_path
 from services.volunteers.store import Store
 from shared.refusal import Invalid
 
@@ -34,27 +34,29 @@ def complete_registration(form_data: Plain, *, store: Store) -> Plain:
     Raises ID document errors, BirthDateNeeded, SexNeeded, AreaMissing.
     """
     identity = form_data["identity"]
-    document = documents.read_document(identity["kind"], identity["number"], identity["country"])
+    document = documents.parse_document(identity["kind"], identity["number"], identity["country"])
     birth_date = form_data["birth_date"] or document.birth_date()
     if birth_date is None:
         raise BirthDateNeeded(field="birth_date")
     sex = form_data["sex"] or document.sex()
     if sex is None:
         raise SexNeeded(field="sex")
-    code = form_data["residence_code"] or area_of(form_data["organisation_id"], store)
+    code = form_data["residence_code"] or find_area_code(form_data["organisation_id"], store)
     if code is None:
         raise AreaMissing(field="residence_code")
     return {**form_data, "birth_date": str(birth_date), "sex": sex, "residence_code": code}
 
 
-def area_of(organisation_id: str, store: Store) -> str | None:
+def find_area_code(organisation_id: str, store: Store) -> str | None:
     """Return the area code of the organisation or of its nearest ancestor that has one."""
     nodes = store.organisations.collection
     node = nodes.find_one({"_id": organisation_id}, {"path": 1})
     if node is None:
         return None
     ancestors = nodes.find(
-        {"_id": {"$in": ids_of(node["path"])}, "code": {"$ne": None}}, {"code": 1}
+        {"_id": {"$in": split_path(node["path"])}, "code": {"$ne": None}}, {"code": 1}
     )
     codes = {ancestor["_id"]: str(ancestor["code"]) for ancestor in ancestors}
-    return next((codes[key][:12] for key in reversed(ids_of(node["path"])) if key in codes), None)
+    return next(
+        (codes[key][:12] for key in reversed(split_path(node["path"])) if key in codes), None
+    )

@@ -14,7 +14,7 @@ def enter_volunteer(registration: Registration, *, actor: Identity, context: Con
 
     Raises OutOfScope and the errors of register_volunteer.
     """
-    organisation = context.store.organisations.chosen(
+    organisation = context.store.organisations.get_active(
         registration.organisation_id, field="organisation_id"
     )
     actor.must_reach("coordinator", organisation["path"])

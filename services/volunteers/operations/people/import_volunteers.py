@@ -10,17 +10,17 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, numbers, teams
 from services.volunteers.domain.organisations import OrganisationClosed
-from services.volunteers.domain.unverified import listed_person
+from services.volunteers.domain.unverified import build_external_key
 from services.volunteers.domain.volunteers import PhoneOverused
-from services.volunteers.operations.people.complete_registration import area_of
+from services.volunteers.operations.people.complete_registration import find_area_code
 from services.volunteers.operations.people.import_columns import COLUMNS
-from services.volunteers.operations.people.read_listed_person import read_listed_person
+from services.volunteers.operations.people.parse_import_row import parse_import_row
 from services.volunteers.operations.people.register_volunteer import build_person
 from services.volunteers.store.organisations import NoSuchOrganisation
-from services.volunteers.store.phones import PhoneUnreadable, read_phone
+from services.volunteers.store.phones import PhoneUnreadable, parse_phone
 from shared.ids import id_from, new_id
-from shared.imports.importer import Entry, Given
-from shared.imports.working import run_next
+from shared.imports.importer import Entry, ParsedRow
+from shared.imports.processing import run_next
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
 from shared.refusal import Invalid
@@ -50,11 +50,13 @@ class AlreadyEnteredByName(Invalid):
 
 def import_volunteers(*, context: Context) -> None:
     """Run all pending volunteer import jobs."""
-    while run_next(ImportVolunteers(context), database=context.store.database, clock=context.clock):
+    while run_next(
+        VolunteerImporter(context), database=context.store.database, clock=context.clock
+    ):
         pass
 
 
-class ImportVolunteers:
+class VolunteerImporter:
     """The volunteer implementation of shared.imports.importer.Importer, created per job."""
 
     name = "volunteers"
@@ -67,25 +69,25 @@ class ImportVolunteers:
         self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
         self._organisations: dict[str, Document] = {}
         self._areas: dict[str, str | None] = {}
-        self._batch: Sequence[Given] = ()
+        self._batch: Sequence[ParsedRow] = ()
         self._holders: dict[str, Document] = {}
         self._entered_by_name: dict[str, list[Document]] | None = None
 
-    def look_up(self, rows: Sequence[Given]) -> None:
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Start a batch by prefetching how many accounts use each of its phone numbers."""
         phones = {phone for row in rows if (phone := self._phone(row.values["phone"]))}
         self._phones |= self._store.lists.phone_counts(phones)
         self._batch = rows
 
-    def entry(self, rows: Sequence[Given], job: Document) -> Entry:
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build a volunteer from a row. Raises registration errors and NobodyKnown."""
         values, now = rows[0].values, self._context.clock()
         source, external_id = values["source"], values["external_id"]
         external_key = None  # an ID without a source is only a row number
         if not values["identity_number"] or (source and external_id):
-            external_key = listed_person(job["organisation_id"], source, external_id)
+            external_key = build_external_key(job["organisation_id"], source, external_id)
         organisation = self._organisation(values["organisation"] or "", job)
-        registration = read_listed_person(
+        registration = parse_import_row(
             values,
             external_key,
             area=self._area(organisation["_id"]),
@@ -111,7 +113,9 @@ class ImportVolunteers:
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ID document and external keys that are already registered."""
-        return set(self._store.people.registered(keys)) | self._store.lists.imported(keys)
+        return set(self._store.people.find_by_blind_indexes(keys)) | self._store.lists.imported(
+            keys
+        )
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Insert the volunteers with unique numbers and their registration events."""
@@ -125,10 +129,10 @@ class ImportVolunteers:
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Encrypt the uploaded file, which contains ID numbers."""
-        return self._store.vault.seal_file(data, job_id)
+        return self._store.vault.encrypt_file(data, job_id)
 
     def unseal(self, data: bytes, job_id: str) -> bytes:
-        return self._store.vault.open_file(data, job_id)
+        return self._store.vault.decrypt_file(data, job_id)
 
     def _check_person(self, person: Document, keys: Sequence[str], job: Document) -> None:
         """Reject a row whose ID belongs to someone else or that would duplicate a record."""
@@ -147,14 +151,14 @@ class ImportVolunteers:
         keys: list[str] = []
         for _, values in self._batch:
             with suppress(Invalid):  # reported when the row itself is read
-                document = documents.read_document(
+                document = documents.parse_document(
                     values["identity_kind"] or documents.RESIDENT_CARD,
                     values["identity_number"] or "",
                     values["identity_country"] or "",
                 )
                 keys += self._store.vault.indexes(document)
             if values["source"] and values["external_id"]:
-                external_key = listed_person(
+                external_key = build_external_key(
                     job["organisation_id"], values["source"], values["external_id"]
                 )
                 keys.append(id_from("listed person", external_key))
@@ -170,12 +174,12 @@ class ImportVolunteers:
 
     def _area(self, organisation_id: str) -> str | None:
         if organisation_id not in self._areas:
-            self._areas[organisation_id] = area_of(organisation_id, self._store)
+            self._areas[organisation_id] = find_area_code(organisation_id, self._store)
         return self._areas[organisation_id]
 
     def _phone(self, value: object) -> str | None:
         try:
-            return read_phone(value, self._context.settings.phone_region)
+            return parse_phone(value, self._context.settings.phone_region)
         except PhoneUnreadable:
             return None
 
@@ -191,15 +195,15 @@ class ImportVolunteers:
 
     def _organisation(self, text: str, job: Document) -> Document:
         if text not in self._organisations:
-            self._organisations[text] = self._find(text, job)
+            self._organisations[text] = self._find_organisation(text, job)
         return self._organisations[text]
 
-    def _find(self, text: str, job: Document) -> Document:
+    def _find_organisation(self, text: str, job: Document) -> Document:
         """Return the active organisation named in a row, within the job's scope."""
         organisations, scope = self._store.organisations, job["organisation_path"]
         if not text:
-            return organisations.chosen(job["organisation_id"], field="organisation")
-        matches = organisations.called(text, scope)
+            return organisations.get_active(job["organisation_id"], field="organisation")
+        matches = organisations.find_matching(text, scope)
         if len(matches) != 1:
             raise NoSuchOrganisation(field="organisation")
         if matches[0]["status"] != "active":
@@ -209,7 +213,7 @@ class ImportVolunteers:
     def _teams(self, name: str | None, person: Document, job: Document) -> list[str]:
         if not name:
             return []
-        matches = self._store.teams.called(name, job["organisation_path"])
+        matches = self._store.teams.find_by_name(name, job["organisation_path"])
         if len(matches) != 1:
             raise NoSuchTeam(field="team")
         return teams.join(matches[0], person)

@@ -10,8 +10,11 @@ from typing import Any
 
 from services.volunteers.context import Context
 from services.volunteers.domain import numbers
-from services.volunteers.domain.unverified import listed_person, unverified
-from services.volunteers.operations.people.register_volunteer import beginning_of, insert
+from services.volunteers.domain.unverified import build_external_key, placeholder_document
+from services.volunteers.operations.people.register_volunteer import (
+    initial_fields,
+    insert_volunteer,
+)
 from shared.contracts.volunteer_fields import FIELDS
 from shared.fields import said
 from shared.identity_numbers import redact
@@ -25,7 +28,7 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     if context.store.people.collection.find_one({"_id": person_id}, {"_id": 1}):
         return
     organisation = context.store.organisations.get(data["organisation_id"])
-    document = unverified(listed_person(organisation["_id"], _SOURCE, person_id))
+    document = placeholder_document(build_external_key(organisation["_id"], _SOURCE, person_id))
     person = {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
@@ -47,7 +50,7 @@ def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
         "email": None,
         "wants_email": False,
         "language": "zh",
-        **beginning_of(at, data["entered_by"]),
+        **initial_fields(at, data["entered_by"]),
         "by_name_only": True,
     }
-    insert(person, at, context.store)
+    insert_volunteer(person, at, context.store)

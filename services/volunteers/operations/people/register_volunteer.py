@@ -9,16 +9,16 @@ from zoneinfo import ZoneInfo
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, names, numbers, volunteers
-from services.volunteers.domain.ages import Ages, check_age
-from services.volunteers.domain.days import read_day
-from services.volunteers.domain.organisations import read_area
+from services.volunteers.domain.ages import AgeLimits, check_age
+from services.volunteers.domain.dates import parse_date
+from services.volunteers.domain.organisations import parse_residence_code
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.passwords import personal_data
 from services.volunteers.store.people import NumberTaken, SameCommand
-from services.volunteers.store.phones import read_phone
+from services.volunteers.store.phones import parse_phone
 from shared.contracts.volunteer_fields import FIELDS
 from shared.ids import command_id
 from shared.storage.mongo import Document
@@ -56,14 +56,16 @@ def register_volunteer(
 
     Raises field errors, and AlreadyRegistered for a duplicate ID document.
     """
-    organisation = context.store.organisations.chosen(
+    organisation = context.store.organisations.get_active(
         registration.organisation_id, field="organisation_id"
     )
     at, person_id = context.clock(), command_id()
     person = build_person(
         registration, person_id=person_id, organisation=organisation, context=context, at=at, by=by
     )
-    holders = set(context.store.people.registered(person["identity"]["indexes"]).values())
+    holders = set(
+        context.store.people.find_by_blind_indexes(person["identity"]["indexes"]).values()
+    )
     if holders == {person_id}:
         return context.store.people.get(person_id)
     # Check the phone first, so that a phone at its limit cannot be used to probe ID numbers.
@@ -72,12 +74,12 @@ def register_volunteer(
         raise volunteers.AlreadyRegistered()
     if registration.password is not None:
         person["password_hash"] = context.store.passwords.hash(registration.password)
-    return insert(person, at, context.store)
+    return insert_volunteer(person, at, context.store)
 
 
 def check_phone(phone: str, context: Context) -> None:
     """Raise PhoneOverused if the phone number already has the maximum number of accounts."""
-    if len(context.store.people.of_phone(phone)) >= context.settings.phone_accounts:
+    if len(context.store.people.find_by_phone(phone)) >= context.settings.phone_accounts:
         raise volunteers.PhoneOverused(field="phone", most=context.settings.phone_accounts)
 
 
@@ -96,12 +98,12 @@ def build_person(
     Raises a Refusal for the first invalid field.
     """
     store, settings = context.store, context.settings
-    document, birth_date, guardian = _real_person(registration, settings, at)
+    document, birth_date, guardian = _validate_identity(registration, settings, at)
     volunteers.check_consent(registration.consent_version, settings.consent_version)
     volunteers.check_mail(registration.email, registration.wants_email)
     name, phone = (
-        names.read_name(registration.name),
-        read_phone(registration.phone, settings.phone_region),
+        names.parse_name(registration.name),
+        parse_phone(registration.phone, settings.phone_region),
     )
     if registration.password is not None:
         identity_number = "" if document.kind == UNVERIFIED else document.number
@@ -114,58 +116,60 @@ def build_person(
         "sex": registration.sex,
         "birth_date": birth_date.isoformat(),
         "identity": store.vault.seal(document, person_id),
-        "residence_code": _residence(registration),
+        "residence_code": _parse_residence(registration),
         "phone": phone,
-        **volunteers.told({spec.name: getattr(registration, spec.name) for spec in FIELDS}),
+        **volunteers.extract_profile_fields(
+            {spec.name: getattr(registration, spec.name) for spec in FIELDS}
+        ),
         "consents": [{"version": settings.consent_version, "at": at, "entered_by": by}],
         "guardian": guardian,
         "organisation_id": organisation["_id"],
         "organisation_path": organisation["path"],
         **{key: getattr(registration, key) for key in ("email", "wants_email", "language")},
-        **beginning_of(at, by),
+        **initial_fields(at, by),
     }
 
 
-def _real_person(
+def _validate_identity(
     registration: Registration, settings: VolunteerSettings, at: datetime
 ) -> tuple[documents.IdentityDocument, date, dict[str, Any] | None]:
     """Parse and cross-check the ID document, birth date and guardian."""
-    document = registration.document or documents.read_document(
+    document = registration.document or documents.parse_document(
         registration.identity["kind"],
         registration.identity["number"],
         registration.identity.get("country") or "",
     )
-    birth_date = read_day(registration.birth_date)
-    documents.compare(document, birth_date, registration.sex)
-    guardian = read_guardian(registration.guardian, settings, at)
-    ages = Ages(settings.minimum_age, settings.accompanied_age, settings.guardian_age)
+    birth_date = parse_date(registration.birth_date)
+    documents.check_matches_holder(document, birth_date, registration.sex)
+    guardian = parse_guardian(registration.guardian, settings, at)
+    ages = AgeLimits(settings.minimum_age, settings.accompanied_age, settings.guardian_age)
     check_age(birth_date, at.astimezone(ZoneInfo(settings.timezone)).date(), guardian, ages)
     return document, birth_date, guardian
 
 
-def _residence(registration: Registration) -> str | None:
+def _parse_residence(registration: Registration) -> str | None:
     """Return the residence code, which is optional when ``document`` is set."""
     if registration.document is not None and not registration.residence_code:
         return None
-    return read_area(registration.residence_code or "", is_district)
+    return parse_residence_code(registration.residence_code or "", is_district)
 
 
-def read_guardian(
+def parse_guardian(
     details: Mapping[str, Any] | None, settings: VolunteerSettings, at: datetime
 ) -> dict[str, Any] | None:
     """Validate a guardian's details and record their consent time."""
     if details is None:
         return None
     return {
-        "name": names.read_name(details["name"], field="guardian.name"),
+        "name": names.parse_name(details["name"], field="guardian.name"),
         "relation": details["relation"],
-        "phone": read_phone(details["phone"], settings.phone_region, field="guardian.phone"),
+        "phone": parse_phone(details["phone"], settings.phone_region, field="guardian.phone"),
         "accompanies": bool(details.get("accompanies")),
         "consented_at": at,
     }
 
 
-def beginning_of(at: datetime, by: str | None) -> dict[str, Any]:
+def initial_fields(at: datetime, by: str | None) -> dict[str, Any]:
     return {
         "status": "active",
         "standings": [],
@@ -182,7 +186,7 @@ def beginning_of(at: datetime, by: str | None) -> dict[str, Any]:
     }
 
 
-def insert(person: Document, at: datetime, store: Store) -> Document:
+def insert_volunteer(person: Document, at: datetime, store: Store) -> Document:
     """Insert the volunteer, generating a new volunteer number on a collision."""
     while True:
         record = store.people.complete(person, at)
@@ -191,13 +195,13 @@ def insert(person: Document, at: datetime, store: Store) -> Document:
         except NumberTaken:
             person = {**person, "number": numbers.new_number(secrets.randbelow)}
         except (SameCommand, volunteers.AlreadyRegistered):
-            holders = store.people.registered(person["identity"]["indexes"])
-            return _same_command(person, set(holders.values()), store)
+            holders = store.people.find_by_blind_indexes(person["identity"]["indexes"])
+            return _resolve_duplicate(person, set(holders.values()), store)
         else:
             return record
 
 
-def _same_command(person: Document, holders: set[str], store: Store) -> Document:
+def _resolve_duplicate(person: Document, holders: set[str], store: Store) -> Document:
     """Return the existing record on an idempotent retry, otherwise raise AlreadyRegistered."""
     if holders == {person["_id"]}:
         return store.people.get(person["_id"])

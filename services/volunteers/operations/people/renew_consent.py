@@ -8,7 +8,7 @@ from datetime import date
 
 from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
-from services.volunteers.domain.days import age_on
+from services.volunteers.domain.dates import age_on
 from services.volunteers.store.records import again
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -26,7 +26,7 @@ def renew_consent(version: str, *, actor: Identity, context: Context) -> Documen
         person = context.store.people.get(actor.volunteer_id)
         if person["status"] == "left":
             raise volunteers.StandingUnfit()
-        if volunteers.has_agreed(person, version):
+        if volunteers.has_consented(person, version):
             return person
         at = context.clock()
         entry = {"version": version, "at": at, "entered_by": None}

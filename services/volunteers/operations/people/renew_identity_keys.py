@@ -14,9 +14,9 @@ def renew_identity_keys(*, store: Store, most: int = 2000) -> int:
     """
     renewed = store.second_factors.renew_keys()
     vault = store.vault
-    for person in store.people.sealed_with_other_keys(vault.version, vault.index_versions()):
-        document = vault.open(person["identity"], person["_id"])
-        if store.people.reseal(person, vault.seal(document, person["_id"])):
+    for person in store.people.iter_with_outdated_keys(vault.version, vault.index_versions()):
+        document = vault.decrypt(person["identity"], person["_id"])
+        if store.people.save_reencrypted(person, vault.seal(document, person["_id"])):
             renewed += 1
         if renewed >= most:
             break

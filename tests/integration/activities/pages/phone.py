@@ -6,7 +6,7 @@ from typing import Any
 from services.activities.domain.roll import Outcome
 from services.activities.domain.taps import Tap
 from services.activities.operations.presence.prepare_roster import prepare_roster
-from services.activities.operations.presence.sync_taps import Batch, Synced, sync_taps
+from services.activities.operations.presence.sync_taps import Batch, SyncResult, sync_taps
 from shared.auth import Grant, Identity
 from tests.integration.activities.samples import COUNTY, PATHS
 from tests.integration.activities.site import CHIEF, Site
@@ -32,7 +32,7 @@ class Phone:
         tap_id = f"{len(self.taps):024x}"
         self.taps.append(Tap(tap_id, action, self.now, **name | more))
 
-    def send(self, *taps: Tap) -> Synced:
+    def send(self, *taps: Tap) -> SyncResult:
         batch = Batch(
             self.site.shift_id,
             self.roster["prepared"],
@@ -44,7 +44,7 @@ class Phone:
         return sync_taps(batch, context=self.site.office.context)
 
 
-def words(synced: Synced) -> list[str]:
+def words(synced: SyncResult) -> list[str]:
     return [word(one.outcome) for one in synced.settled]
 
 

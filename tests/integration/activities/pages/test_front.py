@@ -7,7 +7,11 @@ import pytest
 from PIL import Image
 from webtest import Upload
 
-from services.activities.domain.kind_pictures import DRAWN, OTHERS, drawing_of
+from services.activities.domain.illustrations import (
+    DEFAULT_ILLUSTRATION,
+    ILLUSTRATION_KEYWORDS,
+    choose_illustration,
+)
 from shared.pages.assets import asset
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.organising import browser
@@ -77,7 +81,7 @@ def test_what_is_wrong_is_said_and_what_was_typed_stays(
     assert answer.status_int == 422
     assert said in answer.text
     assert "三十袋" in answer.text
-    assert office.store.news.latest(1) == []
+    assert office.store.news.list_latest(1) == []
 
 
 def test_what_is_typed_is_no_script(office: Office) -> None:
@@ -87,7 +91,7 @@ def test_what_is_typed_is_no_script(office: Office) -> None:
 
 def test_another_office_neither_changes_nor_takes_them_back(office: Office) -> None:
     write(office)
-    [one] = office.store.news.latest(1)
+    [one] = office.store.news.list_latest(1)
     page = chief(office, OTHER).get("/office/front")
     assert not page.html.find("form", action=lambda to: to and to.endswith("/back"))
     form = writing(chief(office, OTHER).get(f"/office/front/news/{one['_id']}"))
@@ -121,8 +125,8 @@ def test_saturday_comes_first_and_each_activity_once(office: Office) -> None:
 
 def test_each_kind_has_a_drawing(office: Office) -> None:
     with office.client.application.test_request_context():
-        for name in (*(name for name, _ in DRAWN), OTHERS):
+        for name in (*(name for name, _ in ILLUSTRATION_KEYWORDS), DEFAULT_ILLUSTRATION):
             assert asset(f"kind-{name}.svg")
-    assert drawing_of("家门口的健康义诊", "助老") == "health"
-    assert drawing_of("值守", "助老") == "elderly"
-    assert drawing_of("Something", "else") == OTHERS
+    assert choose_illustration("家门口的健康义诊", "助老") == "health"
+    assert choose_illustration("值守", "助老") == "elderly"
+    assert choose_illustration("Something", "else") == DEFAULT_ILLUSTRATION

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.personal_codes import mark_of
+from services.activities.domain.personal_codes import hash_code
 from services.activities.operations.presence.prepare_roster import personal_codes
 from tests.integration.activities.office import Office
 from tests.integration.activities.pages.reading import reader, words
@@ -233,12 +233,12 @@ def test_my_code_names_me_today_and_is_on_the_roster(office: Office) -> None:
     assert "李000" in words(page)
     assert her.get("/my/code/today.svg").content_type == "image/svg+xml"
     codes, now = personal_codes(office.own), office.clock.now
-    code = codes.of(site.people[0], now.astimezone(office.own.zone).date())
+    code = codes.generate(site.people[0], now.astimezone(office.own.zone).date())
     assert codes.read(code, now) == site.people[0]
     row = site.row()
     marks = codes.marks(site.people[0], row["opens_at"], row["closes_at"])
-    assert mark_of(code) in marks
-    assert mark_of(code) not in codes.marks(
+    assert hash_code(code) in marks
+    assert hash_code(code) not in codes.marks(
         site.people[0], row["opens_at"] + timedelta(days=1), row["closes_at"] + timedelta(days=1)
     )
     assert "/sign-in" in reader(office).get("/my/code").location

@@ -120,7 +120,7 @@ def test_a_scanned_code_is_known_without_network(
     page.get_by_role("button", name="保存名单到本机").click()
     expect(page.get_by_text("共 2 人")).to_be_visible()
     today = office.clock.now.astimezone(office.own.zone).date()
-    code = personal_codes(office.own).of(site.people[1], today)
+    code = personal_codes(office.own).generate(site.people[1], today)
     mark = page.evaluate("code => Kept.hash(code)", code)
     roster = page.evaluate("shift => Kept.roster(shift)", site.shift_id)
     assert [person["id"] for person in roster["people"] if mark in person["marks"]] == [

@@ -52,12 +52,12 @@ def test_personal_codes_name_people_and_forged_ones_nobody(office: Office) -> No
     site = Site(office, people=2)
     codes, phone = personal_codes(office.own), Phone(site)
     today = office.clock.now.astimezone(office.own.zone).date()
-    good = codes.of(site.people[0], today)
+    good = codes.generate(site.people[0], today)
     other = personal_codes(office.own.__class__(code_secret="another secret"))
     phone.tap("in", 0, code=good)
     phone.tap("in", 1, code=good)
-    phone.tap("in", None, code=other.of(site.people[1], today))
-    phone.tap("in", None, code=codes.of(site.people[1], today - timedelta(days=1)))
+    phone.tap("in", None, code=other.generate(site.people[1], today))
+    phone.tap("in", None, code=codes.generate(site.people[1], today - timedelta(days=1)))
     phone.tap("in", None, code="KH1-" + "A" * 36)
     phone.tap("in", None, code="https://example.org/")
     assert words(phone.send()) == ["done", *["PersonalCodeNotOurs"] * 2, "PersonalCodeOver",
@@ -68,7 +68,7 @@ def test_what_was_taken_along_holds_while_the_offices_key_is_changed(office: Off
     site = Site(office, people=1)
     codes, phone = personal_codes(office.own), Phone(site)
     today = office.clock.now.astimezone(office.own.zone).date()
-    phone.tap("in", 0, code=codes.of(site.people[0], today))
+    phone.tap("in", 0, code=codes.generate(site.people[0], today))
     old, changed = office.own.code_secret, office.own.__class__
     office.own = changed(code_secret="new", code_secret_before=old)
     assert words(phone.send()) == ["done"]
@@ -83,7 +83,7 @@ def test_a_walk_in_is_entered_when_she_came(office: Office) -> None:
     one, two = (office.volunteer(f"0{n}" * 12, number=f"KHWALK{n}") for n in (6, 7))
     codes, phone = personal_codes(office.own), Phone(site)
     today = office.clock.now.astimezone(office.own.zone).date()
-    phone.tap("in", None, code=codes.of(one, today), walk_in=True)
+    phone.tap("in", None, code=codes.generate(one, today), walk_in=True)
     phone.tap("in", None, number="KHWALK7", walk_in=True)
     phone.tap("in", None, number="KHWALK7", walk_in=True, over_places=True)
     phone.tap("in", None, number="KHNOBODY", walk_in=True)

@@ -61,7 +61,7 @@ def test_of_many_activities_those_nearest_to_now_can_be_chosen(
         fields = [shift_fields(office, hours=hours)]
         office.published(title=f"{hours} 小时后", organisation_id=COUNTY, shifts=fields)
     office.published(title="镇里的", organisation_id=TOWN, shifts=[shift_fields(office, hours=600)])
-    monkeypatch.setattr(roster_choices, "MOST_CHOICES", 4)
+    monkeypatch.setattr(roster_choices, "MAX_CHOICES", 4)
     desk = reader(office, ORGANISER, COORDINATOR)
 
     def offered(query: str) -> list[str]:

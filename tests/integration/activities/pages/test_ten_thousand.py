@@ -128,9 +128,9 @@ def test_the_counts_of_many_stand_for_a_moment(crowd: Site, watched: Any) -> Non
     one = RosterQuery(activity_id=crowd.activity_id, shift_id=crowd.shift_id)
     reads: list[tuple[int, Callable[[], Any]]] = [
         (2, lambda: store.on_site.counts(crowd.shift_id)),
-        (2, lambda: store.rosters.counts(whole)),
-        (2, lambda: store.rosters.counts(one)),
-        (10, lambda: store.organised.numbers(crowd.activity_id, crowd.office.clock())),
+        (2, lambda: store.rosters.count_by_status(whole)),
+        (2, lambda: store.rosters.count_by_status(one)),
+        (10, lambda: store.organised.attendance_totals(crowd.activity_id, crowd.office.clock())),
     ]
     for seconds, read in reads:
         first = read()

@@ -4,7 +4,7 @@ from datetime import date
 
 from services.hours.domain.certificates.certificate import CertificateRequest
 from services.hours.operations.certificates.issue_certificates import issue_certificates
-from services.hours.operations.certificates.name_issuer import name_issuer
+from services.hours.operations.certificates.set_signatories import set_signatories
 from shared.auth import Grant, Identity
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.conftest import Bank, person
@@ -58,7 +58,7 @@ def prepare(bank: Bank) -> dict[str, str]:
     for name in ("certificates", "knocks"):
         bank.database[name].delete_many({})
     bank.keep(VolunteerRegistered, person(OTHER, PATH))
-    name_issuer(COUNTY, SIGNS, by=ROOT, context=bank.context)
+    set_signatories(COUNTY, SIGNS, by=ROOT, context=bank.context)
     today = bank.clock().astimezone(ZONE).date()
     wanted = CertificateRequest(date(2026, 5, 1), today, "zh")
     her = Identity(HER, "V1")

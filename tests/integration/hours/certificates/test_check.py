@@ -6,7 +6,7 @@ import pytest
 from werkzeug.test import TestResponse
 
 from shared.ids import id_from
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.certificates.conftest import (
     COUNTY,
     LEADER,
@@ -85,7 +85,7 @@ def test_its_holder_is_told_once_that_it_was_superseded(desk: Desk) -> None:
     [told] = [
         event
         for row in desk.bank.database["certificates"].find()
-        for event in unseal(row["outbox"])
+        for event in unpack_events(row["outbox"])
         if event["type"] == "hours.certificate_superseded"
     ]
     assert told["data"]["certificate_number"] == made["number"]

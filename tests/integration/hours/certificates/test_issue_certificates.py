@@ -12,7 +12,7 @@ from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.volunteers import OrganisationChanged
 from shared.ids import id_from
-from shared.storage.kernel import ANSWERS
+from shared.storage.kernel import RESPONSES
 from tests.contexts import context_of
 from tests.integration.hours.certificates.conftest import (
     COUNTY,
@@ -179,7 +179,7 @@ def test_the_same_command_gives_the_same_certificate(desk: Desk) -> None:
     desk.serve()
     first = desk.made(key="mine-1")
     assert desk.made(key="mine-1") == first
-    desk.bank.database[ANSWERS].delete_many({})  # as if it had died before its answer
+    desk.bank.database[RESPONSES].delete_many({})  # as if it had died before its answer
     assert desk.made(key="mine-1") == first
     assert desk.made(key="mine-2")["number"] != first["number"]
     assert desk.bank.database["certificates"].count_documents({}) == 2

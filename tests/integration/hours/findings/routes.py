@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.hours.conftest import Bank, person
@@ -46,6 +46,6 @@ def prepare(bank: Bank) -> dict[str, str]:
     bank.keep(VolunteerRegistered, person(HER, PATH))
     hers: dict[str, Any] = {"volunteer_id": HER, "organisation_id": TOWN, "organisation_path": PATH}
     bank.hear(attendance("21:00", "25:00", ("21:00", "25:00"), name="late", **hers))
-    assert detect(context=bank.context, limits=Limits()) == 1
+    assert detect(context=bank.context, limits=Thresholds()) == 1
     [finding] = bank.database["findings"].find()
     return {"finding": finding["_id"]}

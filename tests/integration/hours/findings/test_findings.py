@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.ids import id_from
@@ -15,10 +15,10 @@ from tests.unit.hours.attendances import at, attendance
 
 INSPECTOR = "d1" * 12
 PEOPLE = [id_from("volunteer", str(n)) for n in range(8)]
-LOW = Limits(back_entries=3, unattended_people=3)
+LOW = Thresholds(back_entries=3, unattended_people=3)
 
 
-def look(bank: Bank, limits: Limits = LOW) -> int:
+def look(bank: Bank, limits: Thresholds = LOW) -> int:
     return detect(context=bank.context, limits=limits)
 
 
@@ -114,7 +114,7 @@ def test_an_administrator_may_ask_for_a_look_now(office: Office) -> None:
     assert look(office.bank) == 1
     office.bank.clock.advance(minutes=1)
     night(office.bank, HER, day=1, activity="another")
-    assert office.bank.store.findings.look()["asked_at"] < office.bank.clock()
+    assert office.bank.store.findings.scan_state()["asked_at"] < office.bank.clock()
 
 
 def test_what_is_dismissed_comes_again_with_twice_the_evidence(

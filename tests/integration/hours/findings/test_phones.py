@@ -2,12 +2,12 @@
 
 from typing import Any
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from services.hours.operations.keep_activity import keep_activity
 from shared.contracts.activities import ActivityPublished
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import instant, new_event
+from shared.contracts.envelope import format_instant, new_event
 from shared.ids import id_from, new_id
 from tests.integration.hours.conftest import Bank
 from tests.unit.hours.attendances import ORGANISATION, at, attendance
@@ -28,7 +28,13 @@ def publish(bank: Bank, name: str, place: Any) -> str:
         "person_in_charge_id": "x",
         "address": "",
         "status": "published",
-        "shifts": [{"shift_id": key, "start": instant(at("09:00")), "end": instant(at("12:00"))}],
+        "shifts": [
+            {
+                "shift_id": key,
+                "start": format_instant(at("09:00")),
+                "end": format_instant(at("12:00")),
+            }
+        ],
         "place": place,
         "revision": 1,
     }
@@ -40,7 +46,7 @@ def publish(bank: Bank, name: str, place: Any) -> str:
 
 def found(bank: Bank, **limits: int) -> list[str]:
     bank.clock.now = at("20:00")
-    detect(context=bank.context, limits=Limits(**limits))
+    detect(context=bank.context, limits=Thresholds(**limits))
     return sorted(row["kind"] for row in bank.database["findings"].find())
 
 
@@ -68,7 +74,7 @@ def test_check_ins_from_outside_the_circle(bank: Bank) -> None:
     assert found(bank, outside_times=3) == []
     bank.hear(attendance(name="3", checked_in_by="location", distance=390, activity_id=key))
     bank.clock.advance(days=1)
-    bank.store.findings.ask(at("20:00"))
+    bank.store.findings.request_scan(at("20:00"))
     assert found(bank, outside_times=3) == ["outside_place"]
 
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 from shared.contracts.envelope import Event
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.late.office import ACTIVITY, SHIFT, Office
 from tests.integration.hours.matrix import HER, PATH, TOWN
 from tests.unit.hours.attendances import at, attendance
@@ -53,5 +53,5 @@ def accepted(office: Office, **about: Any) -> dict[str, Any]:
 def told(office: Office) -> list[tuple[str, Event]]:
     """What waits to be published about requests, with its kind."""
     rows = office.bank.database["corrections"].find().sort("filed_at", 1)
-    events = [event for row in rows for event in unseal(row["outbox"])]
+    events = [event for row in rows for event in unpack_events(row["outbox"])]
     return [(event["type"].split(".")[1], event["data"]) for event in events]

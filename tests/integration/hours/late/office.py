@@ -9,7 +9,7 @@ from flask.testing import FlaskClient
 from services.hours.operations.keep_activity import keep_activity
 from shared.contracts.activities import ActivityClosed
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import instant, new_event
+from shared.contracts.envelope import format_instant, new_event
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
 from tests.integration.hours.conftest import Bank, organisation, person
@@ -35,7 +35,13 @@ def activity(**more: Any) -> dict[str, Any]:
         "person_in_charge_id": FILER,
         "address": "东湖南门",
         "status": "ended",
-        "shifts": [{"shift_id": SHIFT, "start": instant(at("09:00")), "end": instant(at("12:00"))}],
+        "shifts": [
+            {
+                "shift_id": SHIFT,
+                "start": format_instant(at("09:00")),
+                "end": format_instant(at("12:00")),
+            }
+        ],
         "revision": 1,
         **more,
     }

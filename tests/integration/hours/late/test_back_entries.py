@@ -11,8 +11,8 @@ from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.file_back_entry import file_back_entry
 from shared.auth import Grant, Identity
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import instant
-from shared.storage.outbox import unseal
+from shared.contracts.envelope import format_instant
+from shared.storage.outbox import unpack_events
 from tests.contexts import context_of
 from tests.integration.hours.late.office import (
     APPROVER,
@@ -173,7 +173,7 @@ def test_the_filer_of_a_declined_back_entry_is_told_why(office: Office) -> None:
     key = office.proven()
     office.ask("POST", f"back-entries/{key}/decline", {"reason": "签名不清"}, by=office.approver)
     kept = office.bank.database["back_entries"].find_one({"_id": key}) or {}
-    [event] = unseal(kept["outbox"])
+    [event] = unpack_events(kept["outbox"])
     assert (event["type"], event["data"]["reason"]) == ("hours.back_entry_declined", "签名不清")
     assert event["data"]["volunteer_id"] == kept["filed_by"]
     assert CONTRACTS[event["type"]].fault(event["data"]) is None
@@ -191,7 +191,11 @@ def test_learning_earns_no_hours_afterwards_either(office: Office) -> None:
 
 @pytest.mark.parametrize(("gives", "status"), [(["service", "training"], 201), (["training"], 409)])
 def test_who_helps_in_a_lesson_serves(office: Office, gives: list[str], status: int) -> None:
-    lesson = {"shift_id": SHIFT, "start": instant(at("09:00")), "end": instant(at("12:00"))}
+    lesson = {
+        "shift_id": SHIFT,
+        "start": format_instant(at("09:00")),
+        "end": format_instant(at("12:00")),
+    }
     course = {"qualification": "急救员", "share": 80, "months": 24}
     keep(office.bank, course=course, shifts=[{**lesson, "gives": gives}], revision=2)
     assert office.file().status_code == status

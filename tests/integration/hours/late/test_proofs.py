@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 from gridfs import GridFSBucket
 
-from services.hours.domain.late.proofs import LARGEST
+from services.hours.domain.late.proofs import MAX_BYTES
 from services.hours.operations.late.clear_proofs import clear_proofs
-from services.hours.operations.late.seal_proofs import seal_proofs
+from services.hours.operations.late.encrypt_proofs import seal_proofs
 from services.hours.store.late.proofs import Proofs
 from tests.contexts import context_of
 from tests.integration.hours.conftest import OWN
@@ -86,17 +86,17 @@ def test_a_file_of_another_kind_than_it_says(
 
 
 def test_ten_megabytes_are_taken_and_one_byte_more_is_not(office: Office, key: str) -> None:
-    full = PDF.ljust(LARGEST, b" ")
+    full = PDF.ljust(MAX_BYTES, b" ")
     answer = office.prove(key, full + b" ")
     assert (answer.status_code, (answer.json or {})["type"]) == (413, "/problems/proof-too-large")
     assert "10 MB" in answer.json["detail"]
     assert stored(office) == (0, 0, 0)
-    assert office.prove(key, full).json["proof"]["bytes"] == LARGEST
+    assert office.prove(key, full).json["proof"]["bytes"] == MAX_BYTES
     found = office.ask("GET", f"back-entries/{key}/proof", by=office.filer)
     assert hashlib.sha256(found.data).digest() == hashlib.sha256(full).digest()
 
 
-@pytest.mark.parametrize(("kind", "padding"), [("HEIC", 0), ("JPEG", 2 * LARGEST)])
+@pytest.mark.parametrize(("kind", "padding"), [("HEIC", 0), ("JPEG", 2 * MAX_BYTES)])
 def test_a_phone_photo_is_stored_as_a_small_jpeg(office, key, kind, padding) -> None:
     data = picture(kind) + bytes(padding)
     proof = office.prove(key, data, f"IMG_1.{kind}", f"image/{kind.lower()}").json["proof"]

@@ -4,7 +4,7 @@ from typing import Any
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.currency import CurrencyJournal, entry
+from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
 from services.hours.operations.ledger.post_currency import post_currency
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import new_id
@@ -35,7 +35,7 @@ def fill(bank: Bank, **minutes: int) -> None:
     """Minutes earned out of the blue; ``volunteer__<id>=60`` is the wallet "volunteer:<id>"."""
     for name, amount in minutes.items():
         lines = {name.replace("__", ":"): amount, MINTED: -amount}
-        post(bank, entry(f"earn:{new_id()}", "earn", lines, at=AT, refers="x-000"))
+        post(bank, build_currency_journal(f"earn:{new_id()}", "earn", lines, at=AT, refers="x-000"))
 
 
 def post(bank: Bank, *journals: CurrencyJournal, **more: Any) -> list[str]:

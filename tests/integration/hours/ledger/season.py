@@ -6,14 +6,14 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import Any
 
-from services.hours.domain.journals import standing
-from services.hours.domain.ledger.currency import entry
+from services.hours.domain.journals import unreversed_claims
+from services.hours.domain.ledger.currency import build_currency_journal
 from services.hours.operations.ledger.donate_minutes import donate_for_team, donate_minutes
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
 from services.hours.operations.ledger.transfer_minutes import transfer_minutes
-from services.hours.operations.notice.list_credits import list_credits
-from services.hours.operations.notice.settle_notices import settle_notices
+from services.hours.operations.notice.finalise_notices import settle_notices
+from services.hours.operations.notice.open_notices import list_credits
 from services.hours.operations.reverse_journal import reverse_journal
 from services.hours.store import Store
 from shared.auth import Grant, Identity
@@ -81,7 +81,7 @@ class Season:
 
     def reverse(self, place: int) -> None:
         """A coordinator takes back one of the credits that stand."""
-        found = [one for one in standing(self.bank.journals()) if not one.void]
+        found = [one for one in unreversed_claims(self.bank.journals()) if not one.void]
         if found:
             claim = found[place % len(found)]
             reverse_journal(
@@ -122,7 +122,7 @@ class Season:
         else:
             lines = {f"volunteer:{who}": -minutes, f"shop:{EAST}": minutes}
             key = new_id()
-            post(self.bank, entry(f"redeem:{key}", "redeem", lines, at=clock()))
+            post(self.bank, build_currency_journal(f"redeem:{key}", "redeem", lines, at=clock()))
             self.purchases.append((key, who, minutes))
 
     def give_back(self, place: int) -> None:
@@ -130,7 +130,12 @@ class Season:
         if self.purchases:
             key, who, minutes = self.purchases[place % len(self.purchases)]
             lines = {f"volunteer:{who}": minutes, f"shop:{EAST}": -minutes}
-            post(self.bank, entry(f"give_back:{key}", "give_back", lines, at=self.bank.clock()))
+            post(
+                self.bank,
+                build_currency_journal(
+                    f"give_back:{key}", "give_back", lines, at=self.bank.clock()
+                ),
+            )
 
     def rush(self, who: int, amounts: list[int]) -> None:
         """All at once out of one wallet: what goes out is never more than was in."""

@@ -17,17 +17,17 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from deploy.verify import chain, currency, ledger, presence
-from deploy.verify.reading import Databases
-from services.hours.operations.ledger.rebuild_balances import Tell, rebuild_balances
+from deploy.verify import attendance, chain, currency, ledger
+from deploy.verify.readers import Databases
+from services.hours.operations.ledger.rebuild_balances import ProgressCallback, rebuild_balances
 from shared.storage.mongo import Db
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import post, wallets
 from tests.integration.hours.ledger.season import Season
 
 CHECKS = (
-    ledger.counted_once, presence.attended, currency.earned, ledger.balanced, currency.balanced,
-    ledger.recounted, currency.recounted, chain.chained,
+    ledger.check_no_double_counting, attendance.check_credits_supported, currency.check_earnings, ledger.check_zero_sums, currency.check_zero_sums,
+    ledger.check_balances, currency.check_balances, chain.check_hash_chains,
 )  # fmt: skip
 PLACES = st.integers(0, 9)
 MINUTES = st.integers(1, 200)
@@ -133,7 +133,7 @@ class BothBooks(RuleBasedStateMachine):
         known = hours["currency_journals"].find({"kind": {"$ne": "page"}})
         assert post(self.bank, *known) == []
         with hours.client.start_session(snapshot=True) as session:
-            quiet: Tell = lambda *_: None  # noqa: E731
+            quiet: ProgressCallback = lambda *_: None  # noqa: E731
             found = rebuild_balances(
                 store=self.bank.store, session=session, owner="x", dry=True, tell=quiet
             )

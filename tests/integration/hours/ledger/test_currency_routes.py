@@ -6,9 +6,13 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.domain.ledger.currency import entry
-from services.hours.domain.ledger.earning import capped, earned, unearned
-from shared.storage.outbox import unseal
+from services.hours.domain.ledger.currency import build_currency_journal
+from services.hours.domain.ledger.earning import (
+    build_cap_donation,
+    build_earning,
+    build_earning_reversal,
+)
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.conftest import AT, Bank
 from tests.integration.hours.ledger.office import (
     NUMBERS,
@@ -159,15 +163,22 @@ def test_whoever_is_not_known_yet_is_asked_to_come_again(send: Send) -> None:
 def test_a_statement_tells_each_move_in_both_languages(send: Send, bank: Bank) -> None:
     bank.hear(attendance(volunteer_id=OTHER, organisation_id=TOWN, organisation_path=PATH))
     [credit] = bank.journals()
-    got = earned(credit, 148, AT)
-    post(bank, got, capped(got, 48, TOWN, AT), unearned(got, "不在现场", AT))
+    got = build_earning(credit, 148, AT)
+    post(
+        bank,
+        got,
+        build_cap_donation(got, 48, TOWN, AT),
+        build_earning_reversal(got, "不在现场", AT),
+    )
     fill(bank, **{WANG.replace(":", "__"): 200})
     shop = f"shop:{TOWN}"
     post(
         bank,
-        entry("redeem:1", "redeem", {WANG: -60, shop: 60}, at=AT, reason="洗衣液"),
-        entry("give_back:1", "give_back", {WANG: 60, shop: -60}, at=AT),
-        entry("expire:1", "expire", {WANG: -1, f"expired:{TOWN}": 1}, at=AT, refers="2025-05"),
+        build_currency_journal("redeem:1", "redeem", {WANG: -60, shop: 60}, at=AT, reason="洗衣液"),
+        build_currency_journal("give_back:1", "give_back", {WANG: 60, shop: -60}, at=AT),
+        build_currency_journal(
+            "expire:1", "expire", {WANG: -1, f"expired:{TOWN}": 1}, at=AT, refers="2025-05"
+        ),
     )
     told = {
         language: {
@@ -217,7 +228,7 @@ def test_the_receiver_of_a_transfer_is_told_once_and_by_number(send: Send, bank:
     [told] = [
         event
         for block in blocks
-        for event in unseal(block["outbox"])
+        for event in unpack_events(block["outbox"])
         if event["type"] == "hours.minutes_received"
     ]
     assert told["data"].pop("number").startswith("V"), "no name, no id"

@@ -4,9 +4,9 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from services.hours.domain.ledger.currency import entry
+from services.hours.domain.ledger.currency import build_currency_journal
 from services.hours.domain.rules import Rules
-from services.hours.operations.ledger.expire_minutes import expire_minutes, month_back
+from services.hours.operations.ledger.expire_minutes import expire_minutes, month_start_before
 from services.hours.store import Store
 from tests.conftest import SettableClock
 from tests.integration.hours.conftest import Bank
@@ -30,7 +30,7 @@ def move(bank: Bank, key: str, kind: str, at: datetime, **lines: int) -> None:
         {"hers": HERS, "others": OTHERS, "minted": MINTED}.get(name, f"{name}:{TOWN}"): minutes
         for name, minutes in lines.items()
     }
-    post(bank, entry(key, kind, named, at=at, refers="x-000"))
+    post(bank, build_currency_journal(key, kind, named, at=at, refers="x-000"))
 
 
 def expire(bank: Bank) -> int:
@@ -91,6 +91,6 @@ def test_without_such_a_rule_nothing_expires(bank: Bank) -> None:
 
 
 def test_months_go_back_over_the_new_year() -> None:
-    assert month_back(date(2026, 1, 31), 12) == date(2025, 1, 1)
-    assert month_back(date(2026, 1, 31), 2) == date(2025, 11, 1)
-    assert month_back(date(2026, 11, 10), 11) == date(2025, 12, 1)
+    assert month_start_before(date(2026, 1, 31), 12) == date(2025, 1, 1)
+    assert month_start_before(date(2026, 1, 31), 2) == date(2025, 11, 1)
+    assert month_start_before(date(2026, 11, 10), 11) == date(2025, 12, 1)

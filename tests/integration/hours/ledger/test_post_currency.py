@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.ledger.blocks import names_of
-from services.hours.domain.ledger.currency import CurrencyJournal, entry
+from services.hours.domain.ledger.blocks import block_journal_ids
+from services.hours.domain.ledger.currency import CurrencyJournal, build_currency_journal
 from services.hours.domain.ledger.refusals import PurseFrozen, PurseTooLow
 from services.hours.operations.ledger.post_currency import post_currency
 from tests.integration.hours.conftest import AT, Bank
@@ -17,11 +17,15 @@ LI, WANG, POOL, MINTED = "volunteer:li", "volunteer:wang", "pool:a", "minted:a:2
 
 
 def earn(key: str, minutes: int, wallet: str = LI) -> CurrencyJournal:
-    return entry(f"earn:{key}", "earn", {wallet: minutes, MINTED: -minutes}, at=AT, refers=key)
+    return build_currency_journal(
+        f"earn:{key}", "earn", {wallet: minutes, MINTED: -minutes}, at=AT, refers=key
+    )
 
 
 def donate(key: str, minutes: int, wallet: str = LI) -> CurrencyJournal:
-    return entry(f"donate:{key}", "donate", {wallet: -minutes, POOL: minutes}, at=AT)
+    return build_currency_journal(
+        f"donate:{key}", "donate", {wallet: -minutes, POOL: minutes}, at=AT
+    )
 
 
 def post(bank: Bank, *journals: CurrencyJournal, **more: Any) -> list[str]:
@@ -54,7 +58,7 @@ def test_journals_wallets_and_their_block_are_written_together(bank: Bank) -> No
     wallet = bank.store.wallets.find(LI)
     assert (wallet["earned"], wallet["spent"], wallet["journals"]) == (90, 30, 2)
     [block] = blocks(bank)
-    assert (names_of(block), block["number"]) == (["earn:1", "donate:1"], 1)
+    assert (block_journal_ids(block), block["number"]) == (["earn:1", "donate:1"], 1)
     head = bank.database["purses"].find_one({"_id": "chain:currency:0"})
     assert head == {"_id": "chain:currency:0", "number": 1, "digest": block["digest"]}
 
@@ -148,7 +152,7 @@ def test_parallel_spends_of_different_sizes_repeats_and_a_freeze(bank: Bank) -> 
     spent = sum(row["lines"][1]["minutes"] for row in written)
     assert kept[LI] == 500 - spent >= 0
     assert sum(kept.values()) == 0
-    names = [name for block in blocks(bank) for name in names_of(block)]
+    names = [name for block in blocks(bank) for name in block_journal_ids(block)]
     assert (
         len(names)
         == len(set(names))

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.domain.ledger.seals import FIRST, Seal, seal_digest
+from services.hours.domain.ledger.seals import INITIAL_DIGEST, Seal, seal_digest
 from services.hours.operations.ledger.seal_books import seal_books
 from services.hours.store import Store
 from shared.contracts.volunteers import OrganisationChanged
@@ -32,7 +32,7 @@ def test_a_grown_chain_is_sealed_once_a_day_and_signed(sealing: Bank, clock: Set
     sealing.hear(attendance(), attendance(name="2", volunteer_id="v2"))
     [first] = seal(sealing)
     assert (first["_id"], first["page"], first["journals"]) == ("record:0:2026-05-03", 1, 2)
-    assert (first["previous"], first["seal"]) == (FIRST, seal_digest(first))
+    assert (first["previous"], first["seal"]) == (INITIAL_DIGEST, seal_digest(first))
     sealing.hear(attendance(name="3", volunteer_id="v3"))
     assert seal(sealing) == [], "one a day"
     clock.advance(minutes=1)

@@ -48,7 +48,7 @@ def say_day(bank: Bank) -> Call:
 
 
 def forget_day(bank: Bank) -> Call:
-    say = bank.store.calendar.say
+    say = bank.store.calendar.set_override
     say(date(2035, 2, 8), working=False, by="x", at=bank.clock(), reason="通知")
     return Call("/calendar/days?day=2035-02-08", None, "/", "administrator")
 

@@ -2,7 +2,7 @@
 
 from services.hours.cases import FREEZES, OBJECTIONS, TRANSFERS
 from services.hours.cases.transfers import SUCCESSIONS
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.open_notices import list_credits
 from shared.auth import Grant, Identity
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered

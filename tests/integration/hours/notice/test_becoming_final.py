@@ -8,8 +8,8 @@ import pytest
 
 from services.hours.domain.ledger.currency import pool_wallet, volunteer_wallet
 from services.hours.domain.rules import Rules
-from services.hours.operations.notice.list_credits import list_credits
-from services.hours.operations.notice.settle_notices import settle_notices
+from services.hours.operations.notice.finalise_notices import settle_notices
+from services.hours.operations.notice.open_notices import list_credits
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from tests.conftest import SettableClock
@@ -78,12 +78,14 @@ def test_an_open_notice_follows_calendar_changes_but_not_rule_changes(office: Of
     office.show()
     ruled(office, notice_days=1)
     monday = date(2026, 5, 11)
-    office.store.calendar.say(monday, working=False, by="a", at=office.bank.clock(), reason="台风")
+    office.store.calendar.set_override(
+        monday, working=False, by="a", at=office.bank.clock(), reason="台风"
+    )
     office.until(2026, 5, 13)
     office.settle()
     assert office.wallet() == 0
     assert office.batches()[0]["due"] == datetime(2026, 5, 14, tzinfo=ZONE)
-    office.store.calendar.forget(monday)
+    office.store.calendar.delete_override(monday)
     office.settle()
     assert office.wallet() == 148
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.operations.certificates.issuer_of import issuer_of
+from services.hours.operations.certificates.find_issuer import find_issuer
 from shared.contracts import volunteers
 from tests.integration.hours.conftest import Bank, organisation
 from tests.integration.hours.matrix import HER, OTHER
@@ -36,7 +36,7 @@ def way(start: str, end: str) -> dict[str, str]:
 
 
 def issuer(bank: Bank, recorder: str = EAST, who: str = HER) -> str:
-    return str(issuer_of(recorder, who, store=bank.store)["_id"])
+    return str(find_issuer(recorder, who, store=bank.store)["_id"])
 
 
 def test_with_her_consent_another_organisation_certifies(ask: Any, bank: Bank) -> None:

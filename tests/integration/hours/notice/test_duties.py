@@ -7,13 +7,13 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.hours.cases import OBJECTIONS
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.open_notices import list_credits
 from services.hours.operations.notice.remind_of_duties import remind_of_duties
 from shared.auth import Identity
 from shared.cases import file
 from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import instant, new_event
+from shared.contracts.envelope import format_instant, new_event
 from shared.ids import new_id
 from shared.messaging.batch import settle
 from tests.contracts.examples import EXAMPLES
@@ -24,7 +24,7 @@ from tests.unit.hours.attendances import ZONE, attendance
 
 def held(bank: Bank, name: str, end: datetime, status: str = "ended") -> None:
     """An activity of the town that ended then; she is in charge."""
-    start = instant(end.replace(hour=end.hour - 2))
+    start = format_instant(end.replace(hour=end.hour - 2))
     data = {
         **EXAMPLES["activities.activity_changed"],
         "activity_id": name,
@@ -33,7 +33,7 @@ def held(bank: Bank, name: str, end: datetime, status: str = "ended") -> None:
         "organisation_path": PATH,
         "person_in_charge_id": HER,
         "status": status,
-        "shifts": [{"shift_id": f"s-{name}", "start": start, "end": instant(end)}],
+        "shifts": [{"shift_id": f"s-{name}", "start": start, "end": format_instant(end)}],
         "revision": 2 if status == "closed" else 1,
     }
     kind, handler = "activities.activity_changed", "hours.keep_activity"

@@ -8,7 +8,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.open_notices import list_credits
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import open_office
 from tests.integration.hours.matrix import HER, PATH, TOWN

@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.list_credits import list_credits
+from services.hours.operations.notice.open_notices import list_credits
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.late.office import APPROVER, COORDINATOR, ORGANISER, Office
 from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN

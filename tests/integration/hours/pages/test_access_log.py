@@ -1,13 +1,13 @@
 """Staff reads of a person's hours are published for that person's access log."""
 
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.matrix import ELSEWHERE, HER, OTHER
 from tests.integration.hours.pages.conftest import COORDINATOR
 
 
 def logged(desk):
     rows = desk.bank.store.database["reads"].find()
-    return [event["data"] for row in rows for event in unseal(row["outbox"])]
+    return [event["data"] for row in rows for event in unpack_events(row["outbox"])]
 
 
 def test_each_way_to_a_persons_hours_is_logged_once_a_minute(desk, api, bearer):

@@ -35,7 +35,7 @@ def test_a_transfer_is_answered(counter: Counter) -> None:
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "verdict"), verdict="accepted", reason="欢迎")
     assert told(page) == "Decided. Nothing else waits."
-    assert counter.bank.store.cases.keeper(HER, ELSEWHERE) == TOWN
+    assert counter.bank.store.cases.custodian(HER, ELSEWHERE) == TOWN
 
 
 def test_nobody_answers_her_own_transfer(counter: Counter) -> None:
@@ -85,7 +85,7 @@ def test_a_star_is_granted_on_application(counter: Counter, fresh_rules: None) -
     assert "cannot decide about your own" in own.text
     page = sent(form_of(page, "verdict"), verdict="granted")
     assert told(page) == "Decided. Nothing else waits."
-    assert counter.bank.store.cases.star(HER) == 1
+    assert counter.bank.store.cases.granted_star(HER) == 1
 
 
 def test_who_signs_is_inherited_until_it_is_said(counter: Counter) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from tests.integration.hours.late.office import FILER
 from tests.integration.hours.matrix import HER
@@ -24,7 +24,7 @@ def finding(counter: Counter) -> str:
     """The address of a finding: HER hours in the night, which FILER wrote down."""
     counter.serve("21:00", "25:00", shift=("21:00", "25:00"), recorded_by=FILER, name="night")
     counter.bank.clock.now = at("26:00")
-    assert detect(context=counter.bank.context, limits=Limits())
+    assert detect(context=counter.bank.context, limits=Thresholds())
     [row] = counter.bank.database["findings"].find({"kind": "at_night"})
     return f"/office/findings/{row['_id']}"
 

@@ -1,6 +1,6 @@
 """The start page: what needs a decision today, what is late, and the year's figures."""
 
-from services.hours.domain.findings.limits import Limits
+from services.hours.domain.findings.thresholds import Thresholds
 from services.hours.operations.findings.detect import detect
 from tests.integration.hours.late.asking import ask
 from tests.integration.hours.late.office import CHECKER, FILER, SHIFT
@@ -91,8 +91,8 @@ def test_attendances_by_kind_are_those_of_the_accounts(counter: Counter) -> None
     counter.serve("09:00", "10:00", name="c", day=1, revision=2, void=True, reason="误登")
     counter.serve("09:00", "10:00", name="d", day=2, revision=1)
     counter.serve("09:00", "10:30", name="d", day=2, revision=2)
-    [found] = counter.bank.store.services.kinds(2026, [TOWN])
-    [month] = counter.bank.store.accounts.issued([TOWN], "2026-01", "2026-12", "month")
+    [found] = counter.bank.store.services.totals_by_kind(2026, [TOWN])
+    [month] = counter.bank.store.accounts.issued_totals([TOWN], "2026-01", "2026-12", "month")
     assert (found["attendances"], found["minutes"]) == (month["attendances"], month["minutes"])
     assert found["attendances"] == 2
 
@@ -101,7 +101,7 @@ def test_findings_are_counted_too(counter: Counter) -> None:
     for day in range(2):
         counter.serve("21:00", "25:00", shift=("21:00", "25:00"), day=day, name=f"n{day}")
     counter.bank.clock.now = at("26:00", 1)
-    limits = Limits(back_entries=3, unattended_people=3)
+    limits = Thresholds(back_entries=3, unattended_people=3)
     detect(context=counter.bank.context, limits=limits)
     links = [
         one["href"]

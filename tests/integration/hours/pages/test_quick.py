@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.hours.views.months import Month, months_of
-from services.hours.views.notice.duties import duties_of
+from services.hours.views.months import Month, monthly_hours
+from services.hours.views.notice.duties import list_deadlines
 from services.hours.views.public_figures import public_figures
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
@@ -21,7 +21,7 @@ def test_a_picture_of_her_months_reads_her_months_only(bank: Bank) -> None:
     bank.hear(*(attendance(name=f"{day}", day=day) for day in range(-400, 0)))
     bank.hear(*(attendance(name=f"o{n}", volunteer_id=f"v{n}", day=-9) for n in range(200)))
     bank.database.command("profile", 2)
-    found = months_of(VOLUNTEER, Month(2026, 4), 12, context=bank.context)
+    found = monthly_hours(VOLUNTEER, Month(2026, 4), 12, context=bank.context)
     assert [str(one["month"]) for one in found][::11] == ["2025-05", "2026-04"]
     assert {one["minutes"] for one in found} == {148 * days for days in (28, 30, 31)}
     [read] = profiled(bank, "journals")
@@ -37,10 +37,10 @@ def test_a_picture_of_her_months_reads_her_months_only(bank: Bank) -> None:
 @pytest.mark.parametrize(
     ("collection", "read"),
     [
-        ("objections", lambda bank: bank.store.cases.against(["x-000"])),
-        ("corrections", lambda bank: bank.store.corrections.about(VOLUNTEER, "x")),
+        ("objections", lambda bank: bank.store.cases.objections_to(["x-000"])),
+        ("corrections", lambda bank: bank.store.corrections.list_for_attendance(VOLUNTEER, "x")),
         ("organisations", lambda bank: bank.store.copies.organisations_named("湖", 20)),
-        ("people", lambda bank: bank.store.figures.volunteers()),
+        ("people", lambda bank: bank.store.figures.count_volunteers()),
         ("honours", lambda bank: bank.store.figures.honours(["x"], "2025-01-01", "2026-01-01", 9)),
     ],
 )
@@ -84,6 +84,6 @@ def test_those_in_charge_of_what_is_due_are_read_at_once(bank: Bank) -> None:
         bank.database["activities"].insert_one({"_id": f"a{number}", **ended, **mine})
     her = Identity("c" * 24, "1", (Grant("coordinator", "/o/"),))
     bank.database.command("profile", 2)
-    found = duties_of(None, by=her, context=bank.context, now=bank.clock.now, language="zh")
+    found = list_deadlines(None, by=her, context=bank.context, now=bank.clock.now, language="zh")
     assert {one["person"] for one in found["items"]} == {f"李{number}" for number in range(5)}
     assert len(profiled(bank, "people")) == 1

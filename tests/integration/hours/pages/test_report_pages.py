@@ -5,7 +5,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from services.hours.operations.rewards import tell_export
+from services.hours.operations.rewards import export_progress
 from services.hours.store.rewards.people import People
 from tests.integration.hours.late.office import FILER
 from tests.integration.hours.matrix import COUNTY, ELSEWHERE, TOWN
@@ -56,7 +56,7 @@ def test_whoever_waits_is_told_how_far_it_has_come(
 ) -> None:
     """Asked from another window, while the rows are written."""
     counter.serve()
-    monkeypatch.setattr(tell_export, "EVERY", 1)
+    monkeypatch.setattr(export_progress, "PROGRESS_INTERVAL", 1)
     browser, other, seen = counter.open(), counter.open(), []
     written = People.export_written
 

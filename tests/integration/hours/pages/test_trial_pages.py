@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.hours.operations.rules.apply_rules import SPREADING
+from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
 from tests.integration.hours.matrix import HER, TOWN
 from tests.integration.hours.pages.counter import SECOND, Counter, form_of, sent, told
@@ -58,7 +58,7 @@ def test_a_second_person_applies_it(counter: Counter) -> None:
     page = sent(form_of(page, "reason"), reason="按新办法重新计算")
     assert told(page) == "It is being applied: all hours are counted anew."
     assert page.headers["Refresh"] == "3"
-    counter.bank.clock.now += SPREADING
+    counter.bank.clock.now += PROPAGATION_DELAY
     work(counter)
     assert counter.bank.minutes(HER) == 150
     page = counter.open().get(path)

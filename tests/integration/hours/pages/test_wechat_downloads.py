@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from shared.storage import downloads, endings
-from shared.web import endings as revocations
+from shared.web import revocation_cache as revocations
 from tests.integration.hours.late.office import APPROVER, PDF
 
 WECHAT = {"User-Agent": "Mozilla/5.0 (Linux; Android 14) Mobile MicroMessenger/8.0.50"}
@@ -56,7 +56,7 @@ def test_links_expire_and_only_the_latest_are_kept(counter, path, monkeypatch):
 
 
 def test_a_link_ends_with_its_owners_access(counter, path, monkeypatch):
-    monkeypatch.setattr(revocations, "LOOK_SECONDS", 0)
+    monkeypatch.setattr(revocations, "RELOAD_SECONDS", 0)
     link = counter.open(APPROVER).get(path, headers=WECHAT).location
     soon = (counter.bank.clock() + timedelta(seconds=1)).isoformat()
     ended = {

@@ -5,7 +5,7 @@ from typing import Any
 from services.hours.cases import RECORDS as RECORDED
 from services.hours.cases.records import record_training
 from services.hours.cases.stars import STARS as APPLICATIONS
-from services.hours.operations.rewards.make_offer import make_offer
+from services.hours.operations.rewards.create_offer import create_offer
 from services.hours.operations.rewards.reserve_offer import reserve_offer
 from shared.auth import Grant, Identity
 from shared.cases import file, take
@@ -144,7 +144,7 @@ def prepare(bank: Bank) -> dict[str, str]:
     open_office(bank)
     terms = {**OFFER, "description": "", "keep_days": 7, "opens_at": None, "closes_at": None}
     town = str(terms.pop("organisation_id"))
-    offer = make_offer(town, terms, by=ROOT, context=bank.context)
+    offer = create_offer(town, terms, by=ROOT, context=bank.context)
     her = Identity(HER, NUMBERS[HER])
     made = reserve_offer(offer["_id"], by=her, context=bank.context)
     shop = {"offer": offer["_id"], "reservation": made["_id"], "code": made["code"]}

@@ -14,10 +14,10 @@ from hypothesis.stateful import (
 )
 
 from services.hours.operations.rewards.change_offer import change_offer
+from services.hours.operations.rewards.create_offer import create_offer
 from services.hours.operations.rewards.expire_reservations import expire_reservations
-from services.hours.operations.rewards.give_back import give_back
 from services.hours.operations.rewards.hand_over import hand_over
-from services.hours.operations.rewards.make_offer import make_offer
+from services.hours.operations.rewards.refund_reservation import refund_reservation
 from services.hours.operations.rewards.reserve_offer import reserve_offer
 from shared.auth import Grant, Identity
 from shared.context import command_key
@@ -47,7 +47,7 @@ class Shopping(RuleBasedStateMachine):
         terms |= {"description": "", "opens_at": None, "closes_at": None}
         town = terms.pop("organisation_id")
         self.known: dict[str, Any] = {"context": self.bank.context}
-        self.offer = make_offer(town, terms, by=BOSS, **self.known)["_id"]
+        self.offer = create_offer(town, terms, by=BOSS, **self.known)["_id"]
         self.pieces = STOCK
         self.made: list[dict[str, Any]] = []
         """What the model knows of reservations: _id, code, volunteer_id, status, until."""
@@ -83,7 +83,7 @@ class Shopping(RuleBasedStateMachine):
             return
         one = self.made[which % len(self.made)]
         by = BOSS if office else self.as_(one["volunteer_id"])
-        done = self.tried(lambda: give_back(one["_id"], "不需要了", by=by, **self.known))
+        done = self.tried(lambda: refund_reservation(one["_id"], "不需要了", by=by, **self.known))
         may = ("reserved", "handed_over") if office else ("reserved",)
         assert (done is not None) is (one["status"] in may)
         if done:

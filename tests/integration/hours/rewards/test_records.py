@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from shared.storage.outbox import unseal
+from shared.storage.outbox import unpack_events
 from tests.integration.hours.ledger.office import THIRD
 from tests.integration.hours.matrix import ELSEWHERE, HER, OTHER, TOWN
 from tests.integration.hours.rewards.office import (
@@ -46,7 +46,7 @@ def test_an_honour_may_say_of_which_level_it_is(shop: Shop) -> None:
     plain = shop.ask("POST", "honours", {**HONOUR, "title": "好邻居"}, by=shop.officer)
     assert plain.json["level"] is None
     rows = shop.bank.database["honours"].find(sort=[("_id", 1)])
-    told = {row["title"]: unseal(row["outbox"])[0]["data"] for row in rows}
+    told = {row["title"]: unpack_events(row["outbox"])[0]["data"] for row in rows}
     assert [told[one]["level"] for one in ("优秀志愿者", "好邻居")] == ["county", None]
     assert told["好邻居"]["organisation_path"].endswith(f"/{TOWN}/")
 

@@ -2,7 +2,7 @@
 
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.operations.rules.try_rules import try_rules
+from services.hours.operations.rules.simulate_rules import simulate_rules
 from shared.auth import Grant, Identity
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.matrix import HER, PATH, TOWN, Route
@@ -92,6 +92,6 @@ def prepare(bank: Bank) -> dict[str, str]:
     long = attendance("08:00", "18:00", ("08:00", "18:00"), name="long")
     bank.hear({**long, "volunteer_id": HER, "organisation_id": TOWN, "organisation_path": PATH})
     may = (at("12:00", day=-2).date(), at("12:00").date())
-    trial = try_rules(TOWN, *may, {"step": 10}, by=ROOT, context=bank.context)
+    trial = simulate_rules(TOWN, *may, {"step": 10}, by=ROOT, context=bank.context)
     recount_by_rules(context=bank.context)
     return {"row": row["_id"], "tomorrow": tomorrow.isoformat(), "trial": trial["_id"]}

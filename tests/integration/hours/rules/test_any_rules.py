@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import Count, claim_of
+from services.hours.domain.claims import Count, build_claim
 from services.hours.domain.counting import count_all
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
 from services.hours.domain.rules import Row, RuleBook, Rules
 from services.hours.settings import HoursSettings
 from services.hours.store.rules.approvals import day_key
@@ -63,10 +63,10 @@ def kept(bank: Bank) -> Books:
     return Books(counts_of(bank), {day: minutes for day, minutes in noted.items() if minutes})
 
 
-def counted_at_once(told: list[Data], days: Days) -> Books:
+def counted_at_once(told: list[Data], days: DailyLimits) -> Books:
     """As the last revisions say, had all of them come together."""
     latest = {one["attendance_id"]: one for one in told}
-    claims = [claim_of(one, days.source, ZONE) for one in latest.values()]
+    claims = [build_claim(one, days.source, ZONE) for one in latest.values()]
     counts = count_all(claims, days)
     held: Counter[str] = Counter()
     for claim in claims:
@@ -75,7 +75,7 @@ def counted_at_once(told: list[Data], days: Days) -> Books:
 
 
 def counts_of(bank: Bank) -> dict[str, Count]:
-    return {one.attendance_id: one.count for one in standing(bank.journals())}
+    return {one.attendance_id: one.count for one in unreversed_claims(bank.journals())}
 
 
 @settings(
@@ -92,7 +92,7 @@ def test_order_repeats_and_batches_do_not_matter(
         size = data.draw(st.integers(1, len(arriving)))
         batch, arriving = arriving[:size], arriving[size:]
         mine.hear(*batch)
-    assert kept(mine) == counted_at_once(told, Days(rules, ZONE, approved))
+    assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
 
 
 def test_the_longest_way_a_change_goes(bank: Bank) -> None:
@@ -119,5 +119,5 @@ def test_the_longest_way_a_change_goes(bank: Bank) -> None:
     told.append(attendance("00:04", "10:00", first, name="one", **here))
     mine.hear(told[-1])
     after = counts_of(mine)
-    assert kept(mine) == counted_at_once(told, Days(book, ZONE))
+    assert kept(mine) == counted_at_once(told, DailyLimits(book, ZONE))
     assert (before[fifth].minutes, after[fifth].minutes) == (90, 60)

@@ -11,15 +11,15 @@ from unittest.mock import patch
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.domain.claims import claim_of
+from services.hours.domain.claims import build_claim
 from services.hours.domain.counting import count_all
-from services.hours.domain.days import Days
-from services.hours.domain.journals import standing
+from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journals import unreversed_claims
 from services.hours.domain.rules import RuleBook
 from services.hours.operations.rules import recount_by_rules as work
-from services.hours.operations.rules.apply_rules import SPREADING, apply_rules
+from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY, apply_rules
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
-from services.hours.operations.rules.try_rules import try_rules
+from services.hours.operations.rules.simulate_rules import simulate_rules
 from services.hours.store.rules.trials import Trials
 from shared.auth import Grant, Identity
 from shared.contracts.volunteers import OrganisationChanged
@@ -81,10 +81,10 @@ def recount(bank: Bank) -> int:
 def change(bank: Bank, values: Document, period: tuple[date, date], chance: Any) -> Document:
     """Try it, apply it, see it through; the trial at its end."""
     shared: dict[str, Any] = {"context": bank.context}
-    trial = try_rules("a", *period, values, by=ONE, **shared)
+    trial = simulate_rules("a", *period, values, by=ONE, **shared)
     finish(bank, chance)
     apply_rules(trial["_id"], "新办法", by=OTHER, **shared)
-    bank.clock.now += SPREADING
+    bank.clock.now += PROPAGATION_DELAY
     finish(bank, chance)
     return bank.store.trials.find(trial["_id"]) or {}
 
@@ -115,19 +115,19 @@ def test_it_is_as_if_the_rules_had_been_those_all_along(
     cut = data.draw(st.integers(0, len(told)))
     for one in told[:cut]:
         mine.hear(one)
-    with patch.object(work, "READ", 1), patch.object(work, "MOST", 1):
+    with patch.object(work, "JOURNALS_PER_STEP", 1), patch.object(work, "MAX_CHANGES_PER_STEP", 1):
         fate = data.draw(st.randoms(use_true_random=False))
         first, last = sorted(period)
         done = change(mine, tried, (first, last), lambda: fate.random() < 0.2)
         for figure in ("people", "gained", "lost"):
             assert done[figure] == done["applied"][figure]
         book = mine.store.rules.book(fresh=True)
-        assert kept(mine) == counted_at_once(told[:cut], Days(book, ZONE, approved))
+        assert kept(mine) == counted_at_once(told[:cut], DailyLimits(book, ZONE, approved))
         for one in told[cut:]:
             mine.hear(one)
-        assert kept(mine) == counted_at_once(told, Days(book, ZONE, approved))
+        assert kept(mine) == counted_at_once(told, DailyLimits(book, ZONE, approved))
         change(mine, dict.fromkeys(tried), (first, last), lambda: fate.random() < 0.2)
-    assert kept(mine) == counted_at_once(told, Days(rules, ZONE, approved))
+    assert kept(mine) == counted_at_once(told, DailyLimits(rules, ZONE, approved))
 
 
 def test_several_workers_and_what_arrives_meanwhile(bank: Bank) -> None:
@@ -143,14 +143,14 @@ def test_several_workers_and_what_arrives_meanwhile(bank: Bank) -> None:
     ]  # fmt: skip
     mine.hear(*told[:60])
     shared: dict[str, Any] = {"context": mine.context}
-    trial = try_rules("a", DAYS[0], DAYS[2], {"grace_after": 20}, by=ONE, **shared)
+    trial = simulate_rules("a", DAYS[0], DAYS[2], {"grace_after": 20}, by=ONE, **shared)
     finish(mine, lambda: False)
     apply_rules(trial["_id"], "新办法", by=OTHER, **shared)
     mine.store.rules.book(fresh=True)
-    mine.clock.now += SPREADING + timedelta(seconds=1)
+    mine.clock.now += PROPAGATION_DELAY + timedelta(seconds=1)
     with (
-        patch.object(work, "READ", 10),
-        patch.object(work, "MOST", 3),
+        patch.object(work, "JOURNALS_PER_STEP", 10),
+        patch.object(work, "MAX_CHANGES_PER_STEP", 3),
         ThreadPoolExecutor(6) as pool,
     ):
         jobs = [pool.submit(recount, mine) for _ in range(4)]
@@ -159,10 +159,10 @@ def test_several_workers_and_what_arrives_meanwhile(bank: Bank) -> None:
             job.result()
     finish(mine, lambda: False)
     book = mine.store.rules.book(fresh=True)
-    days = Days(book, ZONE)
+    days = DailyLimits(book, ZONE)
     for person in {one["volunteer_id"] for one in told}:
-        claims = [claim_of(one, book, ZONE) for one in told if one["volunteer_id"] == person]
+        claims = [build_claim(one, book, ZONE) for one in told if one["volunteer_id"] == person]
         hers = [one for one in mine.journals() if one["volunteer_id"] == person]
-        found = {one.attendance_id: one.count for one in standing(hers)}
+        found = {one.attendance_id: one.count for one in unreversed_claims(hers)}
         assert found == count_all(claims, days)
     mine.recount()

@@ -8,9 +8,9 @@ import pytest
 from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
-from services.hours.domain.journals import standing
+from services.hours.domain.journals import unreversed_claims
 from services.hours.operations.rules import recount_by_rules as work
-from services.hours.operations.rules.apply_rules import SPREADING
+from services.hours.operations.rules.apply_rules import PROPAGATION_DELAY
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.conftest import Bank, organisation, person
@@ -67,7 +67,7 @@ class Office:
 
     def finish(self, trial_id: str) -> dict[str, Any]:
         assert self.apply(trial_id).status_code == 202
-        self.bank.clock.now += SPREADING
+        self.bank.clock.now += PROPAGATION_DELAY
         self.work()
         found: dict[str, Any] = self.read(trial_id)
         assert found["state"] == "applied"
@@ -174,7 +174,7 @@ def test_a_day_limit_moves_what_others_left_of_the_day(office: Office) -> None:
     trial = office.count({"day_limit": 120})
     assert office.lines(trial["trial_id"]) == {"long": 0}, "less here is more there"
     office.finish(trial["trial_id"])
-    found = standing(office.bank.journals())
+    found = unreversed_claims(office.bank.journals())
     assert {one.record["organisation_id"]: one.count.minutes for one in found} == {
         TOWN: 120,
         COUNTY: 360,
@@ -209,7 +209,7 @@ def test_nobody_is_counted_again_before_every_process_knows_the_row(office: Offi
     office.apply(trial)
     office.work()
     assert everybody(office.bank) == {"late": 150}
-    office.bank.clock.now += SPREADING
+    office.bank.clock.now += PROPAGATION_DELAY
     office.work()
     assert everybody(office.bank) == {"late": 170}
 
@@ -234,8 +234,8 @@ def test_the_result_is_a_table_and_has_pages(office: Office) -> None:
 
 
 def test_it_goes_on_step_by_step(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(work, "READ", 1)
-    monkeypatch.setattr(work, "MOST", 2)
+    monkeypatch.setattr(work, "JOURNALS_PER_STEP", 1)
+    monkeypatch.setattr(work, "MAX_CHANGES_PER_STEP", 2)
     season(office.bank)
     before = everybody(office.bank)
     trial = office.count({"grace_before": 0, "grace_after": 20, "minimum_share": 50})

@@ -8,7 +8,7 @@ from flask.testing import FlaskClient
 
 from services.notifications import wsgi
 from services.notifications.domain.words import KINDS as TOLD
-from services.notifications.pages.kinds import KINDS, way_from
+from services.notifications.pages.kinds import KINDS, related_link
 from services.notifications.settings import NotificationSettings, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours
@@ -47,7 +47,7 @@ def titles(page: Any) -> list[str]:
 def test_every_kind_of_news_has_a_name_a_subject_and_a_way() -> None:
     assert set(KINDS) == set(TOLD)
     everything = dict.fromkeys(("activity_id", "shift_id", "sign_up_id"), "x")
-    assert all(way_from(kind, everything) for kind in KINDS)
+    assert all(related_link(kind, everything) for kind in KINDS)
 
 
 def test_an_empty_inbox_says_what_comes(browser: Any) -> None:

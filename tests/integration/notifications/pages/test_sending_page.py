@@ -8,10 +8,10 @@ import pytest
 
 from services.notifications import wsgi
 from services.notifications.domain.channels import EMAIL, GROUP, SMS
-from services.notifications.senders import ways
+from services.notifications.senders import factory
 from services.notifications.settings import Group, Mail, Sms
 from services.notifications.store import Store
-from services.notifications.store.sealing import KeyMissing
+from services.notifications.store.encryption import KeyMissing
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
@@ -97,13 +97,13 @@ def test_a_secret_is_sealed_never_shown_and_kept_while_its_field_is_empty(
     page = typed(open_page(), "email", **OFFICE, port=26, user="old", password="letters")
     page = typed(page, "email", user="hours")
     wanted = Mail("127.0.0.1", 26, "hours@example.org", "hours", "letters", "none", 2)
-    assert kept.sending.means(EMAIL) == wanted
+    assert kept.sending.get_config(EMAIL) == wanted
     assert "letters" not in page.text + str(kept.database["sending"].find_one())
     for change in ({"host": "mail.example.org"}, {"port": 27}, {"security": "tls"}):
         assert "请重新填写密码" in typed(open_page(), "email", **change).text, change
-        assert kept.sending.means(EMAIL) == wanted
+        assert kept.sending.get_config(EMAIL) == wanted
     typed(page, "email", host="127.0.0.1", user="")
-    assert kept.sending.means(EMAIL) == replace(wanted, user="", password="")
+    assert kept.sending.get_config(EMAIL) == replace(wanted, user="", password="")
 
 
 def test_sms_are_set_up_tried_and_turned_off(
@@ -114,7 +114,7 @@ def test_sms_are_set_up_tried_and_turned_off(
     assert typed(page, "sms", **TEXTS).text.count("必填，请填写") >= 1
     page = typed(page, "sms", **TEXTS, **KEYS)
     page = typed(page, "sms", template="1111")
-    assert kept.sending.means(SMS) == Sms(
+    assert kept.sending.get_config(SMS) == Sms(
         **KEYS, **{**TEXTS, "template": "1111"}, address=OWN.sms_address
     )
     assert "our-secret" not in page.text + str(kept.database["sending"].find_one())
@@ -163,7 +163,7 @@ def test_a_group_hears_of_its_robot_by_the_address_that_was_copied(
     assert "请在群里重新复制" in typed(page, "group", key="https://example.org/robot?id=1").text
     page = typed(page, "group", key=f"{hook}?key={ROBOT_KEY}")
     page = typed(page, "group", language="en")
-    assert kept.sending.means(GROUP) == Group(ROBOT_KEY, OWN.group_address, "en")
+    assert kept.sending.get_config(GROUP) == Group(ROBOT_KEY, OWN.group_address, "en")
     assert ROBOT_KEY not in page.text + str(kept.database["sending"].find_one())
     assert "已发往 企业微信群" in tried(page, "group")
     assert [words.splitlines()[0] for words in vendor.posts] == ["测试消息"]
@@ -185,7 +185,7 @@ def test_what_the_environment_sets_goes_first(open_page: Any, kept: Store) -> No
         fields = {**dict(late.submit_fields()), "csrf": now.forms[0]["csrf"].value}
         refused = now.test_app.post(late.action or HERE, fields, expect_errors=True)
         assert (refused.status_int, "环境变量" in refused.text) == (409, True)
-    assert kept.sending.means(EMAIL) == Mail(
+    assert kept.sending.get_config(EMAIL) == Mail(
         **OFFICE, port=25, user="", password="", timeout_seconds=2
     )
     robot = open_page(group=Group(ROBOT_KEY, OWN.group_address, "zh"))
@@ -201,7 +201,7 @@ def test_a_command_that_comes_twice_changes_nothing_of_what_came_between(
     page = typed(first, "email", **OFFICE, port=25)
     typed(page, "email", port=26)
     typed(first, "email", **OFFICE, port=25)
-    found = kept.sending.means(EMAIL)
+    found = kept.sending.get_config(EMAIL)
     assert isinstance(found, Mail)
     assert found.port == 26
 
@@ -266,13 +266,13 @@ def test_secrets_whose_key_is_lost_are_typed_again(
     assert "必填，请填写" in typed(page, "email", port=26).text
     typed(page, "email", password="letters")
     with pytest.raises(KeyMissing):
-        kept.sending.means(EMAIL)
+        kept.sending.get_config(EMAIL)
     assert "请检查端口" in tried(page)
 
 
 def test_sms_without_the_vendors_library_say_so(
     open_page: Any, kept: Store, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(ways, "find_spec", lambda _: None)
+    monkeypatch.setattr(factory, "find_spec", lambda _: None)
     assert "kindhours[sms]" in typed(open_page(), "sms", **TEXTS, **KEYS).text
     assert kept.sending.channels() == set()

@@ -6,7 +6,7 @@ from typing import Any
 from PIL import Image
 from webtest import Upload
 
-from shared.site import logo_of, site_of
+from shared.site import load_logo, load_site
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.pages.walking import browser_of, errors, form_with
 
@@ -34,7 +34,7 @@ def test_it_is_shown_on_every_page_and_told_to_the_others(house: House) -> None:
     assert 'class="plum"' in page.text
     assert "东一县妇女联合会" in page.text
     assert "浙ICP备00000001号" in page.text
-    site = site_of(house.store.database)
+    site = load_site(house.store.database)
     answer = browser_of(house, None).get(f"/assets/{site.logo}/logo.png")
     assert "immutable" in answer.headers["Cache-Control"]
     logo = Image.open(io.BytesIO(answer.body))
@@ -81,11 +81,11 @@ def test_a_logo_goes_again(house: House) -> None:
     form = settings(house)
     form["logo"] = Upload("logo.png", picture(200, "PNG"))
     form.submit()
-    assert logo_of(house.store.database)
+    assert load_logo(house.store.database)
     form = settings(house)
     form["without_logo"] = "on"
     form.submit()
-    assert logo_of(house.store.database) is None
+    assert load_logo(house.store.database) is None
 
 
 def test_only_who_administers_the_whole_tree_changes_it(house: House) -> None:

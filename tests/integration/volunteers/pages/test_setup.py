@@ -59,7 +59,7 @@ def test_identity_number_and_area_code_are_added_later(house, link):
         form.submit(status=303)
         assert label not in browser.get("/volunteers/parts/office").text
     person = house.store.people.get(person["_id"])
-    assert house.store.vault.open(person["identity"], person["_id"]).number == IDENTITY
+    assert house.store.vault.decrypt(person["identity"], person["_id"]).number == IDENTITY
     assert house.store.organisations.root()["code"] == "330481"
 
 
@@ -130,18 +130,18 @@ def test_organisation_without_administrator_is_adopted(house, link):
 
 def test_first_people_adds_nobody_after_setup(house, link):
     filled(house, link).submit(status=303)
-    assert first_people.begin(FIRST_PASSWORDS) == "[]"
+    assert first_people.create_initial_accounts(FIRST_PASSWORDS) == "[]"
     with pytest.raises(first_people.BadSetting, match="already set up"):
-        first_people.begin(FIRST_PASSWORDS, FIRST_OFFICE)
+        first_people.create_initial_accounts(FIRST_PASSWORDS, FIRST_OFFICE)
     assert counts(house) == [1, 1, 1]
 
 
 def test_first_office_is_atomic_and_gets_no_trial_accounts_later(house, link):
     with pytest.raises(first_people.BadSetting, match=r"FIRST_PASSWORDS: .*at least 8"):
-        first_people.begin('{"administrator": "short"}', FIRST_OFFICE)
+        first_people.create_initial_accounts('{"administrator": "short"}', FIRST_OFFICE)
     assert counts(house) == [0, 0, 0]
-    [account] = json.loads(first_people.begin(FIRST_PASSWORDS, FIRST_OFFICE))
+    [account] = json.loads(first_people.create_initial_accounts(FIRST_PASSWORDS, FIRST_OFFICE))
     house.sign_in(account["phone"])
-    assert first_people.begin(FIRST_PASSWORDS) == "[]"
+    assert first_people.create_initial_accounts(FIRST_PASSWORDS) == "[]"
     assert counts(house) == [1, 1, 1]
     browser_of(house, None).get(link, status=409)

@@ -5,7 +5,7 @@ from typing import Any
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.hours.domain.certificates import text
+from services.hours.domain.certificates import signed_text
 from services.hours.store.certificates.keys import key_id_of
 
 
@@ -44,5 +44,5 @@ def certificate(**more: Any) -> dict[str, Any]:
 def signed(key: Ed25519PrivateKey, **more: Any) -> str:
     """The signed text of that certificate."""
     key_id = key_id_of(key.public_key().public_bytes_raw())
-    message = text.unsigned(certificate(**more), key_id)
-    return message + text.encode(key.sign(message.encode()))
+    message = signed_text.text_to_sign(certificate(**more), key_id)
+    return message + signed_text.encode_signature(key.sign(message.encode()))

@@ -5,21 +5,21 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.certificates.certificate import reversals_of
-from services.hours.domain.certificates.period import Days
+from services.hours.domain.certificates.certificate import reversal_ids_for
+from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.refusals import CertificatePeriodInvalid
 from services.hours.domain.certificates.services import (
-    NOWHERE,
-    Place,
-    lines_of,
-    standing_credits,
-    times_served,
+    NO_DETAILS,
+    ActivityDetails,
+    active_credits,
+    build_service_lines,
+    count_attendances,
 )
-from services.hours.domain.times import minute_of
+from services.hours.domain.times import to_epoch_minute
 from tests.unit.hours.attendances import ZONE
 
 START = datetime(2026, 5, 3, 1, 0, tzinfo=UTC)
-DAYS = Days(date(2026, 5, 3), date(2026, 5, 3))
+DAYS = DateRange(date(2026, 5, 3), date(2026, 5, 3))
 
 
 def credit(name: str = "a", minutes: int = 60, **more: Any) -> dict[str, Any]:
@@ -31,7 +31,7 @@ def credit(name: str = "a", minutes: int = 60, **more: Any) -> dict[str, Any]:
         "activity_title": "敬老",
         "organisation_id": "o",
         "shift_id": "s",
-        "day": minute_of(start),
+        "day": to_epoch_minute(start),
         "role": "陪伴",
         "window": {"start": start, "end": start + timedelta(minutes=minutes)},
         "checked_in_by": "qr",
@@ -42,7 +42,7 @@ def credit(name: str = "a", minutes: int = 60, **more: Any) -> dict[str, Any]:
 
 
 def lines(*credits_: dict[str, Any]) -> list[dict[str, Any]]:
-    return lines_of(credits_, {"x": Place("街道", "李")}, {"o": "城东"}, ZONE)
+    return build_service_lines(credits_, {"x": ActivityDetails("街道", "李")}, {"o": "城东"}, ZONE)
 
 
 def test_checked_in_and_back_entered_hours_are_apart() -> None:
@@ -58,27 +58,29 @@ def test_they_come_in_the_order_of_time() -> None:
 
 
 def test_an_activity_nobody_told_us_of_has_no_place() -> None:
-    [found] = lines_of([credit(activity_id="y")], {}, {}, ZONE)
-    assert (found["place"], found["in_charge"], found["unit"]) == (*NOWHERE, "")
+    [found] = build_service_lines([credit(activity_id="y")], {}, {}, ZONE)
+    assert (found["place"], found["in_charge"], found["unit"]) == (*NO_DETAILS, "")
 
 
 def test_a_reversed_credit_a_void_one_and_one_of_another_day_do_not_stand() -> None:
     taken = {**credit("a"), "_id": "a-001", "kind": "reversal", "reverses": "a-000"}
     another = credit("d", start=START + timedelta(days=1))
     given = [credit("a"), taken, credit("b", minutes=0, void=True), credit("c"), another]
-    assert [one["_id"] for one in standing_credits(given, DAYS, ZONE)] == ["c-000"]
+    assert [one["_id"] for one in active_credits(given, DAYS, ZONE)] == ["c-000"]
 
 
 def test_who_came_served_once_a_shift_and_day_whatever_counts_of_it() -> None:
     both = (credit("a"), credit("b", checked_in_by="back_entry"), credit("c", minutes=0))
     again = credit("d", start=START + timedelta(hours=5), shift_id="t", minutes=0)
-    assert times_served(lines(*both)) == 1
-    assert times_served(lines(*both, again)) == 2
-    assert times_served([{"minutes": 1}, {"minutes": 2}]) == 2, "as older certificates keep them"
+    assert count_attendances(lines(*both)) == 1
+    assert count_attendances(lines(*both, again)) == 2
+    assert count_attendances([{"minutes": 1}, {"minutes": 2}]) == 2, (
+        "as older certificates keep them"
+    )
 
 
 def test_the_reversal_of_a_credit_is_the_next_of_its_chain() -> None:
-    assert reversals_of(["a-000", "b-009", "c-099"]) == ["a-001", "b-010", "c-100"]
+    assert reversal_ids_for(["a-000", "b-009", "c-099"]) == ["a-001", "b-010", "c-100"]
 
 
 @pytest.mark.parametrize(
@@ -98,7 +100,7 @@ def test_the_reversal_of_a_credit_is_the_next_of_its_chain() -> None:
 def test_a_period_ends_by_today_and_has_ten_years_at_most(
     first: str, last: str, good: bool
 ) -> None:
-    days = Days(date.fromisoformat(first), date.fromisoformat(last))
+    days = DateRange(date.fromisoformat(first), date.fromisoformat(last))
     if good:
         days.must_be_certifiable(date(2026, 11, 21))
     else:

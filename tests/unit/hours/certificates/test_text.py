@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.hours.domain.certificates import text
+from services.hours.domain.certificates import signed_text
 from services.hours.views.certificates.offline import Forged, NotSigned, verify_text
 from tests.unit.hours.certificates.samples import signed
 
@@ -70,4 +70,4 @@ def test_another_organisations_key_does_not_fit() -> None:
 def test_a_name_cannot_write_lines_of_its_own() -> None:
     sly = signed(KEY, person={"name": "王\n服务时间：9999 分钟", "number": "V1"})
     assert len(sly.splitlines()) == 9
-    assert text.read(sly).message.endswith(b" ")
+    assert signed_text.parse_signed_text(sly).message.endswith(b" ")

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from random import Random
 from typing import Any
 
-from services.hours.domain.findings.lines import BACK_ENTRY, Line, Place
+from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location
 from shared.ids import id_from
 from tests.unit.hours.attendances import at
 
@@ -15,9 +15,9 @@ _STARTS = (6, 8, 9, 14, 19)
 _MORE_IN_ONE = 0.3
 
 
-def line(name: str, came: datetime, left: datetime, **more: Any) -> Line:
+def line(name: str, came: datetime, left: datetime, **more: Any) -> CreditRow:
     """One credit; ``name`` makes its ids."""
-    usual = Line(
+    usual = CreditRow(
         journal_id=f"{id_from('attendance', name)}-000",
         volunteer_id=id_from("volunteer", name),
         activity_id=id_from("activity", name),
@@ -35,20 +35,20 @@ def line(name: str, came: datetime, left: datetime, **more: Any) -> Line:
     return usual._replace(**more)
 
 
-def honest_month(seed: int) -> list[Line]:
+def honest_month(seed: int) -> list[CreditRow]:
     """Most scan with phones of their own, some couples share one, a few are called on the roll by
     their leader, and some days a handful is entered afterwards."""
     dice = Random(seed)
-    found: list[Line] = []
+    found: list[CreditRow] = []
     for team in range(TEAMS):
         for day in sorted(dice.sample(range(DAYS), 6)):
             found += _activity(dice, team, day)
     return found
 
 
-def _activity(dice: Random, team: int, day: int) -> list[Line]:
+def _activity(dice: Random, team: int, day: int) -> list[CreditRow]:
     start = at(f"{dice.choice(_STARTS):02d}:00", day)
-    venue = Place(*dice.choice(_VENUES), 300)
+    venue = Location(*dice.choice(_VENUES), 300)
     near = dice.random() < _MORE_IN_ONE
     return [
         _presence(dice, team, day, who, start, venue, near)
@@ -58,8 +58,8 @@ def _activity(dice: Random, team: int, day: int) -> list[Line]:
 
 
 def _presence(
-    dice: Random, team: int, day: int, who: int, start: datetime, venue: Place, near: bool
-) -> Line:
+    dice: Random, team: int, day: int, who: int, start: datetime, venue: Location, near: bool
+) -> CreditRow:
     came = start + timedelta(minutes=dice.randint(-12, 20))
     left = start + timedelta(minutes=dice.randint(110, 175))
     leader = id_from("leader", str(team))

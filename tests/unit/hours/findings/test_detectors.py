@@ -5,23 +5,23 @@ from datetime import timedelta
 
 import pytest
 
-from services.hours.domain.findings.detectors import suspicions
-from services.hours.domain.findings.explanations import KINDS, explained
-from services.hours.domain.findings.limits import Limits
-from services.hours.domain.findings.lines import BACK_ENTRY, Line, Place, common_path
-from services.hours.domain.findings.suspicion import Suspicion
+from services.hours.domain.findings.anomaly import Anomaly
+from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location, common_path
+from services.hours.domain.findings.detectors import run_detectors
+from services.hours.domain.findings.explanations import KINDS, describe_anomaly
+from services.hours.domain.findings.thresholds import Thresholds
 from tests.unit.hours.attendances import ZONE, at
 from tests.unit.hours.findings.honest import honest_month, line
 
 BY = {"way": BACK_ENTRY, "left_by": BACK_ENTRY, "recorded_by": "seller", "approved_by": "friend"}
 
 
-def found_in(lines: list[Line], **known: set[str]) -> list[Suspicion]:
+def found_in(lines: list[CreditRow], **known: set[str]) -> list[Anomaly]:
     came = {one.activity_id for one in lines if one.way != BACK_ENTRY}
-    return list(suspicions(lines, Limits(), ZONE, **{"attended": came, **known}))
+    return list(run_detectors(lines, Thresholds(), ZONE, **{"attended": came, **known}))
 
 
-def sold() -> list[Line]:
+def sold() -> list[CreditRow]:
     """Hours of 25 people at the team's activities, entered on one evening."""
     real = honest_month(0)[0].activity_id
     return [
@@ -30,39 +30,39 @@ def sold() -> list[Line]:
     ]
 
 
-def invented() -> list[Line]:
+def invented() -> list[CreditRow]:
     """An activity that never was."""
     never = {"activity_id": "never"}
     return [line(f"i{n}", at("09:00"), at("11:00"), **BY, **never) for n in range(5)]
 
 
-def lent_phone() -> list[Line]:
+def lent_phone() -> list[CreditRow]:
     return [line(f"p{n}", at("09:00"), at("11:00"), device="one", place=None) for n in range(4)]
 
 
-def in_two_places() -> list[Line]:
-    here, there = Place(29.45, 119.89, 300), Place(30.25, 120.17, 300)
+def in_two_places() -> list[CreditRow]:
+    here, there = Location(29.45, 119.89, 300), Location(30.25, 120.17, 300)
     one = line("t1", at("09:00"), at("11:00"), volunteer_id="she", place=here)
     return [one, line("t2", at("11:15"), at("13:00"), volunteer_id="she", place=there)]
 
 
-def from_the_sofa() -> list[Line]:
-    far = {"way": "location", "distance": 380, "place": Place(29.45, 119.89, 300)}
+def from_the_sofa() -> list[CreditRow]:
+    far = {"way": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
     return [line(f"f{n}", at("09:00"), at("11:00"), activity_id="big", **far) for n in range(5)]
 
 
-def from_her_sofa() -> list[Line]:
-    far = {"way": "location", "distance": 380, "place": Place(29.45, 119.89, 300)}
+def from_her_sofa() -> list[CreditRow]:
+    far = {"way": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
     return [
         line(f"h{n}", at("09:00", n), at("11:00", n), volunteer_id="she", **far) for n in range(5)
     ]
 
 
-def by_night() -> list[Line]:
+def by_night() -> list[CreditRow]:
     return [line("n1", at("22:30"), at("25:30"))]
 
 
-def befriended() -> list[Line]:
+def befriended() -> list[CreditRow]:
     """Three friends have 27 hours each of one organiser, by roll call; seven others have two."""
     called = {"way": "roll_call", "left_by": "roll_call", "recorded_by": "organiser"}
     few = [
@@ -73,7 +73,7 @@ def befriended() -> list[Line]:
     return few + others
 
 
-CHEATS: dict[str, Callable[[], list[Line]]] = {
+CHEATS: dict[str, Callable[[], list[CreditRow]]] = {
     "many_back_entries": sold,
     "nobody_came": invented,
     "at_night": by_night,
@@ -97,7 +97,7 @@ def test_a_cheat_is_found_among_the_honest_and_nothing_else_is(kind: str) -> Non
     assert found.kind == kind
     assert set(found.evidence) <= {one.journal_id for one in cheat}
     assert set(found.people) <= {one.volunteer_id for one in cheat}
-    for text in explained(found.kind, found.facts).values():
+    for text in describe_anomaly(found.kind, found.facts).values():
         assert "{" not in text
 
 
@@ -120,7 +120,9 @@ def test_whoever_looks_at_it_in_another_order_finds_the_same(kind: str) -> None:
         ("friends", lambda: befriended()[:18]),
     ],
 )  # fmt: skip
-def test_below_the_limit_nothing_is_said(kind: str, harmless: Callable[[], list[Line]]) -> None:
+def test_below_the_limit_nothing_is_said(
+    kind: str, harmless: Callable[[], list[CreditRow]]
+) -> None:
     assert kind not in {one.kind for one in found_in(harmless())}
 
 

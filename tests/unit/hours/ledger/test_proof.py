@@ -11,12 +11,12 @@ from hypothesis import strategies as st
 from services.hours.domain.ledger.blocks import (
     Block,
     Head,
-    block_after,
     block_id,
-    digest_of,
-    names_of,
+    block_journal_ids,
+    build_next_block,
+    journal_digest,
 )
-from services.hours.domain.ledger.proof import Proof, expectations
+from services.hours.domain.ledger.verification import LedgerVerifier, group_expected_digests
 
 AT = datetime(2026, 5, 3, 12, 0, 0, 123_000, tzinfo=UTC)
 CHAIN = "record:0"
@@ -31,21 +31,21 @@ def written(lots: Iterable[Iterable[str]], chain: str = CHAIN) -> Book:
     for number, lot in enumerate(lots):
         ids = list(lot)
         stored = [f"journal {one}".encode() for one in ids]
-        block = block_after(head, chain, ids, [digest_of(one) for one in stored], AT)
+        block = build_next_block(head, chain, ids, [journal_digest(one) for one in stored], AT)
         book += [*zip(ids, stored, strict=True), (block["_id"], block)]
         head = Head(number + 1, block["digest"])
     return book
 
 
 def faults(book: Book, *said: tuple[str, str, int, bytes]) -> list[str]:
-    proof = Proof(expectations(*said))
+    proof = LedgerVerifier(group_expected_digests(*said))
     found: list[str] = []
     for key, one in book:
         if isinstance(one, bytes):
-            proof.journal(key, digest_of(one))
+            proof.add_journal(key, journal_digest(one))
         else:
-            found += proof.block(one)
-    return [*found, *proof.end()]
+            found += proof.check_block(one)
+    return [*found, *proof.finish()]
 
 
 def three() -> Book:
@@ -71,9 +71,9 @@ def rewrite(book: Book) -> None:
     """A block made anew over a changed journal: its own digest is right, the next one's is not."""
     ids, stored = ["c"], [b"another"]
     book[3] = ("c", stored[0])
-    digests = [digest_of(one) for one in stored]
+    digests = [journal_digest(one) for one in stored]
     before = block(book, 1)
-    book[4] = (BLOCK[2], block_after(Head(1, before["digest"]), CHAIN, ids, digests, AT))
+    book[4] = (BLOCK[2], build_next_block(Head(1, before["digest"]), CHAIN, ids, digests, AT))
 
 
 def swap(book: Book) -> None:
@@ -142,11 +142,11 @@ def test_chains_stand_beside_each_other() -> None:
     one, other = three(), written([["x"], ["y"]], "record:web")
     mixed = [*one[:2], *other, *one[2:]]
     assert faults(mixed) == []
-    assert [names_of(entry) for _, entry in mixed if isinstance(entry, dict)] == [
+    assert [block_journal_ids(entry) for _, entry in mixed if isinstance(entry, dict)] == [
         ["x"], ["y"], ["a", "b"], ["c"], ["d", "e", "f"],
     ]  # fmt: skip
 
 
 def test_a_block_bears_the_time_that_the_database_keeps() -> None:
     at = AT + timedelta(microseconds=789)
-    assert block_after(Head(), CHAIN, ["a"], [digest_of(b"a")], at)["at"] == AT
+    assert build_next_block(Head(), CHAIN, ["a"], [journal_digest(b"a")], at)["at"] == AT

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from services.hours.domain.notice.working_days import WorkingDays
-from services.hours.store.notice.calendar import _announced
+from services.hours.store.notice.calendar import _published_schedule
 
-CHINA = WorkingDays(*_announced())
+CHINA = WorkingDays(*_published_schedule())
 
 
 @pytest.mark.parametrize(
@@ -32,9 +32,9 @@ def test_order_67_article_11_ten_working_days(ended: date, due: date) -> None:
 
 
 def test_moved_days() -> None:
-    assert CHINA.works(date(2025, 9, 28)), "a Sunday worked for the holiday"
-    assert not CHINA.works(date(2025, 10, 8)), "a Wednesday off"
-    assert not CHINA.works(date(2026, 11, 21)), "a Saturday"
+    assert CHINA.is_working_day(date(2025, 9, 28)), "a Sunday worked for the holiday"
+    assert not CHINA.is_working_day(date(2025, 10, 8)), "a Wednesday off"
+    assert not CHINA.is_working_day(date(2026, 11, 21)), "a Saturday"
 
 
 def test_no_time_limit_is_the_day_itself() -> None:
@@ -43,15 +43,15 @@ def test_no_time_limit_is_the_day_itself() -> None:
 
 def test_a_year_not_announced_counts_plain_weekdays_and_is_named() -> None:
     spring_festival = date(2035, 2, 8)
-    assert CHINA.works(spring_festival)
+    assert CHINA.is_working_day(spring_festival)
     assert CHINA.after(date(2035, 2, 5), 10) == date(2035, 2, 19)
-    assert CHINA.unknown(date(2025, 12, 25), date(2026, 1, 9)) == []
-    assert CHINA.unknown(date(2034, 12, 29), date(2035, 1, 9)) == [2034, 2035]
+    assert CHINA.unscheduled_years(date(2025, 12, 25), date(2026, 1, 9)) == []
+    assert CHINA.unscheduled_years(date(2034, 12, 29), date(2035, 1, 9)) == [2034, 2035]
 
 
 def test_an_administrator_has_the_last_word() -> None:
     said = {date(2035, 2, 8): False, date(2035, 2, 10): True, date(2025, 10, 8): True}
     days = WorkingDays(CHINA.free, CHINA.worked, CHINA.years, said)
-    assert not days.works(date(2035, 2, 8))
-    assert days.works(date(2035, 2, 10))
-    assert days.works(date(2025, 10, 8))
+    assert not days.is_working_day(date(2035, 2, 8))
+    assert days.is_working_day(date(2035, 2, 10))
+    assert days.is_working_day(date(2025, 10, 8))

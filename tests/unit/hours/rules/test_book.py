@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from services.hours.domain.rules import Row, RuleBook, Rules
-from services.hours.domain.rules.book import FOR_EVER
+from services.hours.domain.rules.book import NO_END_DATE
 
 PROVINCE, COUNTY, TOWN = "p", "c", "t"
 PATH = "/p/c/t/"
@@ -15,7 +15,7 @@ BEFORE, AFTER = date(2026, 4, 30), date(2026, 6, 1)
 
 
 def row(
-    owner: str, first: str = "2026-05-01", *, at: int = 0, last: str = FOR_EVER, **values: Any
+    owner: str, first: str = "2026-05-01", *, at: int = 0, last: str = NO_END_DATE, **values: Any
 ) -> Row:
     written = datetime(2026, 1, 1, tzinfo=UTC) + timedelta(hours=at)
     return Row(f"{owner}{first}{at}", owner, first, values, written, last)
@@ -83,7 +83,7 @@ def test_a_quick_look_says_whether_a_day_may_be_over_anybodys_limit() -> None:
 
 
 def test_what_was_asked_is_kept_and_the_keeping_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("services.hours.domain.rules.book._MOST_KNOWN", 2)
+    monkeypatch.setattr("services.hours.domain.rules.book._MAX_CACHE_SIZE", 2)
     rules = book(row(TOWN, step=10))
     assert rules.rules_for(PATH, MAY) is rules.rules_for(PATH, MAY)
     for number in range(10):

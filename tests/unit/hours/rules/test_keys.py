@@ -4,17 +4,17 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.rules.book import NAMES
-from services.hours.domain.rules.keys import CHOICES, WHOLE, checked
+from services.hours.domain.rules.book import RULE_NAMES
 from services.hours.domain.rules.refusals import RuleInvalid, RulesEmpty, RuleUnknown
+from services.hours.domain.rules.validation import CHOICES, INTEGER_RANGES, validate_rules
 from services.hours.domain.rules.values import Rules
 
 
 def test_every_rule_can_be_set_to_its_default_and_taken_off() -> None:
-    usual = {key: getattr(Rules(), key) for key in NAMES}
-    assert checked(usual) == {**usual, "stars": list(usual["stars"])}
-    assert checked(dict.fromkeys(NAMES)) == dict.fromkeys(NAMES)
-    assert set(WHOLE) | set(CHOICES) | {"stars", "weights"} == set(NAMES)
+    usual = {key: getattr(Rules(), key) for key in RULE_NAMES}
+    assert validate_rules(usual) == {**usual, "stars": list(usual["stars"])}
+    assert validate_rules(dict.fromkeys(RULE_NAMES)) == dict.fromkeys(RULE_NAMES)
+    assert set(INTEGER_RANGES) | set(CHOICES) | {"stars", "weights"} == set(RULE_NAMES)
 
 
 @pytest.mark.parametrize(
@@ -46,21 +46,21 @@ def test_every_rule_can_be_set_to_its_default_and_taken_off() -> None:
 )
 def test_what_makes_no_sense_is_refused_by_name(key: str, value: Any) -> None:
     with pytest.raises(RuleInvalid) as refused:
-        checked({"notice_days": 3, key: value})
+        validate_rules({"notice_days": 3, key: value})
     assert refused.value.field == f"values.{key}"
     assert refused.value.text("zh").startswith("规则取值无效")
 
 
 def test_an_unknown_rule_is_named() -> None:
     with pytest.raises(RuleUnknown, match="pay_per_hour"):
-        checked({"pay_per_hour": 5})
+        validate_rules({"pay_per_hour": 5})
 
 
 def test_nothing_is_no_decision() -> None:
     with pytest.raises(RulesEmpty):
-        checked({})
+        validate_rules({})
 
 
 def test_the_parents_limit_is_not_below_the_own() -> None:
     with pytest.raises(RuleInvalid, match="day_limit or more"):
-        checked({"day_limit": 600, "day_limit_parent": 540})
+        validate_rules({"day_limit": 600, "day_limit_parent": 540})

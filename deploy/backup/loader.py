@@ -1,0 +1,133 @@
+"""Load a backup into an empty installation. An interrupted restore starts again from scratch.
+
+During a restore, a "restore" marker in each database's ``format`` collection blocks the services.
+"""
+
+import time
+from collections.abc import Callable, Iterator
+from importlib import import_module
+
+from pymongo import WriteConcern
+from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
+
+from deploy.backup.contents import Document, DocumentBatch, Manifest
+from deploy.backup.encryption import Unreadable
+from deploy.backup.snapshot import Client
+from deploy.backup.writer import DATABASES, Progress
+from services.volunteers.store import setup
+from shared.contracts.catalogue import SERVICES
+from shared.storage import kernel, leases
+from shared.storage.format import Format
+
+_FORMAT, _RESTORE_MARKER = "format", "restore"
+_SYSTEM_COLLECTIONS = {
+    _FORMAT,
+    kernel.HEARTBEATS,
+    leases.COLLECTION,
+    kernel.BUS_STATUS,
+    setup.COLLECTION,
+}
+"""Collections that the services write to even in an unused installation."""
+_TIMEOUT_SECONDS = 20.0
+_ADDED_BY_THE_SERVER = ("v", "ns")
+
+
+class NotEmpty(Exception):
+    """Raised when a restore would overwrite data; the message lists that data."""
+
+
+def require_supported_format(manifest: Manifest) -> None:
+    """Raise Unreadable if a newer release wrote the data."""
+    for name in SERVICES:
+        supported: Format = import_module(f"services.{name}.store.format").FORMAT
+        if (version := manifest.formats.get(f"kindhours_{name}", 0)) > supported.version:
+            raise Unreadable(
+                f"a newer release of Kindhours wrote this backup: its {name} data has "
+                f"format {version}, but this release supports {supported.version}. Restore it "
+                "with the newer release"
+            )
+
+
+def require_empty(client: Client) -> None:
+    """Raise NotEmpty if there is data, or if services are still running after a short wait."""
+    deadline = time.monotonic() + _TIMEOUT_SECONDS
+    while processes := [
+        heartbeat["_id"] for name in DATABASES for heartbeat in kernel.live_workers(client[name])
+    ]:
+        if time.monotonic() > deadline:
+            raise NotEmpty(f"services are still running ({', '.join(processes)}): stop them first")
+        time.sleep(0.5)
+    if any(client[name][_FORMAT].find_one(_RESTORE_MARKER) for name in DATABASES):
+        return  # an earlier restore was interrupted
+    if existing := [line for name in DATABASES for line in _describe_user_data(client, name)]:
+        raise NotEmpty(f"this installation is not empty: it has {', '.join(existing)}")
+
+
+def load(
+    client: Client, manifest: Manifest, parts: Iterator[DocumentBatch], progress: Progress
+) -> None:
+    """Insert all documents, then build the indexes. The installation must be empty."""
+    _update_markers(
+        client,
+        lambda rows, session: rows.replace_one({"_id": _RESTORE_MARKER}, {}, True, session=session),
+    )
+    _recreate_collections(client, manifest)
+    done = 0
+    for part in parts:
+        database, _, name = part.of.partition(".")
+        rows = client[database].get_collection(name, write_concern=WriteConcern(1))
+        rows.insert_many(part.documents(), ordered=False)
+        done += len(part.data)
+        progress(done, manifest.bytes)
+    for collection in manifest.collections:
+        indexes = [_index_spec(index) for index in collection["indexes"] if index["name"] != "_id_"]
+        if indexes:
+            client[collection["database"]].command(
+                "createIndexes", collection["name"], indexes=indexes
+            )
+    _update_markers(
+        client, lambda rows, session: rows.delete_one({"_id": _RESTORE_MARKER}, session=session)
+    )
+
+
+def _describe_user_data(client: Client, database: str) -> Iterator[str]:
+    """Describe each collection that holds user data, such as ``4 kindhours_volunteers.people``."""
+    for name in sorted(client[database].list_collection_names()):
+        if name not in _SYSTEM_COLLECTIONS and (
+            count := client[database][name].estimated_document_count()
+        ):
+            yield f"{count:,} {database}.{name}"
+
+
+def _recreate_collections(client: Client, manifest: Manifest) -> None:
+    """Delete everything but the restore markers, then create the backup's collections."""
+    for database in DATABASES:
+        for name in set(client[database].list_collection_names()) - {_FORMAT}:
+            client[database].drop_collection(name)
+        client[database][_FORMAT].delete_many({"_id": {"$ne": _RESTORE_MARKER}})
+    for collection in manifest.collections:
+        if collection["name"] != _FORMAT:
+            client[collection["database"]].create_collection(
+                collection["name"], **collection["options"]
+            )
+
+
+def _update_markers(
+    client: Client, work: Callable[[Collection[Document], ClientSession], object]
+) -> None:
+    """Change the marker in all databases in one transaction.
+
+    The majority write concern also makes all earlier writes durable.
+    """
+
+    def change(session: ClientSession) -> None:
+        for name in DATABASES:
+            work(client[name][_FORMAT], session)
+
+    with client.start_session() as session:
+        session.with_transaction(change, write_concern=WriteConcern("majority", j=True))
+
+
+def _index_spec(index: Document) -> Document:
+    return {key: value for key, value in index.items() if key not in _ADDED_BY_THE_SERVER}

@@ -1,0 +1,64 @@
+"""Wait for the replayed events to be consumed after a restore, then verify the data."""
+
+import time
+from datetime import datetime
+
+from deploy.backup.progress_bar import ProgressCallback
+from deploy.verify import bus
+from deploy.verify.readers import Databases, Db
+from deploy.verify.verifier import Evidence, Verdict, verify
+from shared.contracts.catalogue import HEARS
+from shared.messaging.connection import connection_to
+
+_POLL_SECONDS = 0.5
+_IN_FLIGHT_SECONDS = 5.0
+"""Time allowed for in-flight events, which queue lengths do not include."""
+_DEFERRED_SECONDS = 30.0
+"""Time allowed for events that a handler defers until their prerequisites arrive."""
+
+
+class NobodyHears(Exception):
+    """Raised when the queues stop draining."""
+
+
+def wait_until_drained(
+    databases: Databases, amqp_uri: str, patience: float, on_progress: ProgressCallback
+) -> None:
+    """Wait for the queues to drain. Raises NobodyHears after ``patience`` seconds of stalling."""
+    peak = lowest = _count_queued(amqp_uri)
+    progressed_at = idle_since = time.monotonic()
+    while time.monotonic() - idle_since < _IN_FLIGHT_SECONDS:
+        waiting = _count_queued(amqp_uri)
+        if waiting or bus.check_outboxes(databases):
+            idle_since = time.monotonic()
+        if waiting < lowest or not waiting:
+            lowest, progressed_at = waiting, time.monotonic()
+        if time.monotonic() - progressed_at > patience:
+            raise NobodyHears
+        peak = max(peak, waiting)
+        on_progress(peak - waiting, peak)
+        time.sleep(_POLL_SECONDS)
+
+
+def verify_with_retries(databases: Databases, amqp_uri: str, evidence: Evidence) -> Verdict:
+    """Verify the data, retrying for a while because handlers may still hold deferred events."""
+    until = time.monotonic() + _DEFERRED_SECONDS
+    while True:
+        late = time.monotonic() > until
+        verdict = verify(databases, amqp_uri, evidence)
+        if verdict.exact or late:
+            return verdict
+        time.sleep(_POLL_SECONDS)
+
+
+def oldest_message(notifications: Db) -> datetime | None:
+    """Return the time of the oldest message. Messages expire, so earlier events need none."""
+    message = notifications["messages"].find_one({}, {"at": 1}, sort=[("at", 1)])
+    return message["at"] if message else None
+
+
+def _count_queued(amqp_uri: str) -> int:
+    with connection_to(amqp_uri) as connection:
+        channel = connection.default_channel
+        queues = (channel.queue_declare(handler, passive=True) for handler in HEARS)
+        return sum(int(queue.message_count) for queue in queues)

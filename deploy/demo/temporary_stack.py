@@ -1,0 +1,82 @@
+"""Run a stack with a simulated clock in a temporary folder, for the demo."""
+
+import tempfile
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import timedelta
+from pathlib import Path
+from random import Random
+from zoneinfo import ZoneInfo
+
+from rich.console import Console
+
+from deploy.demo.client import Client
+from deploy.demo.progress import Phases
+from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.state import DemoState
+from deploy.local.banner import SignIn
+from deploy.local.first_people import ensure_initial_accounts
+from deploy.local.nginx import RELAXED_RATE_LIMITS
+from deploy.local.stack import Stack
+from deploy.verify.readers import open_databases
+
+THREADS = 24
+_ZONE = ZoneInfo("Asia/Shanghai")
+# Tokens must outlast the season, because volunteers sign in only once.
+_SETTINGS = {
+    "PASSWORD_PROFILE": "quick",
+    "ACCESS_TOKEN_MINUTES": str(366 * 24 * 60),
+    **RELAXED_RATE_LIMITS,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class DemoStack:
+    """A running stack with the demo's state and the initial accounts."""
+
+    stack: Stack
+    stage: DemoState
+    people: list[SignIn]
+
+    def first(self, role: str) -> SignIn:
+        """Return the initial account that has this role."""
+        return next(account for account in self.people if account.role == role)
+
+
+@contextmanager
+def open_demo_stack(
+    volunteers: int,
+    console: Console,
+    *,
+    settings: Mapping[str, str] | None = None,
+    patience: float = 60,
+    tell: Callable[[str], None] = lambda _: None,
+) -> Iterator[DemoStack]:
+    """Start a demo stack; on exit, stop its processes and remove its folder.
+
+    ``settings`` are extra environment variables for the services. ``patience`` is how many seconds
+    the client keeps retrying a request.
+    """
+    with tempfile.TemporaryDirectory(prefix="kindhours-demo-", ignore_cleanup_errors=True) as name:
+        folder = Path(name)
+        clock = SimulatedClock(folder / "clock.json")
+        environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
+        with Stack(folder, environment=environment, tell=tell) as stack:
+            people = ensure_initial_accounts(stack)
+            today = clock.now().astimezone(_ZONE)
+            midnight = today.replace(hour=0, minute=0, second=0, microsecond=0)
+            with Phases(console, threads=THREADS) as phases:
+                stage = DemoState(
+                    client=Client(stack.url, connections=THREADS, patience=patience),
+                    clock=clock,
+                    databases=open_databases(stack.run.mongo_uri),
+                    phases=phases,
+                    volunteers=volunteers,
+                    random=Random(volunteers),
+                    first_day=midnight + timedelta(days=1),
+                )
+                try:
+                    yield DemoStack(stack, stage, people)
+                finally:
+                    stage.client.close()

@@ -1,0 +1,119 @@
+"""An HTTP API client that signs in and acts as any of the example's people."""
+
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from threading import Lock
+from typing import Any, TypeVar
+
+from deploy.demo.client import Client
+from deploy.demo.simulated_clock import SimulatedClock
+from deploy.example.language import Language, translate
+from deploy.local.banner import SignIn
+from deploy.verify.readers import Databases
+from shared.ids import id_from
+
+Plain = dict[str, Any]
+Item = TypeVar("Item")
+Result = TypeVar("Found")
+
+THREADS = 8
+_NEVER = datetime.min.replace(tzinfo=UTC)
+_EXPIRY_MARGIN = timedelta(minutes=2)
+
+
+@dataclass(slots=True)
+class Person:
+    """A person's credentials and session; ``token`` is valid until ``until``."""
+
+    phone: str
+    password: str
+    volunteer_id: str = ""
+    token: str = field(default="", repr=False)
+    renewal: str = field(default="", repr=False)
+    until: datetime = _NEVER
+    turn: Lock = field(default_factory=Lock, repr=False)
+
+    def expire_token(self) -> None:
+        """Force a token refresh, so that the next request carries a newly granted role."""
+        self.until = _NEVER
+
+
+class ExampleClient:
+    """An API client for the example's people, with the IDs of the records created so far.
+
+    people      by name; the four initial accounts by role
+    units       organisation IDs by name
+    plan_items  IDs by year and activity kind
+    projects    IDs by activity kind
+    places      venue IDs by address
+    today       local midnight
+    """
+
+    def __init__(
+        self,
+        client: Client,
+        clock: SimulatedClock,
+        databases: Databases,
+        accounts: Iterable[SignIn],
+        today: datetime,
+        language: Language,
+    ) -> None:
+        self.language = language
+        self.client, self.clock, self.databases, self.today = client, clock, databases, today
+        self.people = {
+            account.role: Person(account.phone, account.password) for account in accounts
+        }
+        self.units: dict[str, str] = {}
+        self.plan_items: dict[tuple[int, str], str] = {}
+        self.projects: dict[str, str] = {}
+        self.places: dict[str, str] = {}
+        self._pool = ThreadPoolExecutor(THREADS, thread_name_prefix="phone")
+
+    def close(self) -> None:
+        """Cancel pending requests and stop retrying the running ones."""
+        self.client.close()
+        self._pool.shutdown(cancel_futures=True)
+
+    def at(self, day: int, hour: float) -> datetime:
+        """Return the local time at ``hour``, ``day`` days from today."""
+        return self.today + timedelta(days=day, hours=hour)
+
+    def get(self, path: str, by: str) -> Plain:
+        """GET ``path`` as the person ``by``. Raises Unanswered, like every request here."""
+        return self.client.get(f"/api/v1/{path}", self.token(by))
+
+    def send(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> Plain:
+        """Send an idempotent command, with its texts in the example's language."""
+        body = translate(body, self.language)
+        token = self.token(by) if by else None
+        key = id_from(path, str(body), by or "")
+        return self.client.send_ok(method, f"/api/v1/{path}", body, token=token, key=key)
+
+    def all(self, work: Callable[[Item], Result], items: Iterable[Item]) -> list[Result]:
+        """Apply ``work`` to the items concurrently and return the results in order."""
+        return list(self._pool.map(work, items))
+
+    def token(self, name: str) -> str:
+        """Return a valid access token for the person, refreshing it if needed."""
+        person = self.people[name]
+        with person.turn:
+            if self.clock.now() >= person.until:
+                session = self._refresh(person) or self._sign_in(person)
+                person.volunteer_id, person.token = session["volunteer_id"], session["access_token"]
+                person.renewal = session["refresh_token"]
+                person.until = datetime.fromisoformat(session["expires_at"]) - _EXPIRY_MARGIN
+        return person.token
+
+    def _refresh(self, person: Person) -> Plain | None:
+        """Refresh the session (a tenth of the cost of a sign-in). Returns None if it ended."""
+        if not person.renewal:
+            return None
+        body = {"refresh_token": person.renewal}
+        response = self.client.send("POST", "/api/v1/sessions/refresh", body, key=person.renewal)
+        return response.data if response.ok else None
+
+    def _sign_in(self, person: Person) -> Plain:
+        body = {"phone": person.phone, "password": person.password}
+        return self.client.send_ok("POST", "/api/v1/sessions", body)

@@ -1,0 +1,82 @@
+"""Create the example through the HTTP API, simulating three months in half a minute."""
+
+import os
+from collections.abc import Callable, Sequence
+from datetime import datetime, timedelta
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+from deploy.demo.client import Client
+from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.waiting import wait_for
+from deploy.example.activity_steps import Rota
+from deploy.example.api_client import THREADS, ExampleClient
+from deploy.example.language import Language
+from deploy.example.manifest_file import ExampleManifest
+from deploy.example.office_work import ask
+from deploy.example.planning import create_plan, finish_last_year
+from deploy.example.population import populate_county
+from deploy.example.season import simulate_history
+from deploy.example.today import publish_upcoming, start_current_shift
+from deploy.example.user_records import list_record_ids
+from deploy.local.banner import SignIn
+from deploy.local.stack import Stack
+from deploy.verify.idle import is_idle
+from deploy.verify.readers import open_databases
+
+_DAYS, _MORNING, _EVENING = 86, 8, 20
+ProgressCallback = Callable[[str], None]
+
+
+def midnight(now: datetime) -> datetime:
+    """Return the start of the day."""
+    return now.replace(hour=0, minute=0, second=0, microsecond=0)
+
+
+class ExampleBuilder:
+    """The example's builder. It sets ``clock`` to the past, so create it before services start."""
+
+    def __init__(self, clock_file: Path, language: Language) -> None:
+        self.language = language
+        self.now = datetime.now(ZoneInfo(os.environ.get("TIMEZONE") or "Asia/Shanghai"))
+        self.today = midnight(self.now)
+        begins = self.today - timedelta(days=_DAYS) + timedelta(hours=_MORNING)
+        self.clock = SimulatedClock(clock_file, begins)
+
+    def build(
+        self, stack: Stack, accounts: Sequence[SignIn], on_progress: ProgressCallback
+    ) -> ExampleManifest:
+        """Create all example data, reporting progress, and return its manifest.
+
+        Raises Unanswered or NeverCame.
+        """
+        databases = open_databases(stack.run.mongo_uri)
+        client = Client(stack.url, connections=THREADS)
+        cast = ExampleClient(client, self.clock, databases, accounts, self.today, self.language)
+        turns = Rota()
+        try:
+            before = list_record_ids(databases)
+            on_progress("example data: a small county")
+            populate_county(cast)
+            create_plan(cast)
+            shift, absent = simulate_history(
+                cast, turns, lambda day: on_progress(f"example data: {day:%d %B}")
+            )
+            self.clock.move_to(cast.at(-1, _EVENING))
+            ask(cast, shift, absent)
+            publish_upcoming(cast, turns)
+            current_shift = start_current_shift(cast, turns, self.now)
+            finish_last_year(cast)
+            self.clock.catch_up()
+            stack.run_module(
+                "activities", "deploy.example.front_page", EXAMPLE_LANGUAGE=self.language
+            )
+            wait_for(lambda: is_idle(databases, stack.run.amqp_uri), "the example's hours")
+            ids = {
+                name: sorted({*after} - {*before[name]})
+                for name, after in list_record_ids(databases).items()
+            }
+            return ExampleManifest(True, current_shift["end"], {**ids, "printed": before["people"]})
+        finally:
+            cast.close()
+            databases.hours.client.close()

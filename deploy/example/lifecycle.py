@@ -1,0 +1,82 @@
+"""Decide at start-up whether to create, keep or discard the example data."""
+
+import os
+import shutil
+from collections.abc import Callable, Mapping, Sequence
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from deploy.example import county, manifest_file, saved_records, tour
+from deploy.example.language import Language, choose_language, translate
+from deploy.example.manifest_file import ExampleManifest
+from deploy.local.banner import SignIn
+from deploy.local.stack import Stack
+
+if TYPE_CHECKING:
+    from deploy.example.builder import ExampleBuilder
+
+_SERVERS = ("mongo", "rabbitmq")  # data folder names
+
+
+class ExampleLifecycle:
+    """Start-up hooks that create the example in a new installation, if ``wanted``.
+
+    A partly created example is discarded and created again. After ``example remove``, the databases
+    are discarded and the user's own records restored.
+    """
+
+    def __init__(self, folder: Path, *, wanted: bool, language: Language | None = None) -> None:
+        self._language = language or choose_language(os.environ)
+        self._folder, self._wanted = folder, wanted
+        self._builder: ExampleBuilder | None = None
+
+    def prepare(self) -> Mapping[str, str]:
+        """Discard obsolete data before the servers start; return the clock and tour settings."""
+        manifest, removed = manifest_file.read(self._folder), saved_records.is_pending(self._folder)
+        if removed or (manifest and not manifest.made):
+            for folder in (self._folder / name for name in _SERVERS):
+                if folder.exists():
+                    shutil.rmtree(folder)
+            tour.disable(self._folder)
+            if not removed:
+                manifest_file.remove(self._folder)
+        if removed or not self._wanted or (self._folder / _SERVERS[0]).exists():
+            return tour.settings(self._folder) if manifest and manifest.made and not removed else {}
+        from deploy.example.builder import ExampleBuilder  # lazy: saves 10 MB on later starts
+
+        manifest_file.write(self._folder, ExampleManifest())
+        clock_file = self._folder / "clock.json"
+        self._builder = ExampleBuilder(clock_file, self._language)
+        return {"KINDHOURS_CLOCK_FILE": str(clock_file), **tour.settings(self._folder)}
+
+    def restore(self, stack: Stack) -> None:
+        """Restore the user's records after the example's removal, before accounts are created."""
+        if not saved_records.is_pending(self._folder):
+            return
+        from deploy.example.user_records import restore_user_records
+        from deploy.verify.readers import open_databases
+
+        databases = open_databases(stack.run.mongo_uri)
+        with databases.hours.client:
+            restore_user_records(databases, saved_records.read(self._folder))
+        manifest_file.remove(self._folder)
+        saved_records.delete(self._folder)
+
+    def complete(
+        self, stack: Stack, accounts: Sequence[SignIn], on_progress: Callable[[str], None]
+    ) -> None:
+        """Create the example if this start needs it. Raises Unanswered or NeverCame."""
+        if self._builder is None:
+            return
+        stack.tell("creating example data: a small county and its last three months")
+        manifest_file.write(self._folder, self._builder.build(stack, accounts, on_progress))
+        tour.enable(stack, accounts)
+
+    def try_first(self) -> Mapping[str, str] | None:
+        """Return suggestions by role until the example's current shift ends; None if no example."""
+        manifest = manifest_file.read(self._folder)
+        if manifest is None:
+            return None
+        is_shift_running = datetime.now(UTC) < datetime.fromisoformat(manifest.on_until)
+        return translate(county.TRY_FIRST, self._language) if is_shift_running else {}

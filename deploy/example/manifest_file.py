@@ -1,0 +1,39 @@
+"""Read and write ``example.json``, the manifest of an installation's example data."""
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+_NAME = "example.json"
+
+
+@dataclass(frozen=True, slots=True)
+class ExampleManifest:
+    """The state of the example.
+
+    made      whether creation finished; the URL is printed only after that
+    on_until  end of the shift that was in progress at creation, ISO 8601
+    ids       the example's record IDs by collection; "printed" lists the initial accounts
+    """
+
+    made: bool = False
+    on_until: str = ""
+    ids: Mapping[str, Sequence[str]] = field(default_factory=dict)
+
+
+def read(folder: Path) -> ExampleManifest | None:
+    """Return the manifest, or None if the installation has no example."""
+    path = folder / _NAME
+    return ExampleManifest(**json.loads(path.read_text())) if path.exists() else None
+
+
+def write(folder: Path, note: ExampleManifest) -> None:
+    """Write the manifest atomically."""
+    temporary = folder / f"{_NAME}.new"
+    temporary.write_text(json.dumps(asdict(note)))
+    temporary.replace(folder / _NAME)
+
+
+def remove(folder: Path) -> None:
+    (folder / _NAME).unlink(missing_ok=True)

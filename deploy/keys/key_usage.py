@@ -1,0 +1,107 @@
+"""Count records by key version, and re-encrypt them with the newest keys."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from deploy.verify.readers import Db, Document
+from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
+from services.hours.store import Store as HoursStore
+from services.notifications.operations.renew_secrets import renew_secrets
+from services.notifications.settings import NotificationSettings
+from services.notifications.store import Store as NotificationsStore
+from services.volunteers.operations.people.renew_identity_keys import renew_identity_keys
+from services.volunteers.settings import VolunteerSettings
+from services.volunteers.store import Store as VolunteersStore
+from shared.imports import jobs
+from shared.settings import Keys
+
+DatabaseOf = Callable[[str], Db]
+
+
+@dataclass(frozen=True, slots=True)
+class KeyUsage:
+    """Record counts for a key: the ``total``, and ``under`` each version.
+
+    A record can have blind indexes of several versions.
+    """
+
+    total: int
+    under: Mapping[int, int]
+
+    def left(self, keys: Keys) -> int:
+        """Count the records that do not use the newest key yet."""
+        return self.total - self.under.get(max(keys), 0)
+
+    def __add__(self, other: "Used") -> "Used":
+        return KeyUsage(self.total + other.total, Counter(self.under) + Counter(other.under))
+
+
+def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
+    """Return the record counts for each key setting."""
+    people, signing = database_of("volunteers")["people"], database_of("hours")["signing_keys"]
+    versions = {"$map": {"input": "$identity.indexes", "in": {"$split": ["$$this", ":"]}}}
+    sources: dict[str, tuple[Any, Any, list[Document]]] = {
+        "IDENTITY_KEYS": (people, "$identity.key_version", []),
+        "BLIND_INDEX_KEYS": (
+            people,
+            {"$toInt": {"$first": "$index"}},
+            [{"$project": {"index": versions}}, {"$unwind": "$index"}],
+        ),
+        "HOURS_KEYS_MASTER": (signing, "$version", []),
+    }
+    usage = {
+        name: KeyUsage(
+            rows.count_documents({}),
+            _counts_by_version(rows.aggregate([*before, _group_by(version)])),
+        )
+        for name, (rows, version, before) in sources.items()
+    }
+    proofs = database_of("hours")["proofs.files"]
+    usage["HOURS_KEYS_MASTER"] += _count_optional(proofs, "metadata.sealed.version")
+    usage["SENDING_KEYS"] = _count_optional(database_of("notifications")["sending"], "version")
+    for name in ("second_factor", "second_factor_offered"):
+        usage["IDENTITY_KEYS"] += _count_optional(people, f"{name}.key_version")
+    return usage
+
+
+def _count_optional(rows: Any, version: str) -> KeyUsage:
+    """Count by key version the documents that have an optional encrypted field."""
+    query = {version: {"$exists": True}}
+    groups = rows.aggregate([{"$match": query}, _group_by(f"${version}")])
+    return KeyUsage(rows.count_documents(query), _counts_by_version(groups))
+
+
+def has_pending_import(database_of: DatabaseOf) -> bool:
+    """Check for a stored import file. These last a day at most and are never re-encrypted."""
+    return database_of("volunteers")[jobs.COLLECTION].find_one({"file": {"$ne": None}}) is not None
+
+
+def reencrypt_all(
+    database_of: DatabaseOf, identity: Keys, index: Keys, master: Keys, sending: Keys
+) -> Iterator[int]:
+    """Re-encrypt and re-index all records with the newest keys, yielding each batch's size.
+
+    Safe to interrupt, and to run while the workers do the same in the background.
+    """
+    own = VolunteerSettings("", identity, index)
+    volunteers = VolunteersStore(database_of("volunteers"), own)
+    hours = HoursStore(database_of("hours"), master)
+    notifications = NotificationsStore(
+        database_of("notifications"), NotificationSettings(keys=sending)
+    )
+    while done := (
+        renew_identity_keys(store=volunteers)
+        + renew_signing_keys(store=hours)
+        + renew_secrets(store=notifications)
+    ):
+        yield done
+
+
+def _group_by(version: Any) -> Document:
+    return {"$group": {"_id": version, "count": {"$sum": 1}}}
+
+
+def _counts_by_version(groups: Any) -> dict[int, int]:
+    return {int(group["_id"]): int(group["count"]) for group in groups}

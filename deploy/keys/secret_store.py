@@ -1,0 +1,74 @@
+"""Read and save the installation's secrets: the environment overrides the local secrets.json."""
+
+import hashlib
+import os
+from collections.abc import Mapping
+
+import click
+from environs import ValidationError
+
+from deploy.local import keys, run_file
+from deploy.local.discovery import STATE
+from shared.settings import Keys, parse_keys
+
+_FILE = STATE / "secrets.json"
+DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS")
+"""The keys that encrypt or index stored records."""
+_SECRET_NAMES = (
+    *(*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
+    *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),
+)
+
+
+def load_secrets() -> dict[str, str]:
+    """Return all available secrets by name."""
+    stored = keys.load_or_generate(STATE) if _FILE.exists() else {}
+    return stored | {name: os.environ[name] for name in _SECRET_NAMES if os.environ.get(name)}
+
+
+def save_changes(changes: Mapping[str, str | None]) -> bool:
+    """Save changes to secrets.json (None removes a secret).
+
+    Returns False if the secrets come from the environment, which the operator must change.
+    """
+    if not _FILE.exists() or os.environ.keys() & changes.keys():
+        return False
+    stored = {**keys.load_or_generate(STATE), **changes}
+    keys.save_secrets(STATE, {name: value for name, value in stored.items() if value is not None})
+    return True
+
+
+def require_services_restarted() -> None:
+    """Raise ClickException if the local services are running with outdated secrets."""
+    if run_file.has_stale_secrets(STATE):
+        raise click.ClickException(
+            "the services have not loaded the changed keys: restart `kindhours run`, "
+            "then run this command again"
+        )
+
+
+def get_keys(name: str, values: Mapping[str, str]) -> Keys:
+    """Return a setting's keys by version. Raises ClickException if they are missing or invalid."""
+    try:
+        return parse_keys(values[name])
+    except KeyError:
+        advice = f"restore the installation's {_FILE}, or set {name}"
+        raise click.ClickException(f"{name} is missing: {advice} (docs/operate.md)") from None
+    except ValidationError as error:
+        raise click.ClickException(f"{name}: {error}") from None
+
+
+def fingerprints(values: Mapping[str, str]) -> dict[str, str]:
+    """Return a fingerprint for each version of the keys that the data needs."""
+    return {
+        f"{name} {version}": hashlib.sha256(b"kindhours key" + key).hexdigest()[:16]
+        for name in DATA_KEYS
+        if name in values
+        for version, key in get_keys(name, values).items()
+    }
+
+
+def missing_keys(required: Mapping[str, str], values: Mapping[str, str]) -> list[str]:
+    """Return the names of required keys that are absent or have another fingerprint."""
+    available = fingerprints(values)
+    return [name for name, fingerprint in required.items() if available.get(name) != fingerprint]

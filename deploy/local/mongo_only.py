@@ -1,0 +1,30 @@
+"""Start only the MongoDB of a stopped stack, to read its data."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from deploy.local import keys, mongo, mongo_data, ports, run_file
+
+
+@contextmanager
+def run_mongo_only(folder: Path) -> Iterator[str]:
+    """Lock ``folder``, start its MongoDB and yield a root URI.
+
+    Raises AlreadyRunning, StartFailed.
+    """
+    with run_file.lock(folder) as lock_file:
+        secrets, port = keys.load_or_generate(folder), ports.free_port()
+        key_file = keys.key_file(folder / "mongo", secrets["MONGO_KEY"])
+        log = folder / "logs" / "mongod.log"
+        root = ("root", secrets["MONGO_ROOT"])
+        mongo_data.upgrade(folder / "mongo", log, port, key_file, root)
+        server = mongo.process(folder / "mongo", log, port, key_file=key_file)
+        server.keep_open = (lock_file.fileno(),)
+        server.start()
+        try:
+            mongo.make_ready(server, port, root=root)
+            yield mongo.uri(port, user=root[0], password=root[1])
+        finally:
+            server.end()
+            ports.release([port])

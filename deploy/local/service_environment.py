@@ -1,0 +1,62 @@
+"""Build each service's environment variables, which include only its own secrets."""
+
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+ENV_EXAMPLE = ROOT / ".env.example"
+
+OWN_SECRETS = {
+    "volunteers": ("TOKEN_PRIVATE_KEY", "IDENTITY_KEYS", "BLIND_INDEX_KEYS"),
+    "activities": ("CODE_SECRET", "CODE_SECRET_BEFORE"),
+    "hours": ("HOURS_KEYS_MASTER",),
+    "notifications": (
+        *("SENDING_KEYS", "SMTP_PASSWORD", "SMS_SECRET_ID", "SMS_SECRET_KEY", "GROUP_KEY"),
+    ),
+}
+WEB_WORKERS = {"activities": 2}
+
+# Memory savings, also set in deploy/docker/Dockerfile: two malloc arenas instead of one per thread,
+# no eventlet DNS resolver (7 MB), and no copy of the pinyin dictionary.
+LOW_MEMORY_ENV = {
+    "MALLOC_ARENA_MAX": "2",
+    "EVENTLET_NO_GREENDNS": "yes",
+    "PYPINYIN_NO_DICT_COPY": "true",
+}
+
+
+@dataclass(frozen=True)
+class ServiceEnvironments:
+    """The server URIs and secrets of a run; ``more`` overrides the computed variables."""
+
+    keys: Mapping[str, str]
+    mongo_uris: Mapping[str, str]
+    amqp_uris: Mapping[str, str]
+    url: str
+    more: Mapping[str, str]
+
+    def for_service(self, service: str) -> dict[str, str]:
+        """Return the variables for a service's web and worker processes."""
+        own = {name: self.keys[name] for name in OWN_SECRETS.get(service, ()) if name in self.keys}
+        return {
+            **_inherited_settings(),
+            "PYTHONUNBUFFERED": "1",
+            **LOW_MEMORY_ENV,
+            "MONGO_URI": self.mongo_uris[service],
+            "AMQP_URI": self.amqp_uris[service],
+            "TOKEN_PUBLIC_KEY": self.keys["TOKEN_PUBLIC_KEY"],
+            "PUBLIC_URL": self.url,
+            "WORKER_NAME": f"{service}.worker",
+            **own,
+            **self.more,
+        }
+
+
+def _inherited_settings() -> dict[str, str]:
+    """Return the settings from .env.example that are set in the caller's environment."""
+    lines = ENV_EXAMPLE.read_text().splitlines()
+    names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
+    names -= {"MONGO_URI", "AMQP_URI"}
+    return {name: os.environ[name] for name in names if name in os.environ}

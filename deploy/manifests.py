@@ -1,0 +1,135 @@
+"""Generate systemd units or Kubernetes manifests, and a settings file for each service.
+
+The input is one ``.env``, as for Compose. Each service receives only its own secrets. Values have
+no quotes, escapes or line breaks, so that systemd and Kubernetes parse them alike.
+"""
+
+import json
+import re
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+
+from deploy.local import nginx, users
+from deploy.local.service_environment import (
+    ENV_EXAMPLE,
+    LOW_MEMORY_ENV,
+    OWN_SECRETS,
+    ROOT,
+    WEB_WORKERS,
+)
+from shared.contracts.catalogue import SERVICES
+
+KINDS = ("systemd", "kubernetes")
+_FIRST_PORT = {"web": 8001, "metrics": 9101}
+_SECRETS = set(re.findall(r"^([A-Z_]+)=$", ENV_EXAMPLE.read_text(), re.MULTILINE)) | {
+    name for names in OWN_SECRETS.values() for name in names
+}
+_REQUIRED = (
+    *("MONGO_AT", "BUS_AT", "PUBLIC_URL", "TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "CODE_SECRET"),
+    *("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS"),
+    *("MONGO_ROOT", "BUS_OPERATOR"),
+    *(f"{server}_{service.upper()}" for server in ("MONGO", "BUS") for service in SERVICES),
+)
+
+
+class Unfit(Exception):
+    """Raised when a setting is missing or cannot be written to a settings file."""
+
+
+def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
+    """Write the deployment files for ``kind`` to ``folder``. Idempotent. Raises Unfit."""
+    if missing := [name for name in _REQUIRED if not values.get(name)]:
+        raise Unfit(f"not set: {', '.join(missing)}")
+    files = {
+        f"{name}/settings.env": _format_env_file(variables)
+        for name, variables in settings(kind, values).items()
+    }
+    broker_users = [users.operator(values["BUS_OPERATOR"])]
+    broker_users += [users.service(name, values[f"BUS_{name.upper()}"]) for name in SERVICES]
+    files["rabbitmq-users.json"] = json.dumps(users.definitions(broker_users), indent=1)
+    files["nginx/kindhours.conf"] = _nginx_config(kind, values)
+    placeholders = {"PYTHON": sys.executable, "ROOT": str(ROOT), "FOLDER": str(folder.absolute())}
+    base = ROOT / "deploy" / kind
+    for file in base.rglob("*.*"):
+        text = file.read_text()
+        files[str(file.relative_to(base))] = nginx.fill(text, placeholders)
+    for name, text in files.items():
+        _write_private(folder / name, text)
+
+
+def settings(kind: str, values: Mapping[str, str]) -> dict[str, dict[str, str]]:
+    """Return the environment of each service and of ``operator``, which has full access."""
+    environments = {
+        "operator": {**values, **_server_uris("root", "ROOT", "operator", "OPERATOR", values)}
+    }
+    for index, service in enumerate(SERVICES):
+        name = service.upper()
+        others = _SECRETS - {*OWN_SECRETS.get(service, ()), "TOKEN_PUBLIC_KEY"}
+        environments[service] = {
+            **LOW_MEMORY_ENV,
+            "WEB_WORKERS": str(WEB_WORKERS.get(service, 1)),
+            **{key: value for key, value in values.items() if key not in others},
+            **_server_uris(service, name, service, name, values),
+            "SERVICE": service,
+            **_listen_settings(kind, index),
+        }
+    return environments
+
+
+def _server_uris(
+    mongo_user: str,
+    mongo_secret: str,
+    broker_user: str,
+    broker_secret: str,
+    values: Mapping[str, str],
+) -> dict[str, str]:
+    scheme = values.get("BUS_SCHEME", "amqp")
+    return {
+        "MONGO_URI": f"mongodb://{mongo_user}:{values[f'MONGO_{mongo_secret}']}@{values['MONGO_AT']}",
+        "AMQP_URI": f"{scheme}://{broker_user}:{values[f'BUS_{broker_secret}']}@{values['BUS_AT']}",
+    }
+
+
+def _listen_settings(kind: str, index: int) -> dict[str, str]:
+    """Return the listen addresses: the same in every pod, distinct ports under systemd."""
+    if kind == "kubernetes":
+        return {
+            "BIND": "0.0.0.0:8000",
+            "FORWARDED_ALLOW_IPS": "*",
+            "METRICS_HOST": "0.0.0.0",  # noqa: S104 - the pod's
+            "METRICS_PORT": "9100",
+        }
+    return {
+        "BIND": f"127.0.0.1:{_FIRST_PORT['web'] + index}",
+        "METRICS_PORT": str(_FIRST_PORT["metrics"] + index),
+    }
+
+
+def _nginx_config(kind: str, values: Mapping[str, str]) -> str:
+    webs = {
+        service: f"{service}-web:8000"
+        if kind == "kubernetes"
+        else f"127.0.0.1:{_FIRST_PORT['web'] + index}"
+        for index, service in enumerate(SERVICES)
+    }
+    placeholders = {f"{service.upper()}_WEB": address for service, address in webs.items()}
+    placeholders["LISTEN"] = "8080" if kind == "kubernetes" else values.get("HTTP_PORT", "8080")
+    placeholders |= {name: values.get(name) or default for name, default in nginx.DEFAULTS.items()}
+    return nginx.fill(nginx.TEMPLATE.read_text(), placeholders)
+
+
+def _format_env_file(values: Mapping[str, str]) -> str:
+    lines = []
+    for name, value in sorted(values.items()):
+        line = re.sub(r"(?<=-----)\n|\n(?=-----)", "", value.strip())  # still valid PEM
+        if re.search(r"[\\\n]|^[\"']", line):
+            raise Unfit(f"{name} must not contain a line break or backslash, or start with a quote")
+        lines.append(f"{name}={line}\n")
+    return "".join(lines)
+
+
+def _write_private(file: Path, text: str) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.touch(mode=0o600)
+    file.write_text(text)

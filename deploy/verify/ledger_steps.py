@@ -1,0 +1,60 @@
+"""The checks of the hours and time-credit ledgers, as steps that report progress and faults."""
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
+
+from deploy.verify import attendance, currency, ledger
+from deploy.verify.chain import find_chain_faults, find_seal_faults
+from deploy.verify.findings import Finding
+from deploy.verify.readers import Databases
+from services.hours.store.ledger.chains import CURRENCY, RECORD, Ledger
+
+Advance = Callable[[int], object]
+
+
+class LedgerCheck(NamedTuple):
+    """A named check. ``look`` runs it; ``total`` estimates the records to read, if known."""
+
+    name: str
+    total: int | None
+    look: Callable[[Advance], Iterable[str]]
+
+
+def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
+    """Yield the checks of hash chains, signatures, sums, balances and evidence."""
+    yield from _chains(databases, heads_too=True)
+    yield _checks("借贷平衡 sums", databases, ledger.check_zero_sums, currency.check_zero_sums)
+    yield _checks("余额 balances", databases, ledger.check_balances, currency.check_balances)
+    evidence = (
+        ledger.check_no_double_counting,
+        attendance.check_credits_supported,
+        currency.check_earnings,
+    )
+    yield _checks("凭据 evidence", databases, *evidence)
+
+
+def pre_rebuild_checks(databases: Databases) -> Iterator[LedgerCheck]:
+    """Yield the journal integrity checks that must pass before balances are rebuilt."""
+    yield from _chains(databases, heads_too=False)
+
+
+def _chains(databases: Databases, *, heads_too: bool) -> Iterator[LedgerCheck]:
+    def step(name: str, book: Ledger) -> LedgerCheck:
+        total = databases.hours[book.journals].estimated_document_count()
+        return LedgerCheck(
+            name,
+            total,
+            lambda advance: find_chain_faults(databases, book, advance, heads_too=heads_too),
+        )
+
+    yield step("服务记录 hours ledger blocks", RECORD)
+    yield step("时间币 time-credit ledger blocks", CURRENCY)
+    yield LedgerCheck("签名 signed checkpoints", None, lambda _: find_seal_faults(databases))
+
+
+def _checks(
+    name: str, databases: Databases, *checks: Callable[[Databases], list[Finding]]
+) -> LedgerCheck:
+    return LedgerCheck(
+        name, None, lambda _: (finding.what for check in checks for finding in check(databases))
+    )

@@ -1,0 +1,160 @@
+"""Database readers for the consistency checks.
+
+Records are streamed one volunteer at a time, so memory use does not grow with the ledger.
+"""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from itertools import groupby
+from typing import Any, TypeVar
+
+from pymongo import ASCENDING, MongoClient
+from pymongo.client_session import ClientSession
+from pymongo.database import Database
+
+from shared.contracts.catalogue import SERVICES
+
+Document = dict[str, Any]
+Db = Database[Document]
+Chains = dict[str, list[Document]]
+"""A volunteer's journals by attendance ID, in posting order."""
+Left = TypeVar("Left")
+Right = TypeVar("Right")
+
+BACK_ENTRY = "back_entry"
+"""The check-in method of a back-entered attendance."""
+JOURNALS_ONLY = {"kind": {"$ne": "page"}}
+"""A filter that excludes the hash-chain blocks stored among the journals."""
+_BATCH = 2_000
+_JOURNAL_FIELDS = (
+    "attendance_id", "attendance_revision", "volunteer_id", "shift_id", "day", "kind", "reverses",
+    "void", "check_in_at", "check_out_at", "window", "lines", "checked_in_by", "evidence",
+)  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True)
+class Databases:
+    """All services' databases, opened as the operator, and an optional snapshot session."""
+
+    volunteers: Db
+    activities: Db
+    hours: Db
+    notifications: Db
+    registers: Db
+    session: ClientSession | None = None
+
+    def of(self, service: str) -> Db:
+        database: Db = getattr(self, service)
+        return database
+
+
+def open_databases(mongo_uri: str, names: Mapping[str, str] | None = None) -> Databases:
+    """Connect with an operator's URI. ``names`` overrides the default ``kindhours_<service>``."""
+    client: MongoClient[Document] = MongoClient(
+        mongo_uri, tz_aware=True, readConcernLevel="majority", appname="verify"
+    )
+    defaults = {service: f"kindhours_{service}" for service in SERVICES}
+    by_service = {service: client[name] for service, name in {**defaults, **(names or {})}.items()}
+    return Databases(
+        by_service["volunteers"],
+        by_service["activities"],
+        by_service["hours"],
+        by_service["notifications"],
+        by_service["registers"],
+    )
+
+
+@contextmanager
+def snapshot_of(databases: Databases) -> Iterator[Databases]:
+    """Yield the databases with a snapshot session, pinned at the first read.
+
+    A check fails if it outlasts MongoDB's snapshot history (minSnapshotHistoryWindowInSeconds,
+    300).
+    """
+    with databases.hours.client.start_session(snapshot=True) as session:
+        yield replace(databases, session=session)
+
+
+def journals(databases: Databases) -> Iterator[tuple[str, Chains]]:
+    """Yield (volunteer_id, journals by attendance), ordered by volunteer."""
+    rows = databases.hours["journals"].find(
+        JOURNALS_ONLY,
+        dict.fromkeys(_JOURNAL_FIELDS, 1),
+        batch_size=_BATCH,
+        allow_disk_use=True,
+        session=databases.session,
+    )
+    ordered = rows.sort([("volunteer_id", ASCENDING), ("check_in_at", -1), ("_id", -1)])
+    for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
+        chains: Chains = {}
+        for row in sorted(group, key=lambda journal: journal["_id"]):
+            chains.setdefault(row["attendance_id"], []).append(row)
+        yield volunteer_id, chains
+
+
+def unidentified_attendances(databases: Databases) -> dict[str, int]:
+    """Return the revision of each attendance that awaits the volunteer's identification."""
+    rows = databases.hours["unidentified"].find(
+        {}, {"event.data.revision": 1}, batch_size=_BATCH, session=databases.session
+    )
+    return {row["_id"]: row["event"]["data"]["revision"] for row in rows}
+
+
+def active_credit(chain: list[Document]) -> Document | None:
+    """Return an attendance's last journal if it is a credit, otherwise None."""
+    return chain[-1] if chain[-1]["kind"] == "credit" else None
+
+
+def minutes_of(journal: Document) -> int:
+    """Return the minutes that a journal adds to the volunteer's hours."""
+    return int(journal["lines"][0]["minutes"])
+
+
+EARNS_HOURS: Document = {"gives": {"$in": [None, "service"]}}
+"""A filter for sign-ups whose role earns hours."""
+
+
+def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]]]:
+    """Yield (volunteer_id, closed intervals by attendance_id), ordered by volunteer.
+
+    Each interval gains its shift_id. Excludes back-entries, which the roster only mirrors from the
+    hours service, and learners, who earn no hours.
+    """
+    fields = {"volunteer_id": 1, "shift_id": 1, "intervals": 1}
+    rows = databases.activities["sign_ups"].find(
+        {"intervals.attendance_id": {"$exists": True}, **EARNS_HOURS},
+        fields,
+        batch_size=_BATCH,
+        allow_disk_use=True,
+        session=databases.session,
+    )
+    ordered = rows.sort([("volunteer_id", ASCENDING), ("start", ASCENDING)])
+    for volunteer_id, group in groupby(ordered, lambda row: row["volunteer_id"]):
+        yield (
+            volunteer_id,
+            {
+                interval["attendance_id"]: {**interval, "shift_id": row["shift_id"]}
+                for row in group
+                for interval in row["intervals"]
+                if interval.get("checked_in_by") != BACK_ENTRY
+            },
+        )
+
+
+def merge_join(
+    left: Iterator[tuple[str, Left]], right: Iterator[tuple[str, Right]]
+) -> Iterator[tuple[str, Left | None, Right | None]]:
+    """Outer-join two streams sorted by key, with None for a missing side."""
+    left_row, right_row = next(left, None), next(right, None)
+    while left_row is not None or right_row is not None:
+        if right_row is None or (left_row is not None and left_row[0] < right_row[0]):
+            assert left_row is not None  # noqa: S101 (else both were at their end)
+            yield left_row[0], left_row[1], None
+            left_row = next(left, None)
+        elif left_row is None or right_row[0] < left_row[0]:
+            yield right_row[0], None, right_row[1]
+            right_row = next(right, None)
+        else:
+            yield left_row[0], left_row[1], right_row[1]
+            left_row, right_row = next(left, None), next(right, None)

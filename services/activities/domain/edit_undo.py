@@ -1,0 +1,72 @@
+"""Rules for undoing an activity's last edit or cancellation within a time limit."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime, timedelta
+from typing import Any
+
+from shared.refusal import Conflict
+
+Record = Mapping[str, Any]
+_ADDED_SHIFT_REASON = "增加的场次已撤回 · the shift was added by a slip"
+
+
+class NothingToTakeBack(Conflict):
+    """Raised when the undo period has passed, or the activity has since changed or ended."""
+
+    zh = "没有可以撤销的修改：只能撤销{minutes}分钟内的最后一次修改或取消，且活动尚未结束。"
+    en = (
+        "There is nothing to undo. You can only undo the last edit or cancellation, "
+        "within {minutes} minutes and before the activity ends."
+    )
+
+
+def undo_snapshot(old: Record, changes: Record, now: datetime, minutes: int) -> dict[str, Any]:
+    """Return the undo snapshot to store with ``changes``: the old values and their expiry."""
+    before = {name: old.get(name) for name in changes}
+    until = now + timedelta(minutes=minutes)
+    return {"before": {"fields": before, "revision": old["revision"] + 1, "until": until}}
+
+
+def undo_deadline(activity: Record, now: datetime) -> datetime | None:
+    """Return the deadline for undoing the last edit, or None if it cannot be undone."""
+    before = activity.get("before")
+    if not before or before["revision"] != activity["revision"] or before["until"] < now:
+        return None
+    ends_at = before["fields"].get("ends_at", activity["ends_at"])
+    until: datetime = before["until"]
+    return until if ends_at and ends_at > now else None
+
+
+def is_over(activity: Record, now: datetime) -> bool:
+    """Return whether the last shift has ended and no undo could restore a later one."""
+    ends_at = activity["ends_at"]
+    return bool(ends_at and ends_at <= now) and undo_deadline(activity, now) is None
+
+
+def fields_before(activity: Record, now: datetime, minutes: int) -> dict[str, Any]:
+    """Return the field values from before the last edit. Raises NothingToTakeBack."""
+    if undo_deadline(activity, now) is None:
+        raise NothingToTakeBack(minutes=minutes)
+    return dict(activity["before"]["fields"])
+
+
+def cancel_added_shifts(
+    before: Record, activity: Record, booked_shift_ids: Collection[str], now: datetime
+) -> dict[str, Any]:
+    """Return the fields to restore, keeping newly added shifts as cancelled if they have sign-ups.
+
+    Cancelling rather than deleting them ensures that their volunteers are notified.
+    """
+    if "shifts" not in before:
+        return dict(before)
+    old_shift_ids = {shift["shift_id"] for shift in before["shifts"]}
+    cancelled_shifts = [
+        {**shift, "cancelled": _ADDED_SHIFT_REASON, "cancelled_at": now}
+        for shift in activity["shifts"]
+        if shift["shift_id"] not in old_shift_ids and shift["shift_id"] in booked_shift_ids
+    ]
+    shifts = sorted(
+        [*before["shifts"], *cancelled_shifts],
+        key=lambda shift: (shift["start"], shift["shift_id"]),
+    )
+    return {**before, "shifts": shifts}

@@ -1,0 +1,69 @@
+"""End a sign-up early, recording who did it, why, and the state needed to restore it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from services.activities.domain.attendance import Interval, auto_close_interval, closed
+from services.activities.domain.payloads import format_timestamp
+
+Row = Mapping[str, Any]
+ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
+"""System causes. Sign-ups are restored when a cancellation or suspension is undone."""
+
+
+@dataclass(frozen=True, slots=True)
+class Termination:
+    """The details of a sign-up's withdrawal, removal or cancellation.
+
+    ``by`` is one of the event contract's DOERS and ``name`` is the organiser's name. ``reason`` is
+    shown to the volunteer. ``again`` is whether the volunteer may sign up again.
+    """
+
+    status: str
+    by: str
+    reason: str | None = None
+    name: str | None = None
+    again: bool = True
+
+
+def termination_fields(row: Row, termination: Termination) -> dict[str, Any]:
+    """Return the field updates that end an active sign-up."""
+    details = {name: getattr(termination, name) for name in ("by", "name", "again")}
+    details |= {"was": row["status"], "queue": row["queue"]}
+    return {
+        "status": termination.status,
+        "queue": None,
+        "reason": termination.reason,
+        "ended": details,
+    }
+
+
+def was_removed(row: Row) -> bool:
+    """Return whether an organiser removed an accepted or waitlisted volunteer."""
+    previous_status = (row.get("ended") or {}).get("was")
+    return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")
+
+
+def close_interval_early(row: Row, at: datetime, reason: str | None) -> Interval | None:
+    """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
+
+    The interval is never longer than a forgotten check-out's would be.
+    """
+    if not row["open"]:
+        return None
+    end = min(at, auto_close_interval(row)["check_out_at"])
+    return closed(row["open"], end, "system", None) | {"reason": reason}
+
+
+def termination_event_data(
+    row: Row, termination: Termination, interval: Interval | None
+) -> dict[str, Any]:
+    """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
+    data = {"was": row["status"], "done_by": termination.by, "again": termination.again}
+    if termination.name:
+        data["done_by_name"] = termination.name
+    if interval:
+        data["left_at"] = format_timestamp(interval["check_out_at"])
+    return data

@@ -1,0 +1,134 @@
+"""Apply a visit recorded offline: a check-in, a check-out or both."""
+
+from datetime import datetime
+
+from pymongo.client_session import ClientSession
+
+from services.activities.domain.attendance import (
+    attendance_data,
+    check_not_own_attendance,
+    closed,
+    may_check_out,
+    new_check_in,
+)
+from services.activities.domain.check_in_rules import check_in_refusal
+from services.activities.domain.roll import Outcome, refused
+from services.activities.domain.taps import OFFLINE, LaterRecord, Visit
+from services.activities.operations.presence.check_in import serialise_check_in
+from services.activities.operations.presence.check_out import serialise_interval
+from services.activities.operations.presence.offline_check_out import (
+    RowChanged,
+    SyncContext,
+    apply_offline_check_out,
+    save_tap,
+    stands,
+    tap_command_id,
+)
+from services.activities.store.moves import CheckInUpdate, IntervalUpdate
+from shared.contracts.activities import AttendanceRecorded
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.storage.outbox import fact
+
+VisitOutcomes = tuple[Outcome, Outcome | None]
+
+
+def apply_offline_visit(
+    visit: Visit,
+    row: Document,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> VisitOutcomes | None:
+    """Return the outcomes of the visit's taps, or None if the sign-up changed and must be reread.
+
+    ``deadline_error`` is set after the sync deadline, when new records are refused.
+    """
+    try:
+        if visit.tap.action == "out":
+            return apply_offline_check_out(
+                visit.tap, visit.at, row, sync, deadline_error, session
+            ), None
+        return _check_in(visit, row, sync, deadline_error, session)
+    except RowChanged:
+        return None
+    except Refusal as error:
+        return refused(error), refused(error) if visit.out else None
+
+
+def _check_in(
+    visit: Visit,
+    row: Document,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> VisitOutcomes:
+    existing = stands(visit.tap, row, sync) or _outcome_if_checked_in(visit, row)
+    if existing is None:
+        _validate_check_in(visit.at, row, sync, deadline_error, session)
+        entry = _build_check_in(visit, row, sync)
+        if visit.out is None:
+            save_tap(entry, visit.tap, sync, session)
+            return Outcome("done", serialise_check_in(row, entry.opened)), None
+        assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
+        may_check_out({**row, "open": entry.opened}, visit.left_at)
+        interval = closed(entry.opened, visit.left_at, OFFLINE, sync.recorder)
+        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now)
+        save_tap(
+            IntervalUpdate(entry, interval, event, tap_command_id(visit.out, sync)),
+            visit.tap,
+            sync,
+            session,
+        )
+        outcome = Outcome("done", serialise_interval(row, interval))
+        return outcome, outcome
+    if visit.out is None or visit.left_at is None:
+        return existing, None
+    try:
+        return existing, apply_offline_check_out(
+            visit.out, visit.left_at, row, sync, deadline_error, session
+        )
+    except Refusal as error:
+        return existing, refused(error)
+
+
+def _validate_check_in(
+    at: datetime,
+    row: Document,
+    sync: SyncContext,
+    deadline_error: Refusal | None,
+    session: ClientSession | None,
+) -> None:
+    """Validate as for a roll call at ``at``. Also raises LaterRecord."""
+    check_not_own_attendance(sync.recorder, row["volunteer_id"])
+    if deadline_error:
+        raise deadline_error
+    if any(interval["check_out_at"] > at for interval in row["intervals"]):
+        raise LaterRecord()
+    check_in_count, day = None, sync.rules.day(at)
+    if session:
+        volunteer_ids = [row["volunteer_id"]]
+        check_in_count = sync.store.attendance.lock_and_count_check_ins(
+            sync.activity_id, volunteer_ids, day, session
+        )[volunteer_ids[0]]
+    effective_row = {**row, "status": "accepted"} if row["status"] == "no_show" else row
+    if error := check_in_refusal(effective_row, at, sync.rules, pairs=check_in_count):
+        raise error
+
+
+def _build_check_in(visit: Visit, row: Document, sync: SyncContext) -> CheckInUpdate:
+    command = tap_command_id(visit.tap, sync)
+    return CheckInUpdate(
+        sign_up_id=row["_id"],
+        opened=new_check_in(command, visit.at, OFFLINE, sync.recorder),
+        day=sync.rules.day(visit.at),
+        pairs_a_day=sync.rules.pairs_a_day,
+        marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
+        command=command,
+        kept=True,
+    )
+
+
+def _outcome_if_checked_in(visit: Visit, row: Document) -> Outcome | None:
+    """Return a "repeated" outcome if the volunteer is already checked in."""
+    return Outcome("repeated", serialise_check_in(row, row["open"])) if row["open"] else None

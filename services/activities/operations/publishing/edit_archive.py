@@ -1,0 +1,140 @@
+"""Edit an activity's archive: its summary, results and photos."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from services.activities.context import Context
+from services.activities.domain import lifecycle, payloads, photos
+from services.activities.domain.not_found import NoSuchActivity
+from services.activities.operations.permissions import require_activity_manager
+from services.activities.operations.retries import again
+from services.activities.store import Store
+from shared.auth import Identity
+from shared.contracts.activities import ActivityClosed
+from shared.refusal import Changed
+from shared.storage.mongo import Document
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
+
+
+@dataclass(frozen=True, slots=True)
+class SaveSummary:
+    """A request to save the summary. ``seen`` is the revision that the caller last read."""
+
+    activity_id: str
+    summary: str
+    by: Identity
+    seen: int | None = None
+
+
+@again
+def save_activity_summary(message: SaveSummary, *, context: Context) -> Document:
+    """Save the summary, if changed, and return the activity.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
+    """
+    activity: Document = {"summary": ""} | _get_managed_activity(
+        message.activity_id, message.by, context.store
+    )
+    if is_repeat(activity) or activity["summary"] == message.summary:
+        return activity
+    lifecycle.check_archive_editable(activity, context.clock())
+    changes = written(activity, "summary", message.summary, message.seen)
+    if not context.store.activities.save(activity, changes):
+        raise Changed()
+    return {**activity, **changes, "revision": activity["revision"] + 1}
+
+
+@again
+def save_activity_results(
+    activity_id: str,
+    results: Mapping[str, Any],
+    by: Identity,
+    seen: int | None = None,
+    *,
+    summary: str | None = None,
+    context: Context,
+) -> Document:
+    """Save the results, and optionally the summary, and return the activity.
+
+    ``results`` is {guests: people reached, goods: {name: quantity}, fen: amount in fen}. They are
+    published when the activity closes, and again if corrected later. ``seen`` is the revision that
+    the caller last read.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
+    """
+    activity, now = _get_managed_activity(activity_id, by, context.store), context.clock()
+    changes = {} if is_repeat(activity) else archive_changes(activity, results, summary, seen)
+    if not changes:
+        return activity
+    is_closed = activity["status"] == "closed"
+    if not is_closed or "summary" in changes:
+        lifecycle.check_archive_editable(activity, now)
+    updated = {**activity, **changes, "revision": activity["revision"] + 1}
+    events = (
+        [fact(ActivityClosed, activity_id, payloads.activity_data(updated), at=now)]
+        if is_closed
+        else []
+    )
+    if not context.store.activities.save(activity, changes, events):
+        raise Changed()
+    return updated
+
+
+def archive_changes(
+    activity: Document, results: Mapping[str, Any] | None, summary: str | None, seen: int | None
+) -> Document:
+    """Return the updates for the results and summary, where given and changed. Raises Changed."""
+    changes: Document = {}
+    if results is not None and results != activity.get("results"):
+        changes |= written(activity, "results", dict(results), seen)
+    if summary is not None and summary != activity.get("summary", ""):
+        changes |= written(activity, "summary", summary, seen)
+    return changes
+
+
+def written(activity: Document, name: str, value: Any, seen: int | None) -> Document:
+    """Return the update for one field, with optimistic locking on that field alone.
+
+    Raises Changed if the field was written after the revision ``seen``.
+    """
+    if seen is not None and seen < activity.get(f"{name}_revision", 0):
+        raise Changed()
+    return {name: value, f"{name}_revision": activity["revision"] + 1}
+
+
+def get_editable_archive(
+    activity_id: str, by: Identity, now: datetime, *, store: Store
+) -> Document:
+    """Return the activity if the caller may edit its archive now.
+
+    Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun.
+    """
+    activity = _get_managed_activity(activity_id, by, store)
+    lifecycle.check_archive_editable(activity, now)
+    return activity
+
+
+def _get_managed_activity(activity_id: str, by: Identity, store: Store) -> Document:
+    activity = store.activities.get(activity_id)
+    if activity is None:
+        raise NoSuchActivity()
+    require_activity_manager(by, activity)
+    return activity
+
+
+def describe_photo(
+    activity_id: str, photo_id: str, about: str, by: Identity, *, context: Context
+) -> None:
+    """Set a photo's caption. Raises NoSuchPhoto and the archive access errors."""
+    get_editable_archive(activity_id, by, context.clock(), store=context.store)
+    if not context.store.photos.set_alt_text(activity_id, photo_id, about):
+        raise photos.NoSuchPhoto()
+
+
+def remove_photo(activity_id: str, photo_id: str, by: Identity, *, context: Context) -> None:
+    """Delete a photo if it exists. Raises the archive access errors."""
+    get_editable_archive(activity_id, by, context.clock(), store=context.store)
+    context.store.photos.remove(activity_id, photo_id)

@@ -1,0 +1,134 @@
+"""Preview which volunteers an edit to an activity would affect."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from services.activities.context import Context
+from services.activities.domain import (
+    edit_effects,
+    lifecycle,
+    payloads,
+    series_edits,
+    sign_up_rules,
+)
+from services.activities.operations.courses.join_added_lessons import learners_to_enrol
+from services.activities.operations.publishing import change_series
+from services.activities.operations.publishing.change_activity import ChangeActivity, validate_edit
+from services.activities.operations.publishing.publish_activity import get_activity_in_scope
+from services.activities.settings import ActivitySettings
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_repeat
+
+_MAX_LISTED = 50
+
+
+@dataclass(frozen=True, slots=True)
+class Affected:
+    """A volunteer who would be notified, and the requirements that would newly be unmet."""
+
+    sign_up_id: str
+    name: str
+    start: datetime
+    unmet: list[str]
+
+
+@dataclass(slots=True)
+class Effects:
+    """The effects of a change: full counts, and up to 50 names in each list.
+
+    ``named`` holds the overlaps: {sign_up_id, name, activity_title, start, end}.
+    """
+
+    people: int = 0
+    ineligible: int = 0
+    affected: list[Affected] = field(default_factory=list)
+    overlapping: int = 0
+    named: list[Document] = field(default_factory=list)
+
+
+def preview_activity_edit(
+    message: ChangeActivity, *, context: Context, whole_series: bool = False
+) -> Effects:
+    """Return who would be notified, become ineligible or be double-booked.
+
+    Nothing is written. Raises the errors of change_activity, except those specific to published
+    activities.
+    """
+    old = get_activity_in_scope(message.activity_id, message.by, context.store)
+    if is_repeat(old):
+        return Effects()
+    weeks = [validate_edit(old, message, context)]
+    for week in change_series.list_later_weeks(old, context.store) if whole_series else ():
+        edit = series_edits.carry_over(message.fields, old, weeks[0], week, context.zone)
+        change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
+        with suppress(Refusal):  # that week would stay as it is
+            message.by.must_reach("organiser", week["organisation_path"])
+            weeks.append(validate_edit(week, change, context))
+    effects = [effect for week in weeks for effect in _effects_on(week, context)]
+    overlaps = [overlap for _, _, overlap in effects if overlap]
+    people: dict[str, Affected] = {}
+    for row, unmet, _ in sorted(effects, key=lambda effect: (not effect[1], effect[0]["start"])):
+        affected = Affected(row["_id"], row["name"], row["start"], unmet)
+        people.setdefault(row["volunteer_id"], affected)
+    return Effects(
+        people=len(people),
+        ineligible=sum(bool(person.unmet) for person in people.values()),
+        affected=[*people.values()][:_MAX_LISTED],
+        overlapping=len(overlaps),
+        named=overlaps[:_MAX_LISTED],
+    )
+
+
+def _effects_on(
+    new: Document, context: Context
+) -> Iterator[tuple[Document, list[str], Document | None]]:
+    """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
+    rows = list(context.store.followers.list_live(new["_id"]))
+    people = context.store.people.get_many({row["volunteer_id"] for row in rows})
+    requirements, now = context.settings.requirements_of(new), context.clock()
+    for row in rows:
+        target, person = (
+            _fields_after_edit(row, new, context.settings),
+            people.get(row["volunteer_id"]),
+        )
+        before = row.get("unmet", [])
+        unmet = requirements.unmet(person, row) if person and row["end"] > now else before
+        if edit_effects.changes_to_notify(row, target) or unmet != before:
+            newly_unmet = [name for name in unmet if name not in before]
+            yield {**row, **target}, newly_unmet, _new_overlap(row, target, new, people)
+    if learners := learners_to_enrol(new, context=context):
+        yield from (
+            (row, [], None) for row in context.store.learners.list_sign_ups(new["_id"], learners)
+        )
+
+
+def _fields_after_edit(row: Document, new: Document, settings: ActivitySettings) -> Document:
+    """Return the sign-up's fields after the edit, unchanged if its role is removed."""
+    shifts = [candidate for candidate in new["shifts"] if candidate["shift_id"] == row["shift_id"]]
+    roles = [
+        role
+        for candidate in shifts
+        for role in candidate["roles"]
+        if role["role_id"] == row["role_id"]
+    ]
+    if not roles:
+        return {"withdrawal_minutes": 0, **row}
+    shift = lifecycle.find_shift(new, row["shift_id"])
+    return payloads.fields_from_activity(new, shift, roles[0], settings.window)
+
+
+def _new_overlap(
+    row: Document, target: Document, new: Document, people: Mapping[str, Document]
+) -> Document | None:
+    person = people.get(row["volunteer_id"])
+    if row["status"] != "accepted" or person is None:
+        return None
+    busy = edit_effects.reschedule_busy_times(person["busy"], new)
+    other = sign_up_rules.find_clash(busy, {**row, **target})
+    if other is None or sign_up_rules.find_clash(person["busy"], row):
+        return None
+    overlap = {"sign_up_id": row["_id"], "name": row["name"], "activity_title": other["title"]}
+    return overlap | {"start": other["start"], "end": other["end"]}

@@ -1,0 +1,81 @@
+"""Read a page of a roster and record it in the access log."""
+
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any
+
+from services.activities.context import Context
+from services.activities.domain.roster_rows import serialise_roster_row
+from services.activities.operations.rosters.authorise_roster import (
+    AuthorisedRoster,
+    Criteria,
+    authorise_roster,
+)
+from services.activities.store.rosters import parse_sort
+from shared import paging
+from shared.auth import Identity
+from shared.ids import new_id
+
+
+def read_roster_page(
+    criteria: Criteria,
+    sort: str,
+    cursor: str | None,
+    limit: int,
+    identity: Identity,
+    *,
+    counts: bool = True,
+    context: Context,
+) -> dict[str, Any]:
+    """Return one page as {items, next_cursor, counts, counted_all}.
+
+    Counts by status come only with the first page and cover at most 10,000 rows.
+
+    Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, CursorInvalid.
+    """
+    access = authorise_roster(criteria, identity, store=context.store)
+    after = paging.decode(cursor, len(parse_sort(sort)[0])) if cursor else None
+    rows, last = context.store.rosters.page(access.query, sort, after, limit)
+    items = [serialise_roster_row(row, access.whole_phone(row)) for row in rows]
+    with_counts = counts and not cursor
+    by_status, counted_all = (
+        context.store.rosters.count_by_status(access.query) if with_counts else (None, None)
+    )
+    unmasked_phones = sum(map(access.whole_phone, rows))
+    log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)
+    return {
+        "items": items,
+        "next_cursor": last and paging.encode(last),
+        "counts": by_status,
+        "counted_all": counted_all,
+    }
+
+
+def log_roster_access(
+    criteria: Criteria,
+    access: AuthorisedRoster,
+    identity: Identity,
+    form: str,
+    rows: int,
+    whole_phones: int,
+    context: Context,
+) -> None:
+    """Write an access-log entry. Call this before returning the data."""
+    filters = {
+        name: value.isoformat() if isinstance(value, datetime) else value
+        for name, value in asdict(criteria).items()
+        if value
+    }
+    context.store.accesses.record(
+        {
+            "_id": new_id(),
+            "at": context.clock(),
+            "by": identity.volunteer_id,
+            "number": identity.number,
+            "scope": access.scope,
+            "filter": filters,
+            "form": form,
+            "rows": rows,
+            "whole_phones": whole_phones,
+        }
+    )

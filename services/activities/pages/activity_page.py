@@ -1,0 +1,111 @@
+"""The public activity details page and its sign-up form."""
+
+from datetime import datetime
+from typing import Any
+
+from flask import Response, redirect
+
+from services.activities.context import Context
+from services.activities.domain import courses, role_credits
+from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
+from services.activities.http.inputs import SignUpInput
+from services.activities.operations.permissions import can_manage_activity
+from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
+from services.activities.pages.sign_up_labels import CONFIRMATIONS, can_check_in_or_out, state
+from services.activities.store import Store
+from services.activities.store.series import series_of
+from services.activities.views import activity_details
+from services.activities.views.home_page import add_card_pictures
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current, current_or_none
+
+Plain = dict[str, Any]
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("one_activity", __name__, url_prefix="/activities")
+
+    def render_page(activity_id: str, form: Form) -> Response:
+        now, caller = context.clock(), current_or_none()
+        activity = activity_details.get_activity_details(
+            activity_id, caller, context=context, now=now
+        )
+        return show(
+            "activities/one.html",
+            title=activity["title"],
+            status=form.status,
+            back=("/activities", t("全部活动", "All activities")),
+            activity=activity,
+            pictured=add_card_pictures([activity], store=context.store)[0],
+            teams=_team_names(activity["team_ids"], context.store),
+            form=form,
+            runs=caller is not None and can_manage_activity(caller, activity),
+            state=state,
+            check_in_time=can_check_in_or_out,
+            now=now,
+            others=_other_dates(activity, now, context.store),
+            whole=_lesson_counts_by_role(activity, now),
+        )
+
+    @routes.get("/<string:activity_id>")
+    @allow("public")
+    def one(activity_id: str) -> Response:
+        return render_page(activity_id, Form())
+
+    _add_sign_up_routes(routes, render_page, context)
+    return routes
+
+
+def _lesson_counts_by_role(activity: Plain, now: datetime) -> dict[str, int]:
+    """Map each learner role's ID to the number of lessons that its button signs up for.
+
+    The first upcoming lesson's button covers them all; later ones get 0 and have no button. Empty
+    if the learner already has some lessons, as they then sign up lesson by lesson.
+    """
+    upcoming = [shift for shift in courses.lessons(activity) if shift["start"] > now]
+    if any(shift["mine"]["status"] in ACTIVE_STATUSES for shift in upcoming if shift.get("mine")):
+        return {}
+    counts: dict[str, int] = {}
+    for lesson in upcoming:
+        for role in lesson["roles"]:
+            if (
+                role_credits.get_credit_type(role) == role_credits.TRAINING
+                and role["role_id"] not in counts
+            ):
+                others = courses.other_upcoming_lessons(activity, lesson["shift_id"], role, now)
+                counts |= {role["role_id"]: 1 + len(others), **{key: 0 for _, key in others}}
+    return counts
+
+
+def _other_dates(activity: Plain, now: datetime, store: Store) -> list[Plain]:
+    """Return the other upcoming published activities in the series."""
+    weeks = store.series.list_activities(series_of(activity), now)
+    upcoming = [week for week in weeks if week["status"] == "published"]
+    return [week for week in upcoming if week["_id"] != activity["activity_id"]]
+
+
+def _add_sign_up_routes(routes: Pages, render_page: Any, context: Context) -> None:
+    @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("volunteer", provisional=True)
+    def enter(activity_id: str, shift_id: str) -> Any:
+        form = Form()
+
+        def submit() -> Any:
+            role_id = form.load(SignUpInput())["role_id"]
+            message = SignUp(shift_id, current().volunteer_id, role_id)
+            return sign_up(message, context=context)
+
+        if not form.attempt(submit):
+            return render_page(activity_id, form)
+        notice = CONFIRMATIONS[form.result["status"]]
+        return done(f"/my/shifts/{form.result['_id']}", notice.zh, notice.en)
+
+    @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("public")
+    def come_back(activity_id: str, shift_id: str) -> Any:
+        """Redirect a browser that requests the form's URL after sign-in or a reload."""
+        return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
+
+
+def _team_names(team_ids: list[str], store: Store) -> list[str]:
+    return [team["name"] for team in store.copies.teams(team_ids).values()] if team_ids else []

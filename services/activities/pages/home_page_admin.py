@@ -1,0 +1,128 @@
+"""Office pages for managing the home page's news and images."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields, validate
+
+from services.activities.context import Context
+from services.activities.operations.news.change_picture import change_picture
+from services.activities.operations.news.write_news import WriteNews, set_news_withdrawn, write_news
+from services.activities.store.news import FRONT
+from services.activities.views import home_page as views
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Input, Instant, Prose, Text
+
+BASE_PATH = "/office/front"
+_MAX_NEWS = 50
+
+
+class NewsPage(Input):
+    """The news form. Its image is uploaded as a separate file field."""
+
+    title = Text(required=True, max=60)
+    text = Prose(required=True, max=3000)
+    about = Text(load_default="", min=0, max=100)
+    shown_from = Instant(load_default=None, allow_none=True)
+
+
+class PicturePage(Input):
+    """The image form. ``place`` is "front" or "kind/<activity kind>"."""
+
+    place = fields.String(required=True, validate=validate.Regexp(r"(front|kind/.{1,50})$"))
+
+
+def pages(context: Context) -> Pages:
+    """Build the coordinators' pages. Only top-level coordinators can change images."""
+    routes = Pages("front_office", __name__, url_prefix=BASE_PATH)
+    _add_overview_route(routes, context)
+    _add_news_routes(routes, context)
+    _add_image_route(routes, context)
+    return routes
+
+
+def _add_overview_route(routes: Pages, context: Context) -> None:
+    @routes.get("")
+    @allow("coordinator")
+    def overview() -> Response:
+        return _render_overview(Form(), context)
+
+
+def _render_overview(form: Form, context: Context) -> Response:
+    store, root = context.store, context.store.copies.root()
+    kinds = store.programme.kinds(context.clock())
+    places = [(FRONT, t("首页大图", "Home page banner"))]
+    return show(
+        "activities/front_office.html",
+        title=t("首页和新闻", "Home page and news"),
+        status=form.status,
+        form=form,
+        news=views.list_all_news(store=store, most=_MAX_NEWS),
+        places=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
+        theirs=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
+        whole=root is not None and current().reaches("coordinator", root["path"]),
+        now=context.clock(),
+    )
+
+
+def _add_news_routes(routes: Pages, context: Context) -> None:
+    @routes.route("/news", methods=["GET", "POST"])
+    @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def write(news_id: str | None = None) -> Response:
+        """Create or edit a news item."""
+        if news_id:
+            lock_for_edit(news_id)
+        news_item = context.store.news.get(news_id) if news_id else None
+        form = EditForm(news_item, record=news_item) if news_item else Form()
+
+        def act() -> str:
+            values: dict[str, Any] = form.load(NewsPage())
+            message = WriteNews(**values, picture=_read_upload(), news_id=news_id)
+            return write_news(message, by=current(), context=context)
+
+        if form.sent and form.attempt(act):
+            return done(
+                BASE_PATH, "已保存，首页会显示。", "Saved. It will appear on the home page."
+            )
+        return show(
+            "activities/news_write.html",
+            title=t("发布新闻", "Add news item")
+            if news_item is None
+            else t("修改新闻", "Edit news item"),
+            status=form.status,
+            back=(BASE_PATH, t("首页和新闻", "Home page and news")),
+            form=form,
+        )
+
+    @routes.post("/news/<string:news_id>/<any('back','again'):way>")
+    @allow("coordinator")
+    def take_back(news_id: str, way: str) -> Response:
+        set_news_withdrawn(news_id, way == "back", by=current(), context=context)
+        if way == "back":
+            return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.")
+        return done(BASE_PATH, "已恢复显示。", "News item restored.")
+
+
+def _add_image_route(routes: Pages, context: Context) -> None:
+    @routes.post("/pictures")
+    @allow("coordinator")
+    def picture() -> Response:
+        """Replace an image or restore the default."""
+        form = Form()
+
+        def act() -> None:
+            place = form.load(PicturePage())["place"]
+            data = None if "ours" in request.form else _read_upload()
+            change_picture(place, data, by=current(), context=context)
+
+        if form.attempt(act):
+            return done(BASE_PATH, "图片已更换。", "Image updated.")
+        return _render_overview(form, context)
+
+
+def _read_upload() -> bytes:
+    upload = request.files.get("picture")
+    return upload.read() if upload else b""

@@ -1,0 +1,66 @@
+"""The roster access log (collection ``looks``): who viewed or exported which roster.
+
+_id       str, increases with time
+at        datetime
+by        str, the viewer's volunteer id
+number    str, the viewer's volunteer number
+scope     str, path of the organisation that owns the roster
+filter    {parameter: text}, the filters applied
+form      page | csv | xlsx | paper | offline | walk_in
+rows      int, rows displayed; ``whole_phones`` of them had an unmasked phone number
+"""
+
+from datetime import datetime
+from typing import Any
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from shared.storage.mongo import Db, Document
+
+COLLECTION = "looks"
+RETENTION_SECONDS = 1100 * 24 * 3600  # just over three years: PIPL, article 56
+INDEXES = [
+    IndexModel([("at", ASCENDING)], expireAfterSeconds=RETENTION_SECONDS),
+    IndexModel([("by", ASCENDING), ("_id", DESCENDING)]),
+    IndexModel(
+        [("filter.shift_id", ASCENDING), ("_id", ASCENDING)],
+        name="printed",
+        partialFilterExpression={"form": "paper"},
+    ),
+]
+
+
+class AccessLog:
+    """The append-only access log. Entries are removed only by expiry."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[COLLECTION]
+
+    def record(self, entry: Document) -> None:
+        self._rows.insert_one(entry)
+
+    def first_accessed_at(self, form: str, shift_id: str) -> datetime | None:
+        """Return when a shift's roster was first accessed in this format."""
+        query = {"form": form, "filter.shift_id": shift_id}
+        entry = self._rows.find_one(query, {"at": 1}, sort=[("_id", ASCENDING)])
+        return entry["at"] if entry else None
+
+    def page(
+        self,
+        scopes: list[str],
+        by: str | None,
+        since: datetime | None,
+        before: str | None,
+        limit: int,
+    ) -> list[Document]:
+        """Return the newest entries in the ``scopes`` subtrees, older than the id ``before``."""
+        query: dict[str, Any] = {
+            "$or": [{"scope": {"$gte": path, "$lt": path + "\uffff"}} for path in scopes]
+        }
+        if by:
+            query["by"] = by
+        if since:
+            query["at"] = {"$gte": since}
+        if before:
+            query["_id"] = {"$lt": before}
+        return list(self._rows.find(query, limit=limit).sort("_id", DESCENDING))

@@ -1,0 +1,25 @@
+"""The roster access log, which coordinators can read for their own subtrees."""
+
+from datetime import datetime
+from typing import Any
+
+from services.activities.store import Store
+from shared import paging
+from shared.auth import Identity
+
+
+def list_access_log(
+    identity: Identity,
+    by: str | None,
+    since: datetime | None,
+    cursor: str | None,
+    limit: int,
+    *,
+    store: Store,
+) -> dict[str, Any]:
+    """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
+    before = str(paging.decode(cursor, 1)[0]) if cursor else None
+    rows = store.accesses.page(identity.paths("coordinator"), by, since, before, limit + 1)
+    page = rows[:limit]
+    next_cursor = paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
+    return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}

@@ -1,0 +1,80 @@
+"""Data for the public activity page and for a volunteer's own sign-up page."""
+
+from datetime import datetime
+from typing import Any
+
+from services.activities.context import Context
+from services.activities.domain import courses, sign_up_rules
+from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.role_credits import TRAINING, get_credit_type
+from services.activities.store import Store
+from services.activities.views import activities, sign_ups
+from shared.auth import Identity
+from shared.contracts.activity_fields import with_defaults
+from shared.refusal import Refusal
+from shared.storage.mongo import Document
+
+Plain = dict[str, Any]
+_MAX_MESSAGES = 20
+
+
+def get_activity_details(
+    activity_id: str, identity: Identity | None, *, context: Context, now: datetime
+) -> Plain:
+    """Return the serialised activity with the caller's sign-ups. Raises NoSuchActivity.
+
+    Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
+    """
+    activity = activities.get_activity_view(activity_id, identity, store=context.store)
+    rows = context.store.mine.in_activity(identity.volunteer_id, activity_id) if identity else {}
+    own_sign_ups = sign_ups.serialise_sign_ups(list(rows.values()), context=context, now=now)
+    by_shift = {
+        sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}
+        for sign_up in own_sign_ups
+    }
+    if not courses.count_accepted_lessons(
+        row for row in rows.values() if get_credit_type(row) == TRAINING
+    ):
+        activity["shifts"] = courses.with_course_availability(activity["shifts"], now)
+    shifts = [
+        {**shift, "over": shift["end"] <= now, "begun": shift["start"] <= now}
+        | {"mine": by_shift.get(shift["shift_id"])}
+        for shift in activity["shifts"]
+    ]
+    return {**activity, "shifts": shifts}
+
+
+def _can_sign_up_again(row: Document) -> bool:
+    """Return whether the volunteer may sign up for this shift again."""
+    try:
+        sign_up_rules.check_can_sign_up_again(row)
+    except Refusal:
+        return False
+    return True
+
+
+def get_sign_up_details(
+    sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime
+) -> Plain:
+    """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
+
+    Raises NoSuchSignUp.
+    """
+    row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
+    activity = with_defaults(context.store.activities.require(row["activity_id"]))
+    sign_up = sign_ups.serialise_sign_up(row, context=context, now=now)
+    messages = (
+        context.store.messages.list_for_sign_up(row, _MAX_MESSAGES)
+        if row["status"] == "accepted"
+        else []
+    )
+    lessons = len(courses.lessons(activity)) if get_credit_type(row) == TRAINING else 0
+    return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
+
+
+def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> Document:
+    """Return the volunteer's own sign-up as stored. Raises NoSuchSignUp."""
+    row = store.sign_ups.get(sign_up_id)
+    if row is None or row["volunteer_id"] != volunteer_id:
+        raise NoSuchSignUp()
+    return row

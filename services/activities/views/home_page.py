@@ -1,0 +1,64 @@
+"""News and pictures for the home page."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any
+
+from services.activities.domain.illustrations import choose_illustration
+from services.activities.domain.news import NoSuchNews
+from services.activities.store import Store
+from services.activities.store.news import FRONT
+from shared.storage.mongo import Document
+
+Plain = dict[str, Any]
+
+
+def add_card_pictures(cards: Iterable[Plain], *, store: Store) -> list[Plain]:
+    """Add ``picture`` (uploaded for the kind) and ``drawing`` (the default) to each card."""
+    card_list = list(cards)
+    uploaded = store.news.picture_ids({f"kind/{card['kind']}" for card in card_list})
+    return [
+        card
+        | {
+            "picture": uploaded.get(f"kind/{card['kind']}"),
+            "drawing": choose_illustration(card["title"], card["kind"]),
+        }
+        for card in card_list
+    ]
+
+
+def get_banner_picture_id(*, store: Store) -> str | None:
+    """Return the id of the uploaded banner picture, if any."""
+    return store.news.picture_ids([FRONT]).get(FRONT)
+
+
+def list_published_news(*, store: Store, now: datetime, most: int) -> list[Plain]:
+    """Return the published news, newest first."""
+    return _with_pictures(store.news.list_published(now, most), store)
+
+
+def list_all_news(*, store: Store, most: int) -> list[Plain]:
+    """Return the news for the office, including scheduled and withdrawn items."""
+    return _with_pictures(store.news.list_latest(most), store)
+
+
+def get_news_item(news_id: str, *, store: Store, now: datetime) -> Plain:
+    """Return a published news item. Raises NoSuchNews."""
+    item = store.news.get(news_id)
+    if item is None or item["taken_back"] or item["shown_from"] > now:
+        raise NoSuchNews
+    return _with_pictures([item], store)[0]
+
+
+def _with_pictures(rows: list[Document], store: Store) -> list[Plain]:
+    pictures = store.news.picture_ids([f"news/{item['_id']}" for item in rows])
+    organisations = store.copies.organisations({item["organisation_id"] for item in rows})
+    return [
+        item
+        | {
+            "picture": pictures.get(f"news/{item['_id']}"),
+            "drawing": choose_illustration(item["title"], item["text"]),
+            "organisation": organisations.get(item["organisation_id"], {}).get("name", ""),
+        }
+        for item in rows
+    ]

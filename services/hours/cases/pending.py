@@ -1,0 +1,70 @@
+"""Counts of the items awaiting a user's decision, by kind."""
+
+from dataclasses import dataclass
+
+from services.hours.cases.objections import OBJECTIONS
+from services.hours.cases.stars import STARS
+from services.hours.cases.transfers import TRANSFERS
+from services.hours.context import Context
+from services.hours.store.findings.rows import FindingFilter as FindingsWanted
+from services.hours.store.late.submissions import Submissions
+from services.hours.views.findings.findings import findings_in_scope
+from services.hours.views.late.submissions import SubmissionFilter, list_submissions
+from services.hours.views.office.lists import rules_to_confirm
+from services.hours.views.rules.long_days import list_pending_approvals
+from shared.auth import Identity
+from shared.cases import Kind
+from shared.cases.reading import within
+from shared.storage.mongo import Document
+
+MAX_COUNT = 99
+
+
+@dataclass(frozen=True, slots=True)
+class PendingCount:
+    """The number of pending items of one kind; ``more`` is true if the count was capped."""
+
+    kind: str
+    count: int
+    more: bool
+
+
+def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCount]:
+    """Count the items the caller can decide as a coordinator, and the correction requests they can
+    check as an organiser. Each count is capped at 99.
+    """
+    limit, store = MAX_COUNT + 1, context.store
+
+    def cases(kind: Kind) -> list[Document]:
+        page = within(kind, kind.first, None, limit, by=by, context=context)
+        return list(page["items"])
+
+    def filed(among: Submissions, state: str, *, waiting: bool = True) -> list[Document]:
+        query = SubmissionFilter(None, state, waiting=waiting)
+        page = list_submissions(query, None, limit, by=by, among=among, store=store)
+        return list(page["items"])
+
+    checks = filed(store.corrections, "filed", waiting=False)
+    pending = {
+        "checks": [
+            correction for correction in checks if correction["volunteer_id"] != by.volunteer_id
+        ]
+    }
+    if by.has("coordinator"):
+        open_findings = FindingsWanted((), None, "open")
+        pending |= {
+            "approvals": list_pending_approvals(by, None, limit, store=store)["items"],
+            "objections": cases(OBJECTIONS),
+            "back_entries": filed(store.back_entries, "filed"),
+            "corrections": filed(store.corrections, "checked"),
+            "stars": cases(STARS),
+            "transfers": cases(TRANSFERS),
+            "findings": findings_in_scope(None, open_findings, None, limit, by=by, store=store)[
+                "items"
+            ],
+            "rules": rules_to_confirm(by, context.today, limit, store=store),
+        }
+    return [
+        PendingCount(kind, min(len(rows), MAX_COUNT), len(rows) > MAX_COUNT)
+        for kind, rows in pending.items()
+    ]

@@ -1,0 +1,27 @@
+"""Let the submitter withdraw a pending back-entry or correction request."""
+
+from pymongo.client_session import ClientSession
+
+from services.hours.domain.late.guards import must_be_open, must_be_submitter
+from services.hours.store import Store
+from services.hours.store.late.submissions import Submissions
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+
+def withdraw_submission(key: str, *, by: Identity, among: Submissions, store: Store) -> Document:
+    """Withdraw and return the record. Idempotent.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled.
+    """
+
+    def write(session: ClientSession) -> Document:
+        record = among.get(key, session)
+        must_be_submitter(by.volunteer_id, record)
+        if record["status"] == "withdrawn":
+            return record
+        must_be_open(record, "filed", "checked")
+        writes = {"$set": {"status": "withdrawn"}, "$unset": {"standing": ""}}
+        return among.save(key, writes, session)
+
+    return store.transaction(write)

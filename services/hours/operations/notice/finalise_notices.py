@@ -1,0 +1,100 @@
+"""Award time credits for hours whose public notice has ended.
+
+An entry with an open objection is held until that is decided. Earnings above a wallet's cap go to
+the pool of the owner's organisation in the same batch.
+"""
+
+from datetime import datetime
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.domain.journals import Journal, entry_number, journal_id
+from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
+from services.hours.domain.ledger.earning import build_cap_donation, build_earning, minutes_over_cap
+from services.hours.domain.notice.batches import Batch, compute_deadline, weighted_minutes
+from services.hours.operations.ledger.post_currency import post_currency
+from services.hours.store import Store
+
+BATCHES_PER_ROUND = 50
+_DEADLINES_PER_WRITE = 500
+
+
+def settle_notices(*, context: Context) -> int:
+    """Process one round of due batches and return their number."""
+    _recompute_deadlines(context)
+    now = context.clock()
+    due = context.store.notices.due(now, BATCHES_PER_ROUND)
+    for batch_id in due:
+        context.store.transaction(partial(_finalise_batch, batch_id, context, now))
+    return len(due)
+
+
+def _recompute_deadlines(context: Context) -> None:
+    """Update open notices after an upgrade or an administrator changed the calendar."""
+    store = context.store
+    days, rules = store.calendar.days(), store.rules.book()
+    while batches := store.notices.outdated(days.fingerprint(), _DEADLINES_PER_WRITE):
+        store.notices.set_deadlines(
+            {batch["_id"]: compute_deadline(batch, rules, days, context.zone) for batch in batches}
+        )
+
+
+def _finalise_batch(batch_id: str, context: Context, now: datetime, session: ClientSession) -> None:
+    batch = context.store.notices.find(batch_id, session)
+    if batch is None:
+        return
+    held = [line for line in batch["lines"] if line["held"]]
+    keys = [line["journal_id"] for line in batch["lines"] if not line["held"]]
+    if keys:
+        credits_ = _unreversed_credits(keys, context.store, session)
+        journals = _earning_journals(batch, credits_, context, now, session)
+        post_currency(journals, store=context.store, session=session, at=now)
+    context.store.notices.close(batch, held, session)
+
+
+def _unreversed_credits(keys: list[str], store: Store, session: ClientSession) -> list[Journal]:
+    """Return the credits that have no reversal, which would be the next journal in the chain."""
+    by_reversal_id = {_reversal_id(key): key for key in keys}
+    journals = store.notices.journals([*keys, *by_reversal_id], session)
+    reversed_ids = {
+        by_reversal_id[journal["_id"]] for journal in journals if journal["_id"] in by_reversal_id
+    }
+    return [
+        journal
+        for journal in journals
+        if journal["_id"] not in by_reversal_id and journal["_id"] not in reversed_ids
+    ]
+
+
+def _reversal_id(key: str) -> str:
+    return journal_id(key.rpartition("-")[0], entry_number({"_id": key}) + 1)
+
+
+def _earning_journals(
+    batch: Batch, credits_: list[Journal], context: Context, now: datetime, session: ClientSession
+) -> list[CurrencyJournal]:
+    """Build the earning journals, and donation journals for amounts above each wallet's cap."""
+    book = context.store.rules.book()
+    today = now.astimezone(context.zone).date()
+    people = context.store.copies.people({credit["volunteer_id"] for credit in credits_}, session)
+    wallets = context.store.wallets.get_many([volunteer_wallet(key) for key in people], session)
+    earned_ids = context.store.currency_journals.known(
+        [f"earn:{credit['_id']}" for credit in credits_], session
+    )
+    balances = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}
+    journals = []
+    for credit in credits_:
+        minutes = weighted_minutes(credit, book, context.zone)
+        if not minutes or f"earn:{credit['_id']}" in earned_ids:
+            continue
+        name = volunteer_wallet(credit["volunteer_id"])
+        home = people.get(credit["volunteer_id"]) or batch
+        cap = book.rules_for(home["organisation_path"], today).cap_minutes
+        over = minutes_over_cap(balances.get(name, 0), minutes, cap)
+        journals.append(earn := build_earning(credit, minutes, now))
+        if over:
+            journals.append(build_cap_donation(earn, over, home["organisation_id"], now))
+        balances[name] = balances.get(name, 0) + minutes - over
+    return journals

@@ -1,0 +1,61 @@
+"""Put new credits on public notice, and reverse the time credits earned by reversed ones.
+
+Reads the hours ledger's blocks in order in the background, so it adds no cost to crediting.
+Processing a block is idempotent, so a crash is harmless.
+"""
+
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.domain.journals import Journal
+from services.hours.domain.ledger.blocks import Block
+from services.hours.domain.ledger.earning import build_earning_reversal
+from services.hours.domain.notice.batches import build_batches
+from services.hours.operations.ledger.post_currency import post_currency
+from services.hours.store.ledger.chains import RECORD
+
+BLOCKS_PER_ROUND = 50
+
+
+def list_credits(*, context: Context) -> int:
+    """Process one batch of blocks from each chain and return the number processed."""
+    chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
+    return sum(_process_chain(chain, context) for chain in chains)
+
+
+def _process_chain(chain: str, context: Context) -> int:
+    blocks = context.store.notices.unprocessed_blocks(chain, BLOCKS_PER_ROUND)
+    for block in blocks:
+        journals = context.store.notices.journals_in_block(block)
+        _open_notices(block, journals, context)
+        for journal in journals:
+            if journal["kind"] == "reversal":
+                context.store.notices.remove_line(journal["reverses"])
+                context.store.transaction(partial(_reverse_earning, journal, context))
+        context.store.notices.follow(block)
+    return len(blocks)
+
+
+def _open_notices(block: Block, journals: list[Journal], context: Context) -> None:
+    """Open notices for the block's credits, except those reversed in the same block."""
+    reversed_ids = {journal["reverses"] for journal in journals if journal["kind"] == "reversal"}
+    fresh = [journal for journal in journals if journal["_id"] not in reversed_ids]
+    context.store.notices.open(
+        build_batches(
+            block, fresh, context.store.rules.book(), context.store.calendar.days(), context.zone
+        )
+    )
+
+
+def _reverse_earning(reversal: Journal, context: Context, session: ClientSession) -> None:
+    """Reverse the credit's earning, if any; a credit not yet final is skipped when it falls due."""
+    key = reversal["reverses"]
+    earn = context.store.currency_journals.find(f"earn:{key}", session)
+    if earn is None:
+        return
+    cap = context.store.currency_journals.find(f"cap:{key}", session)
+    at = context.clock()
+    earning_reversal = build_earning_reversal(earn, reversal["reason"], at, cap)
+    post_currency([earning_reversal], store=context.store, session=session, at=at)

@@ -1,0 +1,109 @@
+"""The "My hours" pages: balance, monthly chart, statement and the history of each entry."""
+
+from typing import Any
+
+from flask import Response, request
+
+from services.hours.context import Context
+from services.hours.pages.common import (
+    PAGE_SIZE,
+    cursor,
+    format_month,
+    next_page_url,
+    trim_leading_zeros,
+    way,
+)
+from services.hours.views.attendance_history import get_attendance_history
+from services.hours.views.balance import get_balance
+from services.hours.views.ledger.wallet import read_wallet
+from services.hours.views.months import Month, monthly_hours
+from services.hours.views.statement import read_statement
+from shared.pages import Pages, fragment, show, t
+from shared.pages.words import minutes
+from shared.web import allow, current
+from shared.web.problems import language
+
+_CHART_MONTHS = 12
+
+
+def pages(context: Context) -> Pages:
+    """Build /hours, /hours/<journal> and the balance fragment embedded in other pages."""
+    routes = Pages("pass_book", __name__, url_prefix="/hours")
+    _add_statement_routes(routes, context)
+    _add_entry_route(routes, context)
+    return routes
+
+
+def _add_statement_routes(routes: Pages, context: Context) -> None:
+    @routes.get("")
+    @allow("volunteer")
+    def book() -> Response:
+        """Show the caller's statement, with a summary on the first page only."""
+        volunteer_id = current().volunteer_id
+        lines = read_statement(
+            volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()
+        )
+        summary = {} if cursor() else _statement_summary(volunteer_id, context)
+        return show(
+            "hours/pass_book.html",
+            title=t("我的时长", "My hours"),
+            lines=lines["items"],
+            next_href=next_page_url("/hours", lines["next_cursor"]),
+            first_href="/hours" if cursor() else "",
+            way=way,
+            **summary,
+        )
+
+    @routes.get("/parts/me")
+    @allow("volunteer")
+    def part_me() -> Response:
+        """Render the caller's balance as a fragment."""
+        balance = get_balance(current().volunteer_id, context.today, store=context.store)
+        return fragment("hours/parts/me.html", balance=balance)
+
+
+def _add_entry_route(routes: Pages, context: Context) -> None:
+    @routes.get("/<string:journal_id>")
+    @allow("volunteer")
+    def one_line(journal_id: str) -> Response:
+        """Show an entry's credits, reversals and evidence."""
+        chain = get_attendance_history(journal_id, current(), context=context, language=language())
+        is_own = chain["volunteer_id"] == current().volunteer_id
+        statement_url = f"/hours/people/{chain['volunteer_id']}"
+        return show(
+            "hours/line.html",
+            title=chain["steps"][-1]["activity_title"],
+            back=("/hours" if is_own else statement_url, t("时长明细", "Statement")),
+            mine=is_own,
+            way=way,
+            minutes_now=chain.pop("minutes"),
+            **chain,
+        )
+
+
+def _statement_summary(volunteer_id: str, context: Context) -> dict[str, Any]:
+    """Return the summary shown above the statement: balances, honours and monthly chart."""
+    today = context.today
+    this_month = Month.from_datetime(context.clock().astimezone(context.zone))
+    last = min(Month.read(request.args.get("until", "")) or this_month, this_month)
+    months = monthly_hours(volunteer_id, last, _CHART_MONTHS, context=context)
+    balance = get_balance(volunteer_id, today, store=context.store)
+    next_star = balance["next_star"]
+    return {
+        "balance": balance,
+        "goal": balance["minutes"] + next_star["minutes"] if next_star else None,
+        "wallet": read_wallet(volunteer_id, today, store=context.store),
+        "honours": context.store.honours.valid(volunteer_id),
+        "bars": trim_leading_zeros([_month_bar(month) for month in months]),
+        "span": tuple(format_month(str(months[index]["month"])) for index in (0, -1)),
+        "earlier": f"/hours?until={last.plus(-_CHART_MONTHS)}#months",
+        "later": f"/hours?until={last.plus(_CHART_MONTHS)}#months" if last < this_month else "",
+    }
+
+
+def _month_bar(month: dict[str, Any]) -> tuple[str, int, str]:
+    text = minutes(month["minutes"])
+    if month["back_minutes"]:
+        back_entered = minutes(month["back_minutes"])
+        text += t(f"（其中补录 {back_entered}）", f" (back-entries: {back_entered})")
+    return format_month(str(month["month"])), month["minutes"], text

@@ -1,0 +1,86 @@
+"""Office page to set an organisation's certificate signatories and to revoke certificates."""
+
+from typing import Any
+
+from flask import Response, request
+
+from services.hours.http.certificate_schemas import IssuerBody, RevokeBody
+from services.hours.operations.certificates.revoke_certificate import revoke_certificate
+from services.hours.operations.certificates.set_signatories import set_signatories
+from services.hours.pages.office.common import Desk
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+from shared.web.schemas import Id, Text
+
+HREF = "/office/hours/certificates"
+_FIELDS = ("name", "responsible", "handler", "contact")
+
+
+class Signing(IssuerBody):
+    organisation_id = Id(required=True)
+
+
+class Revoking(RevokeBody):
+    number = Text(required=True, max=40)
+
+
+def pages(desk: Desk) -> Pages:
+    """Build the page with the signatory and revocation forms."""
+    routes = Pages("office_papers", __name__, url_prefix=HREF)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("coordinator")
+    def papers() -> Response:
+        requested_id = request.args.get("organisation_id")
+        units, organisation_id = desk.choice(current(), "coordinator", requested_id)
+        lock_for_edit(organisation_id)
+        issuer, inherited_from = _load_signatories(organisation_id, desk)
+        forms = {
+            "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),
+            "revoke": Form({"number": request.args.get("number", "")[:40]}, name="revoke"),
+        }
+        if _submit_forms(forms, desk):
+            return done(f"{HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
+        return show(
+            "hours/office/papers.html", title=t("服务证明", "Certificates"), forms=forms,
+            units=units, inherited=inherited_from, where=organisation_id,
+            status=max(form.status for form in forms.values()),
+        )  # fmt: skip
+
+    return routes
+
+
+def _load_signatories(organisation_id: str, desk: Desk) -> tuple[dict[str, Any], str | None]:
+    """Return the signatories and the name of the ancestor they are inherited from, if any.
+
+    Raises OutOfScope.
+    """
+    organisation = desk.store.copies.organisation(organisation_id)
+    if organisation is None:
+        return dict.fromkeys(_FIELDS, ""), None
+    current().must_reach("coordinator", organisation["path"])
+    ids = [part for part in reversed(organisation["path"].split("/")) if part]
+    row = desk.store.certificates.issuers.nearest(ids) or {}
+    values = {name: row.get(name) or "" for name in _FIELDS}
+    if not row or row["_id"] == organisation_id:
+        return values, None
+    ancestor = desk.store.copies.organisation(row["_id"]) or {}
+    return values, str(ancestor.get("name", ""))
+
+
+def _submit_forms(forms: dict[str, Form], desk: Desk) -> bool:
+    issuer, revoke = forms["issuer"], forms["revoke"]
+    kwargs: dict[str, Any] = {"by": current(), "context": desk}
+
+    def save_signatories() -> Any:
+        body = issuer.load(Signing())
+        return set_signatories(body.pop("organisation_id"), body, **kwargs)
+
+    def apply_revocation() -> Any:
+        body = revoke.load(Revoking())
+        return revoke_certificate(body["number"], body["reason"], **kwargs)
+
+    if issuer.sent:
+        return issuer.attempt(save_signatories)
+    return revoke.sent and revoke.attempt(apply_revocation)

@@ -1,0 +1,58 @@
+"""Office page where a coordinator views and corrects one hour entry.
+
+Corrected times are posted to the activities service, whose attendance event updates the hours. A
+back-entry is reversed here directly.
+"""
+
+from typing import Any
+
+from flask import Response
+
+from services.hours.http.schemas import ReverseBody
+from services.hours.operations.reverse_journal import authorise_reversal, reverse_journal
+from services.hours.pages.office.common import Desk, get_denial_message
+from services.hours.views.office.details import read_credit
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.problems import language
+
+HREF = "/office/hours/lines"
+
+
+def pages(desk: Desk) -> Pages:
+    """Build the detail page of a statement entry."""
+    routes = Pages("office_lines", __name__, url_prefix=HREF)
+
+    @routes.route("/<string:key>", methods=["GET", "POST"])
+    @allow("coordinator")
+    def one(key: str) -> Response:
+        by = current()
+        line, journal = read_credit(key, by=by, context=desk, language=language())
+        times = {name: journal[name] for name in ("check_in_at", "check_out_at")}
+        form = Form()
+        if form.sent and form.attempt(lambda: _reverse(form, key, desk)):
+            message = (
+                "已冲销，系统会将原因通知本人。",
+                "Entry reversed. The volunteer will be notified of the reason.",
+            )
+            return done(f"{HREF}/{key}", *message)
+        return show(
+            "hours/office/line.html", title=t("更正时长", "Correct hours"), line=line,
+            form=form, status=form.status, back=_profile_link(line),
+            times=EditForm(times, sent=False),  # submitted to the activities service
+            why_not=get_denial_message(lambda: authorise_reversal(journal, by, desk.store)),
+        )  # fmt: skip
+
+    return routes
+
+
+def _profile_link(line: dict[str, Any]) -> tuple[str, str]:
+    """Return the back link to the volunteer's profile."""
+    name = (line["people"].get(line["volunteer_id"]) or {}).get("name")
+    return f"/office/people/{line['volunteer_id']}", name or t("志愿者资料", "Volunteer profile")
+
+
+def _reverse(form: Form, key: str, desk: Desk) -> Any:
+    reason = form.load(ReverseBody())["reason"]
+    return reverse_journal(
+        key, reason, by=current(), context=desk)  # fmt: skip

@@ -1,0 +1,100 @@
+"""Office pages to hand out rewards by collection code and to refund reservations."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import fields, validate
+
+from services.hours.http.rewards.shop_schemas import GiveBackBody, HandOverBody
+from services.hours.operations.rewards.hand_over import hand_over
+from services.hours.operations.rewards.refund_reservation import refund_reservation
+from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.labels import STATES
+from services.hours.views.office.shop import find_reservations_by_code, read_reservation
+from services.hours.views.rewards.shop import list_organisation_reservations
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+from shared.web.schemas import CursorArgs, Id
+
+HREF = "/office/shop"
+_STATES = ("reserved", "handed_over", "given_back")
+
+
+class Shown(CursorArgs):
+    organisation_id = Id(load_default=None)
+    state = fields.String(load_default=None, validate=validate.OneOf(_STATES))
+
+
+def pages(desk: Desk) -> Pages:
+    """Build the collection and reservation pages."""
+    routes = Pages("shop_desk", __name__, url_prefix=HREF)
+    _add_collection_routes(routes, desk)
+    _add_reservation_routes(routes, desk)
+    return routes
+
+
+def _add_collection_routes(routes: Pages, desk: Desk) -> None:
+    @routes.get("")
+    @allow("organiser")
+    def counter() -> Response:
+        code = request.args.get("code", "").strip().upper()[:10]
+        reservations = (
+            find_reservations_by_code(code, by=current(), store=desk.store) if code else []
+        )
+        return show(
+            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code=code,
+            found=reservations,
+        )  # fmt: skip
+
+    @routes.post("/reservations/<string:key>/hand-over")
+    @allow("organiser")
+    def fetched(key: str) -> Response:
+        form = Form()
+
+        def act() -> Any:
+            code = form.load(HandOverBody())["code"]
+            return hand_over(key, code, by=current(), context=desk)
+
+        if form.attempt(act):
+            title = form.result["title"]
+            return done(HREF, f"已领取：{title}。", f"Collected: {title}.")
+        return show(
+            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code="",
+            found=[], status=form.status, form=form,
+        )  # fmt: skip
+
+
+def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
+    @routes.get("/reservations")
+    @allow("organiser")
+    def reserved() -> Response:
+        by, args = current(), asked(Shown())
+        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
+        page = (args["cursor"], args["limit"])
+        reservations = list_organisation_reservations(
+            organisation_id, args["state"], by, *page, store=desk.store
+        )
+        return show(
+            "hours/office/reservations.html", title=t("兑换记录", "Reservations"), units=units,
+            form=Form({**args, "organisation_id": organisation_id}), words=STATES,
+            states=[(state, str(STATES[state])) for state in _STATES],
+            back=(HREF, t("凭码领取", "Reward collection")), **reservations,
+        )  # fmt: skip
+
+    @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
+    @allow("organiser")
+    def one(key: str) -> Response:
+        row, form = read_reservation(key, by=current(), store=desk.store), Form()
+        if form.sent and form.attempt(lambda: _cancel_reservation(form, key, desk)):
+            message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
+            return done(f"{HREF}/reservations/{key}", *message)
+        return show(
+            "hours/office/reservation.html", title=t("兑换详情", "Reservation details"), row=row,
+            form=form, status=form.status, words=STATES,
+            back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
+        )  # fmt: skip
+
+
+def _cancel_reservation(form: Form, key: str, desk: Desk) -> Any:
+    reason = form.load(GiveBackBody())["reason"]
+    return refund_reservation(key, reason, by=current(), context=desk)

@@ -1,0 +1,129 @@
+"""The ``back_entries`` and ``corrections`` collections.
+
+Common fields:
+_id, filed_by, filed_number, filed_at   the submitter's id and volunteer number, and the time
+volunteer_id, activity_id, activity_title, activity_kind, organisation_id, organisation_path,
+shift_id, shift_start, shift_end, role, check_in_at, check_out_at   the requested attendance
+proof            None | {file_id, sha256, kind, bytes, at}; a written statement has ``text``
+                 instead of ``file_id``
+status           filed | approved | declined | withdrawn; a correction: filed | checked | accepted |
+                 declined | withdrawn
+standing         uniqueness key that prevents duplicates; removed to allow resubmission
+decision         None | {by, number, reason, at}
+commands, outbox idempotency keys and unpublished events
+
+back_entries     ``reason``; ``correction_id`` if created from a correction request
+corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
+                 {by, number, finding, at}, ``back_entry_id`` if it created one
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bson import ObjectId
+from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo.client_session import ClientSession
+from pymongo.errors import DuplicateKeyError
+
+from services.hours.domain.late.refusals import NoSuchBackEntry, NoSuchCorrection
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import FIELD, outbox_index
+
+BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
+_NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
+_COMMON = [
+    IndexModel(
+        [("standing", ASCENDING)],
+        name="standing",
+        unique=True,
+        partialFilterExpression={"standing": {"$exists": True}},
+    ),
+    IndexModel([("organisation_path", ASCENDING), *_NEWEST_FIRST], name="organisation"),
+    IndexModel([("volunteer_id", ASCENDING), *_NEWEST_FIRST], name="volunteer"),
+]
+_DECIDED = IndexModel([("decision.at", ASCENDING)], name="decided")
+INDEXES = {
+    BACK_ENTRIES: [*_COMMON, _DECIDED, outbox_index()],
+    CORRECTIONS: [*_COMMON, outbox_index()],
+}
+_PROJECTION = {FIELD: 0}
+
+
+class Submissions:
+    """Repository of either back-entries or correction requests."""
+
+    def __init__(self, database: Db, name: str) -> None:
+        self.name = name
+        self._rows = database[name]
+
+    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
+        return self._rows.find_one({"_id": key}, _PROJECTION, session=session)
+
+    def get(self, key: str, session: ClientSession | None = None) -> Document:
+        """Return the record. Raises NoSuchBackEntry, NoSuchCorrection."""
+        if row := self.find(key, session):
+            return row
+        raise NoSuchBackEntry if self.name == BACK_ENTRIES else NoSuchCorrection
+
+    def find_by_unique_key(
+        self, standing: str, session: ClientSession | None = None
+    ) -> Document | None:
+        """Return the record with this uniqueness key, if any."""
+        return self._rows.find_one({"standing": standing}, _PROJECTION, session=session)
+
+    def add(self, row: Document, session: ClientSession | None = None) -> Document:
+        """Insert and return the record, or return an existing duplicate.
+
+        In a transaction, a duplicate raises DuplicateKeyError instead.
+        """
+        try:
+            self._rows.insert_one(row, session=session)
+        except DuplicateKeyError:
+            if session is not None:
+                raise
+            duplicate_query = {"$or": [{"_id": row["_id"]}, {"standing": row["standing"]}]}
+            return self._rows.find_one(duplicate_query, _PROJECTION) or row
+        return {name: value for name, value in row.items() if name != FIELD}
+
+    def save(self, key: str, writes: Document, session: ClientSession) -> Document:
+        """Apply an update and return the updated record."""
+        row: Document | None = self._rows.find_one_and_update(
+            {"_id": key}, writes, _PROJECTION, return_document=True, session=session
+        )
+        if row is None:
+            raise LookupError(key)
+        return row
+
+    def relink_proof(
+        self, file_id: ObjectId, old_file_id: ObjectId, session: ClientSession
+    ) -> None:
+        """Point the records that use ``old_file_id`` to another file with the same content."""
+        self._rows.update_many(
+            {"proof.file_id": old_file_id}, {"$set": {"proof.file_id": file_id}}, session=session
+        )
+
+    def approved_ids(self, activity_id: str) -> Sequence[str]:
+        """Return the ids of an activity's approved back-entries."""
+        return self._rows.distinct("_id", {"activity_id": activity_id, "status": "approved"})
+
+    def list_for_attendance(self, volunteer_id: str, attendance_id: str) -> Sequence[Document]:
+        """Return a volunteer's requests about one attendance, newest first."""
+        query = {"volunteer_id": volunteer_id, "attendance_id": attendance_id}
+        return list(self._rows.find(query, _PROJECTION).sort(_NEWEST_FIRST))
+
+    def list(
+        self, query: Document, after: tuple[datetime, str] | None, limit: int
+    ) -> Sequence[Document]:
+        """List matching records, newest first, after the cursor ``after``."""
+        if after:
+            moment, key = after
+            earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]
+            query = {"$and": [query, {"$or": earlier}]}
+        return list(self._rows.find(query, _PROJECTION, limit=limit).sort(_NEWEST_FIRST))
+
+
+def within(paths: Sequence[str]) -> Document:
+    """Return a query that matches the organisation subtrees under ``paths``."""
+    # "0" sorts right after "/", so the range is a prefix match on the path.
+    ranges = [{"organisation_path": {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
+    return {"$or": ranges} if ranges else {"_id": None}

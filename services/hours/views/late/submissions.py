@@ -1,0 +1,137 @@
+"""List and read back-entries and correction requests, and download their proofs."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from services.hours.context import Context
+from services.hours.domain.late.proofs import STATEMENT, extension_for
+from services.hours.domain.late.refusals import NoProof
+from services.hours.store import Store
+from services.hours.store.late.submissions import Submissions, within
+from services.hours.views.access import log_read
+from shared import paging
+from shared.auth import Identity
+from shared.storage.mongo import Document
+
+READER = "organiser"
+
+
+class SubmissionFilter(NamedTuple):
+    """A filter on organisation subtree, status and whether the caller can decide the request."""
+
+    organisation_id: str | None = None
+    status: str | None = None
+    waiting: bool = False
+
+
+class Download(NamedTuple):
+    """A proof file to stream: its chunks, media type and file name."""
+
+    parts: Iterable[bytes]
+    kind: str
+    name: str
+
+
+def list_submissions(
+    filters: SubmissionFilter,
+    cursor: str | None,
+    limit: int,
+    *,
+    by: Identity,
+    among: Submissions,
+    store: Store,
+) -> dict[str, Any]:
+    """Return a page of the requests in the caller's scope as organiser, newest first.
+
+    Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
+    """
+    query = _build_query(filters, by, store)
+    if filters.status:
+        query = {"$and": [query, {"status": filters.status}]}
+    return _page(query, cursor, limit, among, store)
+
+
+def list_own_submissions(
+    cursor: str | None, limit: int, *, by: Identity, among: Submissions, store: Store
+) -> dict[str, Any]:
+    """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
+    return _page({"volunteer_id": by.volunteer_id}, cursor, limit, among, store)
+
+
+def read_submission(
+    key: str, *, by: Identity, among: Submissions, context: Context
+) -> dict[str, Any]:
+    """Return one request, for its volunteer or an organiser in scope.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
+    """
+    store = context.store
+    record = among.get(key)
+    if record["volunteer_id"] != by.volunteer_id:
+        by.must_reach(READER, store.copies.path_of(record))
+    log_read([record["volunteer_id"]], by, context=context)
+    return serialise_submission(record, store=store)
+
+
+def read_proof(key: str, *, by: Identity, among: Submissions, store: Store) -> Download:
+    """Return the proof, for its submitter or an organiser in scope.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
+    """
+    record = among.get(key)
+    if record["filed_by"] != by.volunteer_id:
+        by.must_reach(READER, store.copies.path_of(record))
+    proof = record["proof"]
+    if proof is None:
+        raise NoProof
+    name = f"proof-{key}.{extension_for(proof['kind'])}"
+    if proof["kind"] == STATEMENT:
+        return Download([proof["text"].encode()], STATEMENT, name)
+    return Download(store.proofs.read(proof["file_id"]), proof["kind"], name)
+
+
+def serialise_submission(record: Document, *, store: Store) -> dict[str, Any]:
+    """Return the record with the names of the people involved."""
+    return next(_with_names([record], store))
+
+
+def _build_query(filters: SubmissionFilter, by: Identity, store: Store) -> Document:
+    role = "coordinator" if filters.waiting else READER
+    paths = by.paths(role)
+    if filters.organisation_id:
+        organisation = store.copies.known_organisation(filters.organisation_id)
+        by.must_reach(role, organisation["path"])
+        paths = [organisation["path"]]
+    query = within(paths)
+    if not filters.waiting:
+        return query
+    involved_fields = ("filed_by", "volunteer_id", "check.by")
+    return {"$and": [query, *({name: {"$ne": by.volunteer_id}} for name in involved_fields)]}
+
+
+def _page(
+    query: Document, cursor: str | None, limit: int, among: Submissions, store: Store
+) -> dict[str, Any]:
+    rows = among.list(query, paging.decode_time_cursor(cursor), limit + 1)
+    page = rows[:limit]
+    next_cursor = None
+    if len(rows) > limit:
+        next_cursor = paging.encode([page[-1]["filed_at"], page[-1]["_id"]])
+    return {"items": list(_with_names(page, store)), "next_cursor": next_cursor}
+
+
+def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
+    people = store.copies.people({person_id for row in rows for person_id in _involved_ids(row)})
+    for row in rows:
+        names = {
+            person_id: people.get(person_id, {}).get("name") for person_id in _involved_ids(row)
+        }
+        yield {**row, "names": names}
+
+
+def _involved_ids(row: Document) -> Iterator[str]:
+    yield row["volunteer_id"]
+    yield row["filed_by"]
+    for step in ("check", "decision"):
+        if row.get(step):
+            yield row[step]["by"]

@@ -1,0 +1,48 @@
+"""Determine whether credits are on public notice, held by an objection, or final."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from services.hours.context import Context
+from services.hours.domain.notice.batches import weighted_minutes
+
+NOTICE, HELD, FINAL = "notice", "held", "final"
+
+
+class NoticeState(NamedTuple):
+    """A credit's notice state. ``until`` is the notice's end; None until the notice is opened."""
+
+    state: str
+    until: datetime | None = None
+
+
+def get_notice_states(
+    journals: Sequence[Mapping[str, Any]], *, context: Context
+) -> dict[str, NoticeState]:
+    """Return the notice state of each credit by journal id; two round trips.
+
+    Journals that earn no time credits are omitted, because they are final at once.
+    """
+    book = context.store.rules.book()
+    credit_ids = [
+        journal["_id"]
+        for journal in journals
+        if journal["kind"] == "credit" and weighted_minutes(journal, book, context.zone) > 0
+    ]
+    if not credit_ids:
+        return {}
+    states = {}
+    for batch in context.store.notices.batches_containing(credit_ids):
+        for line in batch["lines"]:
+            state = HELD if line["held"] else NOTICE
+            states[line["journal_id"]] = NoticeState(state, batch["due"])
+    unlisted = [key for key in credit_ids if key not in states]
+    earned = (
+        context.store.currency_journals.known([f"earn:{key}" for key in unlisted])
+        if unlisted
+        else set()
+    )
+    for key in unlisted:
+        states[key] = NoticeState(FINAL if f"earn:{key}" in earned else NOTICE)
+    return states

@@ -1,0 +1,148 @@
+"""Notification templates for objections, corrections, back-entries, wallets and transfers."""
+
+from services.notifications.domain.message_template import MessageTemplate
+
+DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "credit_held": {
+        "zh": MessageTemplate(
+            "公示期内有异议：{activity}",
+            "公示期内有人对您在「{activity}」的{hours}提出了异议，处理结果出来之前暂不确认。{because}"
+            "您无需操作，结果会通知您。",
+        ),
+        "en": MessageTemplate(
+            "Objection during public notice: {activity}",
+            "Someone has objected to your {hours} for “{activity}”. The hours are on "
+            "hold until a coordinator decides. You do not need to do anything; we will "
+            "notify you of the result.{because}",
+        ),
+    },
+    "held_credit_decided": {
+        "zh": MessageTemplate(
+            "异议已处理：{activity}",
+            "对您在「{activity}」的时长提出的异议已处理：{verdict}。{because}",
+        ),
+        "en": MessageTemplate(
+            "Objection decided: {activity}",
+            "The objection to your hours in “{activity}” was {verdict}.{because}",
+        ),
+    },
+    "objection_decided": {
+        "zh": MessageTemplate(
+            "您提出的异议已处理：{activity}",
+            "您对「{activity}」公示时长提出的异议已处理：{verdict}。{because}",
+        ),
+        "en": MessageTemplate(
+            "Your objection was decided: {activity}",
+            "Your objection to hours in “{activity}” was {verdict}.{because}",
+        ),
+    },
+    "correction_filed": {
+        "zh": MessageTemplate(
+            "更正申请已收到：{activity}",
+            "您申请将「{activity}」的服务时间记为{when}。申请先由活动负责人核实，"
+            "再由另一位管理员审核，处理进展会通知您。",
+        ),
+        "en": MessageTemplate(
+            "Request received: {activity}",
+            "You asked for your attendance at “{activity}” to be recorded as {when}. "
+            "The organiser will check your request, then a second person will decide. "
+            "We will notify you at each step.",
+        ),
+    },
+    "correction_requested": {
+        "zh": MessageTemplate(
+            "请核实更正申请：{activity}",
+            "有志愿者申请将其在「{activity}」的服务时间记为{when}。请核实并写明结果。",
+        ),
+        "en": MessageTemplate(
+            "Correction request to check: {activity}",
+            "A volunteer has asked for their attendance at “{activity}” to be recorded "
+            "as {when}. Check the request and record your findings.",
+        ),
+    },
+    "correction_checked": {
+        "zh": MessageTemplate(
+            "更正申请已核实：{activity}",
+            "您关于「{activity}」（{when}）的更正申请已由活动负责人核实："
+            "{finding}现等待另一位管理员审核。",
+        ),
+        "en": MessageTemplate(
+            "Your request was checked: {activity}",
+            "The organiser checked your request about “{activity}” ({when}): {finding} "
+            "A second person will now decide.",
+        ),
+    },
+    "correction_decided": {
+        "zh": MessageTemplate(
+            "更正申请{verdict}：{activity}",
+            "您关于「{activity}」（{when}）的更正申请已有结果：{verdict}。{because}",
+        ),
+        "en": MessageTemplate(
+            "Your request was {verdict}: {activity}",
+            "Your request to correct your hours in “{activity}” ({when}) was {verdict}.{because}",
+        ),
+    },
+    "back_entry_declined": {
+        "zh": MessageTemplate(
+            "补录未通过：{activity}",
+            "您为志愿者{number}补录的「{activity}」（{when}）未通过审批，未计入时长。{because}"
+            "如有新的证明，可以重新补录。",
+        ),
+        "en": MessageTemplate(
+            "Back-entry rejected: {activity}",
+            "Your back-entry for volunteer {number} in “{activity}” ({when}) was "
+            "rejected, so no hours were credited.{because} You can submit it again with "
+            "new evidence.",
+        ),
+    },
+    "minutes_received": {
+        "zh": MessageTemplate(
+            "收到时间币{hours}",
+            "志愿者{number}转给您{hours}时间币，已到账。{because}",
+        ),
+        "en": MessageTemplate(
+            "You received {hours} of time credits",
+            "Volunteer {number} transferred {hours} of time credits to you.{because}",
+        ),
+    },
+    "purse_frozen": {
+        "zh": MessageTemplate(
+            "您的时间币钱包已冻结",
+            "您的时间币暂时不能使用，服务时长照常记录。{because}如有疑问，请联系您所在的组织。",
+        ),
+        "en": MessageTemplate(
+            "Your wallet is frozen",
+            "You cannot use your time credits for now. Your hours will still be "
+            "recorded.{because} If you have questions, contact your organisation.",
+        ),
+    },
+    "purse_unfrozen": {
+        "zh": MessageTemplate("您的时间币钱包已解冻", "您的时间币可以正常使用了。{because}"),
+        "en": MessageTemplate(
+            "Your wallet is no longer frozen", "You can use your time credits again.{because}"
+        ),
+    },
+    "transfer_decided": {
+        "zh": MessageTemplate(
+            "服务记录转移：{verdict}",
+            "您申请将服务记录转至{organisation}，结果：{verdict}。{because}",
+        ),
+        "en": MessageTemplate(
+            "Transfer of your record: {verdict}",
+            "Your request to transfer your service record to {organisation} was "
+            "{verdict}.{because}",
+        ),
+    },
+    "record_due": {
+        "zh": MessageTemplate(
+            "请办理结项：{activity}",
+            "「{activity}」已结束，尚未结项。按规定应在{due}前完成记录{overdue}。"
+            "请核对签退情况并结项。",
+        ),
+        "en": MessageTemplate(
+            "Please close the activity: {activity}",
+            "“{activity}” has ended but has not been closed. Its record is due by "
+            "{due}{overdue}. Review any missing check-outs, then close it.",
+        ),
+    },
+}

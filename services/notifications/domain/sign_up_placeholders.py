@@ -1,0 +1,138 @@
+"""Template variants and placeholder values for sign-up notifications."""
+
+from collections.abc import Mapping
+from datetime import datetime, tzinfo
+from typing import Any
+
+from services.notifications.domain.formatting import format_datetime
+
+Data = Mapping[str, Any]
+_HAD_PLACE = ("accepted", "waitlisted")
+
+
+def template_variant(kind: str, data: Data) -> str:
+    """Return the template variant for an event, or "" for the default template."""
+    if data.get("restored"):
+        return "restored"
+    if kind == "sign_up_eligibility_changed":
+        return str(data["status"]) if data["unmet"] else "met"
+    if kind == "course_passed" and data.get("revoked"):
+        return "revoked"
+    if kind == "course_passed" and data["revision"] > 1:
+        return "void" if data["void"] else "again"
+    if kind == "sign_up_declined":
+        return "had_place" if data.get("was") in _HAD_PLACE else ""
+    return str(data.get("done_by", ""))
+
+
+def sign_up_placeholders(
+    data: Data, event_time: datetime, language: str, zone: tzinfo
+) -> dict[str, str]:
+    """Return the placeholder values. All but ``who`` and ``unmet`` are a full sentence or ""."""
+    values = {
+        "who": _organiser_phrase(data, language),
+        "unless": _cancellation_sentence(data, event_time, language, zone),
+        "unmet": _unmet_requirements(data, language),
+        "lessons": _partial_course_sentence(data, language)
+        or _lessons_sentence(data.get("lessons"), "was" in data, language),
+        "clash": _overlap_sentence(data.get("overlaps"), language),
+        "again": _SIGN_UP_AGAIN[language] if data.get("again") else "",
+        "bring": _items_to_bring_sentence(data.get("bring"), language),
+        "left": _auto_check_out_sentence(data.get("left_at"), language, zone),
+    }
+    return (
+        values
+        if language == "zh"
+        else {k: v and f" {v}" for k, v in values.items()} | {"who": values["who"]}
+    )
+
+
+_SIGN_UP_AGAIN = {"zh": "如仍想参加，可以再次报名。", "en": "You can sign up again."}
+
+
+def _organiser_phrase(data: Data, language: str) -> str:
+    name = data.get("done_by_name", "")
+    return f"负责人{name}" if language == "zh" else f"The organiser {name}".strip()
+
+
+def _cancellation_sentence(data: Data, event_time: datetime, language: str, zone: tzinfo) -> str:
+    """Return the sentence on how to cancel, or "" once the shift has started."""
+    if "start" not in data or datetime.fromisoformat(data["start"]) <= event_time:
+        return ""
+    if "withdraw_until" not in data:
+        early = (
+            "如不能参加，请尽早取消报名。",
+            "If you cannot attend, please cancel as soon as possible.",
+        )
+        return early[language != "zh"]
+    until = format_datetime(
+        datetime.fromisoformat(data["withdraw_until"]).astimezone(zone), language
+    )
+    if language == "zh":
+        return f"如不能参加，请在{until}前取消报名。"
+    return f"If you cannot attend, please cancel by {until}."
+
+
+def _lessons_sentence(number: int | None, ended: bool, language: str) -> str:
+    if not number:
+        return ""
+    if language == "zh":
+        return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
+    all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
+    return f"This is the first lesson: {all_of_them} {number}."
+
+
+def _partial_course_sentence(data: Data, language: str) -> str:
+    if "lessons_held" not in data:
+        return ""
+    held, total, needed = (data.get(f"lessons_{name}") for name in ("held", "total", "needed"))
+    if language == "zh":
+        return f"课程共{total}节，您有其中{held}节的名额；到课{needed}节才能通过。"
+    return f"You have a place in {held} of the {total} lessons. You must attend {needed} to pass."
+
+
+_UNMET = {
+    "qualification_missing": {"zh": "缺少资格「{}」", "en": "you need the qualification “{}”"},
+    "too_young": {"zh": "未达到年龄要求", "en": "you are below the minimum age"},
+    "too_old": {"zh": "超过年龄上限", "en": "you are above the maximum age"},
+    "not_in_team": {"zh": "不在指定服务队", "en": "you are not in a required team"},
+}
+
+
+def _unmet_requirements(data: Data, language: str) -> str:
+    comma = "，" if language == "zh" else ", "
+    missing = comma.join(data.get("missing_qualifications", ()))
+    return comma.join(
+        _UNMET[name][language].format(missing) if name in _UNMET else name
+        for name in data.get("unmet", ())
+    )
+
+
+def _overlap_sentence(title: str | None, language: str) -> str:
+    if not title:
+        return ""
+    if language == "zh":
+        return (
+            f"新的时间与您报名的「{title}」重叠，两个名额均为您保留，"
+            "请在“我的报名”中选择保留哪一个。"
+        )
+    return (
+        f"This now overlaps with your shift in “{title}”. You are still signed up for "
+        "both: choose which to keep in “My shifts”."
+    )
+
+
+def _items_to_bring_sentence(items: str | None, language: str) -> str:
+    if not items:
+        return ""
+    text = " ".join(items.split()).rstrip("。.！! ")
+    return f"请携带：{text}。" if language == "zh" else f"Please bring: {text}."
+
+
+def _auto_check_out_sentence(left_at: str | None, language: str, zone: tzinfo) -> str:
+    if not left_at:
+        return ""
+    clock = f"{datetime.fromisoformat(left_at).astimezone(zone):%H:%M}"
+    if language == "zh":
+        return f"您的服务时间记录至{clock}，无需签退即可离开。"
+    return f"Your attendance is recorded until {clock}. You can leave without checking out."

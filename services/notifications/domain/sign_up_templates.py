@@ -1,0 +1,231 @@
+"""Notification templates for sign-ups."""
+
+from services.notifications.domain.message_template import MessageTemplate
+
+SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
+    "sign_up_received": {
+        "zh": MessageTemplate(
+            "报名已收到：{activity}",
+            "您报名了「{activity}」的{role}，{when}，地点：{address}。由负责人录取，结果会通知您。",
+        ),
+        "en": MessageTemplate(
+            "Application received: {activity}",
+            "You applied as {role} for “{activity}”, {when}, at {address}. The "
+            "organiser will review your application and we will notify you of the "
+            "result.",
+        ),
+    },
+    "sign_up_accepted": {
+        "zh": MessageTemplate(
+            "报名成功：{activity}",
+            "您已被录取为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up accepted: {activity}",
+            "You have been accepted as {role} for “{activity}”, {when}, at "
+            "{address}.{lessons}{unless}",
+        ),
+    },
+    "sign_up_accepted.organiser": {
+        "zh": MessageTemplate(
+            "已为您报名：{activity}",
+            "{who}为您报名了「{activity}」的{role}。时间：{when}；地点：{address}。"
+            "{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "You have been signed up: {activity}",
+            "{who} signed you up as {role} for “{activity}”, {when}, at {address}."
+            "{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_accepted.restored": {
+        "zh": MessageTemplate(
+            "名额已恢复：{activity}",
+            "您在「{activity}」的{role}名额已恢复。时间：{when}；地点：{address}。{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up restored: {activity}",
+            "Your sign-up as {role} for “{activity}” has been restored: {when}, at "
+            "{address}.{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_waitlisted": {
+        "zh": MessageTemplate(
+            "已进入候补：{activity}",
+            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。有空位时会自动递补并通知您。",
+        ),
+        "en": MessageTemplate(
+            "On the waitlist: {activity}",
+            "“{activity}” has no places left for {role} ({when}). You are number "
+            "{position} on the waitlist. If a place becomes available, you will move up "
+            "automatically and we will notify you.",
+        ),
+    },
+    "sign_up_moved_up": {
+        "zh": MessageTemplate(
+            "候补成功：{activity}",
+            "有空位了，您已递补为「{activity}」的{role}。时间：{when}；地点：{address}。{lessons}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Accepted from the waitlist: {activity}",
+            "A place became available and you have been accepted as {role} for "
+            "“{activity}”, {when}, at {address}.{lessons}{unless}",
+        ),
+    },
+    "sign_up_eligibility_changed": {
+        "zh": MessageTemplate(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。报名仍然保留，请联系负责人。",
+        ),
+        "en": MessageTemplate(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You are still "
+            "signed up; please contact the organiser.",
+        ),
+    },
+    "sign_up_eligibility_changed.waitlisted": {
+        "zh": MessageTemplate(
+            "不再符合报名条件：{activity}",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。"
+            "候补顺序保留，符合条件前暂不递补。",
+        ),
+        "en": MessageTemplate(
+            "Requirements no longer met: {activity}",
+            "You no longer meet the requirements of “{activity}” ({when}):{unmet}. You keep your "
+            "position on the waitlist, but cannot move up until you meet them.",
+        ),
+    },
+    "sign_up_eligibility_changed.met": {
+        "zh": MessageTemplate(
+            "已符合报名条件：{activity}", "您已重新符合「{activity}」（{when}）的报名条件。"
+        ),
+        "en": MessageTemplate(
+            "Requirements met again: {activity}",
+            "You meet the requirements of “{activity}” ({when}) again.",
+        ),
+    },
+    "sign_up_declined": {
+        "zh": MessageTemplate(
+            "未被录取：{activity}",
+            "很抱歉，您报名的「{activity}」的{role}（{when}）未被录取。{lessons}{because}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up declined: {activity}",
+            "Sorry, you were not selected as {role} for “{activity}” ({when}).{lessons}{because}",
+        ),
+    },
+    "sign_up_declined.had_place": {
+        "zh": MessageTemplate(
+            "您已被移出名单：{activity}",
+            "{who}将您从「{activity}」的{role}名单中移除了（{when}）。{because}{again}",
+        ),
+        "en": MessageTemplate(
+            "Removed from the roster: {activity}",
+            "{who} removed you from the roster for “{activity}” ({role}, {when}).{because}{again}",
+        ),
+    },
+    "sign_up_withdrawn": {
+        "zh": MessageTemplate(
+            "已取消报名：{activity}",
+            "您已取消「{activity}」的{role}报名（{when}）。{lessons}感谢您提前告知。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You cancelled your sign-up as {role} for “{activity}” ({when}).{lessons} "
+            "Thank you for letting us know.",
+        ),
+    },
+    "sign_up_withdrawn.organiser": {
+        "zh": MessageTemplate(
+            "已为您取消报名：{activity}",
+            "{who}已按您的要求取消「{activity}」的{role}报名（{when}）。{because}您可以再次报名。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled for you: {activity}",
+            "{who} cancelled your sign-up as {role} for “{activity}” ({when}) at your "
+            "request.{because} You can sign up again.",
+        ),
+    },
+    "sign_up_withdrawn.suspension": {
+        "zh": MessageTemplate(
+            "名额已取消：{activity}",
+            "您的志愿者资格已被暂停，"
+            "因此您在「{activity}」的{role}名额（{when}）已取消。"
+            "{lessons}{because}资格恢复后，如仍有空位将自动恢复报名。如有疑问，"
+            "请联系您所在的组织。",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You are suspended as a volunteer, so your sign-up as {role} for "
+            "“{activity}” ({when}) was cancelled.{lessons}{because} It will be restored "
+            "when the suspension ends if a place is still available. If you have "
+            "questions, contact your organisation.",
+        ),
+    },
+    "sign_up_withdrawn.leaving": {
+        "zh": MessageTemplate(
+            "报名已取消：{activity}",
+            "您的志愿者账号已注销，因此您在「{activity}」的{role}报名（{when}）已取消。{lessons}",
+        ),
+        "en": MessageTemplate(
+            "Sign-up cancelled: {activity}",
+            "You are no longer registered as a volunteer, so your sign-up as {role} for "
+            "“{activity}” ({when}) was cancelled.{lessons}",
+        ),
+    },
+    "sign_up_rescheduled": {
+        "zh": MessageTemplate(
+            "活动有变更：{activity}",
+            "您报名的「{activity}」有变更：{changes}。最新安排：{role}，{when}，地点："
+            "{address}。{lessons}{clash}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Changed: {activity}",
+            "“{activity}” has changed: {changes}. New details: {role}, {when}, at "
+            "{address}.{lessons}{clash}{unless}",
+        ),
+    },
+    "sign_up_rescheduled.organiser": {
+        "zh": MessageTemplate(
+            "您的安排有调整：{activity}",
+            "{who}调整了您在「{activity}」的安排。最新安排：{role}，{when}，地点："
+            "{address}。{unless}",
+        ),
+        "en": MessageTemplate(
+            "Your sign-up has changed: {activity}",
+            "{who} changed your sign-up for “{activity}”. New details: {role}, {when}, "
+            "at {address}.{unless}",
+        ),
+    },
+    "sign_up_cancelled": {
+        "zh": MessageTemplate(
+            "活动取消：{activity}",
+            "您报名的「{activity}」（{when}）已取消。{lessons}{because}{left}",
+        ),
+        "en": MessageTemplate(
+            "Cancelled: {activity}",
+            "“{activity}” ({when}) has been cancelled.{lessons}{because}{left}",
+        ),
+    },
+    "sign_up_reminded": {
+        "zh": MessageTemplate(
+            "活动提醒：{activity}",
+            "您报名了「{activity}」的{role}。时间：{when}；地点：{address}。{bring}{unless}",
+        ),
+        "en": MessageTemplate(
+            "Reminder: {activity}",
+            "You are signed up as {role} for “{activity}”: {when}, at {address}.{bring}{unless}",
+        ),
+    },
+    "no_show_marked": {
+        "zh": MessageTemplate(
+            "未签到：{activity}",
+            "您报名的「{activity}」（{when}）没有签到记录，已记为缺席。如有误，请联系活动负责人更正。",
+        ),
+        "en": MessageTemplate(
+            "Marked as a no-show: {activity}",
+            "You did not check in for “{activity}” ({when}), so you were marked as a "
+            "no-show. If this is wrong, ask the organiser to correct it.",
+        ),
+    },
+}

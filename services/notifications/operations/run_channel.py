@@ -1,0 +1,35 @@
+"""The periodic job that sends one channel's deliveries using its current settings."""
+
+from dataclasses import dataclass
+
+from services.notifications.context import Context
+from services.notifications.domain.channels import Channel
+from services.notifications.domain.deliveries import Backoff
+from services.notifications.operations.send_deliveries import SendContext, send_deliveries
+from services.notifications.senders.factory import create_sender
+from services.notifications.settings import ChannelConfig, Group
+
+
+@dataclass
+class ChannelState:
+    """State kept between a channel's runs: its last settings and the sender built from them."""
+
+    channel: Channel
+    context: Context
+    means: ChannelConfig | None = None
+    mailing: SendContext | None = None
+
+
+def run_channel(state: ChannelState) -> None:
+    """Send the channel's due deliveries. Changed settings rebuild the sender and reset back-off."""
+    config = state.context.store.sending.get_config(state.channel)
+    if config != state.means:
+        state.mailing = _build_send_context(config, state) if config else None
+        state.means = config
+    if state.mailing:
+        send_deliveries(state.mailing)
+
+
+def _build_send_context(config: ChannelConfig, state: ChannelState) -> SendContext:
+    language = config.language if isinstance(config, Group) else None
+    return SendContext(state.context, create_sender(config), Backoff(), state.channel, language)

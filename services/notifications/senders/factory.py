@@ -1,0 +1,21 @@
+"""Create the sender for a channel's settings."""
+
+from importlib.util import find_spec
+
+from services.notifications.senders import Sender
+from services.notifications.senders.group import WeComSender
+from services.notifications.senders.mail import SmtpSender
+from services.notifications.senders.sms import SmsSender
+from services.notifications.settings import ChannelConfig, Mail, Sms
+
+
+def has_sms_library() -> bool:
+    """Check whether the Tencent Cloud SDK is installed."""
+    return find_spec("tencentcloud") is not None
+
+
+def create_sender(config: ChannelConfig) -> Sender:
+    """Create the matching sender. Raises ImportError for SMS if the SDK is missing."""
+    if isinstance(config, Mail):
+        return SmtpSender(config)
+    return SmsSender(config) if isinstance(config, Sms) else WeComSender(config)

@@ -1,0 +1,115 @@
+"""Channel settings, from the environment or the ``sending`` collection.
+
+_id              "email" | "sms" | "group"
+said             non-secret values, named as in settings.py; absent when the channel is off
+cipher, version  the encrypted secrets and the version of their key
+revision, commands, outbox
+"""
+
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from pymongo.errors import DuplicateKeyError
+
+from services.notifications.domain.channel_config import Secrets
+from services.notifications.domain.channels import CHANNELS, EMAIL, GROUP, SMS, Channel
+from services.notifications.settings import ChannelConfig, Group, Mail, NotificationSettings, Sms
+from services.notifications.store.encryption import Vault
+from shared.contracts.notifications import SendingChanged
+from shared.refusal import Changed
+from shared.storage.mongo import Db, Document
+from shared.storage.outbox import fact, outbox_index
+from shared.storage.repeats import marking
+
+COLLECTION = "sending"
+INDEXES = [outbox_index()]
+
+
+class ChangeStamp(NamedTuple):
+    """The author and time of a change."""
+
+    by: str
+    at: datetime
+
+
+class ChannelSettings:
+    """The settings of all channels. The environment takes precedence over the database."""
+
+    def __init__(self, database: Db, settings: NotificationSettings) -> None:
+        self._rows = database[COLLECTION]
+        self._vault = Vault(settings.keys)
+        self._own = settings
+        self._outside: dict[Channel, ChannelConfig | None] = {
+            EMAIL: settings.mail,
+            SMS: settings.sms,
+            GROUP: settings.group,
+        }
+
+    def from_environment(self, channel: Channel) -> ChannelConfig | None:
+        """Return the channel's settings from the environment, if any."""
+        return self._outside[channel]
+
+    def get_record(self, channel: Channel) -> Document:
+        """Return the channel's stored record, or an empty one at revision 0."""
+        return self._rows.find_one({"_id": channel.name}) or {"_id": channel.name, "revision": 0}
+
+    def channels(self) -> set[Channel]:
+        """Return the configured channels."""
+        configured = {
+            row["_id"] for row in self._rows.find({"said": {"$exists": True}}, {"_id": 1})
+        }
+        return {
+            channel for channel in CHANNELS if self._outside[channel] or channel.name in configured
+        }
+
+    def get_config(self, channel: Channel) -> ChannelConfig | None:
+        """Return the channel's effective settings, or None if it is off. Raises KeyMissing."""
+        if env_config := self._outside[channel]:
+            return env_config
+        record = self.get_record(channel)
+        if "said" not in record:
+            return None
+        values: dict[str, Any] = {**record["said"], **self.secrets(record)}
+        if channel is EMAIL:
+            return Mail(**values, timeout_seconds=self._own.mail_seconds)
+        if channel is SMS:
+            return Sms(**values, address=self._own.sms_address)
+        return Group(**values, address=self._own.group_address)
+
+    def secrets(self, record: Document) -> Secrets:
+        """Decrypt a record's secrets; empty if the channel is off. Raises KeyMissing."""
+        return self._vault.decrypt(record, record["_id"]) if "said" in record else {}
+
+    def save(
+        self, before: Document, config: Document, secrets: Secrets, stamp: ChangeStamp
+    ) -> None:
+        """Save settings and secrets. Raises KeyMissing, or Changed on a concurrent edit."""
+        encrypted = self._vault.seal(secrets, before["_id"])
+        codes = before["_id"] == EMAIL.name or bool(config.get("code_template"))
+        self._write(before, {"$set": {"said": config, **encrypted}}, codes, stamp)
+
+    def disable(self, before: Document, stamp: ChangeStamp) -> None:
+        """Turn the channel off and delete its secrets. Raises Changed."""
+        removed = dict.fromkeys(("said", "cipher", "version"), "")
+        self._write(before, {"$set": {}, "$unset": removed}, codes=False, stamp=stamp)
+
+    def renew(self) -> int:
+        """Re-encrypt records that use an older key and return their count. Raises KeyMissing."""
+        count = 0
+        for row in self._rows.find({"version": {"$exists": True}}):
+            if row["version"] != self._vault.version:
+                encrypted = self._vault.seal(self.secrets(row), row["_id"])
+                unchanged = {"_id": row["_id"], "cipher": row["cipher"]}
+                count += self._rows.update_one(unchanged, {"$set": encrypted}).modified_count
+        return count
+
+    def _write(self, before: Document, change: Document, codes: bool, stamp: ChangeStamp) -> None:
+        name, revision = before["_id"], before["revision"] + 1
+        data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
+        change["$set"]["revision"] = revision
+        change["$push"] = {"outbox": fact(SendingChanged, name, data, at=stamp.at), **marking()}
+        unchanged = {"_id": before["_id"], "revision": before["revision"]}
+        try:
+            self._rows.update_one(unchanged, change, upsert=True)
+        except DuplicateKeyError:
+            raise Changed from None

@@ -1,0 +1,73 @@
+"""Per-organisation form settings for each case kind: hidden fields and custom fields."""
+
+from collections.abc import Mapping, Sequence
+
+from services.registers.context import Context
+from services.registers.domain.custom_fields import (
+    MAX_CUSTOM_FIELDS,
+    TooManyFields,
+    validate_new_field,
+)
+from shared.auth import Identity
+from shared.cases.kind import Field, Kind
+from shared.cases.own import OfficeForm, form_at
+from shared.storage.mongo import Document
+
+
+def load_form(name: str, path: str, context: Context) -> OfficeForm:
+    """Return the form that applies at ``path`` for the kind stored in collection ``name``."""
+    return resolve_form(path, context.store.forms.by_organisation(name))
+
+
+def resolve_form(path: str, settings: Mapping[str, Document]) -> OfficeForm:
+    """Merge the form settings (by organisation id) along a path.
+
+    Hidden fields come from the nearest organisation that sets them; custom fields accumulate from
+    all ancestors.
+    """
+    forms = [settings[key] for key in path.strip("/").split("/") if key in settings]
+    without = next((form["without"] for form in reversed(forms) if "without" in form), ())
+    custom: dict[str, Field] = {}
+    for row in (row for form in forms for row in form.get("own", ())):
+        custom.setdefault(row["name"], _field(row))
+    return OfficeForm(without, [*custom.values()])
+
+
+def _field(row: Document) -> Field:
+    choices = {choice: (choice, choice) for choice in row["choices"]}
+    return Field(
+        name=row["name"], zh=row["name"], en=row["name"], kind=row["kind"], choices=choices,
+        needed=False, blank=None, most=1_000_000_000 if row["kind"] == "measure" else 500,
+    )  # fmt: skip
+
+
+def add_field(
+    kind: Kind,
+    home: Document,
+    name: str,
+    field_type: str,
+    choices: Sequence[str],
+    *,
+    by: Identity,
+    context: Context,
+) -> None:
+    """Add a custom field for an organisation and its descendants.
+
+    Raises OutOfScope, FieldThere, NothingToChoose, TooManyFields.
+    """
+    by.must_reach("coordinator", home["path"])
+    custom = form_at(kind, home["path"], context).own
+    validate_new_field(
+        name,
+        field_type,
+        choices,
+        {label for field in (*kind.fields, *custom) for label in field.words},
+    )
+    if len(custom) >= MAX_CUSTOM_FIELDS:
+        raise TooManyFields(most=MAX_CUSTOM_FIELDS)
+    row = {
+        "name": name,
+        "kind": field_type,
+        "choices": [*dict.fromkeys(choices)] if choices else [],
+    }
+    context.store.forms.add(home["_id"], kind.collection, row)

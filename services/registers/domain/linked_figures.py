@@ -1,0 +1,39 @@
+"""Compute figures for the plan items, projects, venues and teams that activities are linked to.
+
+The input is each id's fact rows, summed by row type and by past or future: {_id: {what, ahead},
+rows, people, minutes, fen, goods: [one per row], who: distinct people}.
+"""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from services.registers.domain.figures import Figure
+
+Sums = Mapping[str, Any]
+
+
+def is_linked_figure(figure: Figure) -> bool:
+    """Check whether the figure can be computed from these per-id sums."""
+    return figure.of.keys() == {"what", "ids"} and figure.when == "in"
+
+
+def number(figure: Figure, sums: Iterable[Sums]) -> int:
+    """Compute a figure's value from the sums for its id."""
+    sums = [group for group in sums if group["_id"]["what"] == figure.of["what"]]
+    aggregate, _, field = figure.take.partition(":")
+    if aggregate == "different":
+        return len({volunteer_id for group in sums for volunteer_id in group["who"]})
+    name, _, goods_name = field.partition(".")
+    if goods_name:
+        return total_goods(sums)[goods_name]
+    return sum(group[name or "rows"] for group in sums)
+
+
+def total_goods(sums: Iterable[Sums]) -> Counter[str]:
+    """Total the goods distributed, by name."""
+    totals: Counter[str] = Counter()
+    for group in sums:
+        for goods in group["goods"]:
+            totals.update(goods)
+    return totals

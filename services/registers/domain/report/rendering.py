@@ -1,0 +1,97 @@
+"""Render a report's text from sentence templates, figure values and the coordinator's edits."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from services.registers.domain.figures import Figure
+from services.registers.domain.report.sentences import Sentence, compose_sentence
+from services.registers.domain.report.wording import Number, Piece, piece_text
+
+Plain = dict[str, Any]
+UNITS = {
+    "场": "sessions", "期": "courses", "人": "people", "人次": "times", "小时": "hours",
+    "元": "yuan", "份": "pieces", "个": "in all", "支": "teams", "次": "times", "%": "%",
+}  # fmt: skip
+"""English names of the units."""
+_CHECKED_IN = ("presence", "learner")
+
+
+def render_sentences(
+    sentences: Sequence[Sentence],
+    numbers: Mapping[str, Number],
+    record: Mapping[str, Any],
+    language: str,
+    threshold: int,
+) -> list[Plain]:
+    """Render each non-empty sentence as {name, text, pieces[{text, figure}], reworded}.
+
+    ``numbers`` is keyed by ``<sentence>.<clause>``. The report's stored edits override the
+    templates.
+    """
+    generated = []
+    for sentence in sentences:
+        clause_numbers = {
+            name: numbers[f"{sentence.name}.{name}"] for name in _clause_names(sentence)
+        }
+        pieces = _qualify_names(sentence.name, compose_sentence(sentence, clause_numbers, language))
+        generated.append((sentence.name, pieces))
+    generated += [(name, []) for name in record["own"]]
+    result = []
+    for name, default in generated:
+        reworded = record["texts"].get(name, {}).get(language)
+        if pieces := reworded or default:
+            rendered = [_render_piece(piece, numbers, language, threshold) for piece in pieces]
+            text = "".join(piece["text"] for piece in rendered)
+            result.append(
+                {"name": name, "text": text, "pieces": rendered, "reworded": bool(reworded)}
+            )
+    return result
+
+
+def figures_by_name(sentences: Sequence[Sentence]) -> dict[str, tuple[Figure, str]]:
+    """Return each clause's figure and unit, keyed by ``<sentence>.<clause>``."""
+    return {
+        f"{sentence.name}.{clause.name}": (clause.figure, clause.unit)
+        for sentence in sentences
+        for clause in sentence.clauses
+    }
+
+
+def source_of(figure: Figure) -> str:
+    """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
+    document) or recorded.
+    """
+    if figure.of["what"] == "reported":
+        return "reported"
+    if figure.of["what"] in _CHECKED_IN:
+        return "checked_in"
+    return "counted" if figure.take.startswith("sum:") else "recorded"
+
+
+def unit_of(unit: str, language: str) -> str:
+    """Translate a unit."""
+    return UNITS[unit] if language == "en" else unit
+
+
+def inflect_unit(unit: str, value: float | None) -> str:
+    """Make an English unit singular when the value is 1."""
+    return unit.removesuffix("s") if value == 1 else unit
+
+
+def _clause_names(sentence: Sentence) -> list[str]:
+    return [clause.name for clause in sentence.clauses]
+
+
+def _qualify_names(name: str, pieces: Sequence[Piece]) -> list[Piece]:
+    """Prefix the pieces' figure names with the sentence name."""
+    return [
+        piece if isinstance(piece, str) else {**piece, "figure": f"{name}.{piece['figure']}"}
+        for piece in pieces
+    ]
+
+
+def _render_piece(
+    piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
+) -> Plain:
+    figure = None if isinstance(piece, str) else piece["figure"]
+    return {"text": piece_text(piece, numbers, language, threshold), "figure": figure}

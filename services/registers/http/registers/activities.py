@@ -1,0 +1,77 @@
+"""The activity and course registers."""
+
+from services.registers.domain.figures import Figure
+from services.registers.domain.headings import Column
+from services.registers.http.registers.register import DAY, MAX_ROWS, UNIT, Register, Row
+from services.registers.views.figures import FigureScope
+from shared.pages import t
+
+_TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活动主题", "活动内容"))
+
+
+def _yuan(fen: int) -> float:
+    return fen / 100 if fen % 100 else fen // 100
+
+
+def _activity_rows(scope: FigureScope) -> list[Row]:
+    """Return one row per activity and day, merging that day's sessions."""
+    rows: dict[tuple[str, str], dict[str, object]] = {}
+    items = scope.page(Figure(of={"what": "session"}), None, MAX_ROWS)["items"]
+    attendances = scope.context.store.lines.attendance_by_day(
+        "presence", {item["activity_id"] for item in items if "activity_id" in item}
+    )
+    for item in items:
+        key = (item.get("activity_id", item["id"]), item["day"])
+        row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
+        row["volunteers"] = attendances.get(key, 0)
+        row["sessions"] = int(str(row["sessions"])) + 1
+        if item.get("people") or item.get("fen") or item.get("goods"):
+            row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
+            goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
+            row["goods"] = t("、", ", ").join(goods)
+    return [*rows.values()]
+
+
+def _course_rows(scope: FigureScope) -> list[Row]:
+    items = scope.page(Figure(of={"what": "course"}), None, MAX_ROWS)["items"]
+    learners: dict[str, int] = {}
+    for (key, _), number in scope.context.store.lines.attendance_by_day(
+        "learner", {item["id"] for item in items}
+    ).items():
+        learners[key] = learners.get(key, 0) + number
+    return [{**item, "learners": learners.get(item["id"], 0)} for item in items]
+
+
+ACTIVITIES = Register(
+    ("活动台账", "Activities held"),
+    (
+        DAY,
+        _TITLE,
+        Column("kind", "类别", "Kind", ("活动类别", "类型", "活动类型")),
+        UNIT,
+        Column("sessions", "场次", "Sessions"),
+        Column(
+            "volunteers", "志愿者人次", "Volunteers", ("志愿者人数", "参与志愿者"), "checked_in"
+        ),
+        Column(
+            "people",
+            "受益人次",
+            "People reached",
+            ("参加人数", "参与人数", "人数", "服务人次"),
+            "counted",
+        ),
+        Column("goods", "发放物资", "Handed out", ("物资", "发放资料"), "counted"),
+        Column("yuan", "发放金额（元）", "Given (yuan)", ("金额", "资金", "款物"), "counted"),
+    ),
+    _activity_rows,
+)
+COURSES = Register(
+    ("培训台账", "Courses"),
+    (
+        DAY,
+        _TITLE._replace(zh="培训名称", en="Course", also=("名称", "培训内容", "培训主题")),
+        UNIT,
+        Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "checked_in"),
+    ),
+    _course_rows,
+)

@@ -1,0 +1,120 @@
+"""The venue and project registers, whose columns are the fields of their case kinds."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from services.registers.cases.form_fields import load_form, resolve_form
+from services.registers.cases.places import PLACES
+from services.registers.cases.projects import PROJECTS
+from services.registers.context import Context
+from services.registers.domain.headings import Column
+from services.registers.domain.plan import Target
+from services.registers.http.registers.register import MAX_ROWS, UNIT, Register, Row
+from services.registers.views.figures import FigureScope
+from services.registers.views.places import USAGE_FIGURES, venue_usage
+from shared.cases import Field, Kind
+from shared.cases.kind import Record
+from shared.cases.own import OfficeForm
+from shared.cases.shown import Names, state_of, text_of
+from shared.cases.standing import rows_of
+
+_EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
+"""Field types and names that get no column."""
+
+
+def cell_of(field: Field, value: Any, names: Names) -> str | int | None:
+    """Return a field's table cell: numbers and ISO dates unchanged, anything else as text."""
+    is_raw = field.kind in ("number", "measure", "date")
+    return value if is_raw else text_of(field, value, names)
+
+
+def _column_fields(kind: Kind) -> list[Field]:
+    """Return the fields that get a column."""
+    return [
+        field
+        for field in kind.fields
+        if field.kind not in _EXCLUDED and field.name not in _EXCLUDED
+    ]
+
+
+def _criteria_fields(kind: Kind) -> list[str]:
+    return [field.name for field in kind.fields if field.kind == "yes"]
+
+
+def _criteria_met(kind: Kind, row: Record, form: OfficeForm) -> str:
+    """Return "met/total" for the venue criteria that the organisation's form includes."""
+    criteria = [row[name] for name in _criteria_fields(kind) if name not in form.without]
+    criteria += [
+        row.get("own", {}).get(field.name, False) for field in form.own if field.kind == "yes"
+    ]
+    return f"{sum(criteria)}/{len(criteria)}"
+
+
+def _rows(kind: Kind, use: bool, scope: FigureScope) -> list[Row]:
+    """Return the cases active during the period; ``use`` adds their activity figures."""
+    store, path, period = scope.context.store, scope.organisation["path"], scope.period
+    units = {
+        organisation["_id"]: organisation["name"] for organisation in store.copies.within([path])
+    }
+    query = {
+        "organisation_id": {"$in": [*units]},
+        "status": {"$ne": "void"},
+        "starts": {"$not": {"$gt": period.last}},
+        "ends": {"$not": {"$lt": period.first}},
+        "left_on": {"$not": {"$lt": period.first}},
+    }
+    records = rows_of(kind, scope.context).latest(query, None, MAX_ROWS)
+    names, form_settings = (
+        Names(kind, records, scope.context),
+        store.forms.by_organisation(kind.collection),
+    )
+    forms = {
+        path: resolve_form(path, form_settings)
+        for path in {row["organisation_path"] for row in records}
+    }
+    usage = (
+        venue_usage([row["_id"] for row in records], period, context=scope.context) if use else {}
+    )
+    return [
+        {
+            **usage.get(row["_id"], {}),
+            **{
+                field.name: cell_of(field, row.get(field.kept), names)
+                for field in _column_fields(kind)
+            },
+            "organisation": units[row["organisation_id"]],
+            "standard": _criteria_met(kind, row, form),
+            **{
+                f"own.{field.name}": cell_of(field, value, names) for field, value in form.said(row)
+            },
+            "state": state_of(kind, row),
+        }
+        for row in records
+        for form in [forms[row["organisation_path"]]]
+    ]
+
+
+def _custom_columns(kind: Kind, path: str, context: Context) -> list[Column]:
+    """Return the columns for the organisation's custom fields."""
+    custom = load_form(kind.collection, path, context).own
+    return [Column(f"own.{field.name}", field.name, field.name) for field in custom]
+
+
+def _register(kind: Kind, zh: str, en: str, use: Mapping[str, Target] | None = None) -> Register:
+    """Build a case kind's register; ``use`` adds columns for activity figures."""
+    head, *others = (Column(field.name, *field.words) for field in _column_fields(kind))
+    others += (
+        [Column("standard", "达标项数", "Points of the standard")] if _criteria_fields(kind) else []
+    )
+    for name, target in (use or {}).items():
+        source = "counted" if name == "people" else ""
+        others.append(Column(name, target.zh, target.en.capitalize(), source=source))
+    columns = (head._replace(also=("名称",)), UNIT, *others, Column("state", "状态", "State"))
+    return Register(
+        (zh, en), columns, partial(_rows, kind, bool(use)), partial(_custom_columns, kind)
+    )
+
+
+PLACES_REGISTER = _register(PLACES, "阵地台账", "Places", USAGE_FIGURES)
+PROJECTS_REGISTER = _register(PROJECTS, "项目台账", "Projects")

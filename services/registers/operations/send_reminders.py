@@ -1,0 +1,102 @@
+"""Send one-off reminders about unscheduled plan items, approaching deadlines and unused venues.
+
+Each recipient gets one message per type and deadline, covering all their records.
+"""
+
+from collections import defaultdict
+
+from pymongo.client_session import ClientSession
+
+from services.registers.context import Context
+from services.registers.domain.calls import next_deadline
+from services.registers.domain.plan import last_day
+from services.registers.domain.reminders import (
+    DEADLINE_NOTICE,
+    IDLE_AFTER,
+    MILESTONE_NOTICE,
+    is_idle,
+    months_ending_soon,
+)
+from services.registers.store.cases import CALLS, PLACES, PROJECTS, TASKS
+from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
+from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry, fact
+
+DueRecords = dict[tuple[str, str], list[tuple[Document, str]]]
+"""(record, date to store as ``reminded``) pairs by (recipient, deadline)."""
+
+
+def send_reminders(*, context: Context) -> int:
+    """Publish due reminders and return their count. Rerunning sends no duplicates."""
+    at, tasks, places = context.clock(), _unscheduled_tasks(context), _idle_places(context)
+    projects, calls = _due_projects(context), _due_calls(context)
+    for kind, event, due in (
+        (TASKS, TasksDue, tasks),
+        (PROJECTS, ProjectsDue, projects),
+        (CALLS, CallsDue, calls),
+    ):
+        for (recipient_id, day), records in due.items():
+            data = {"volunteer_id": recipient_id, "titles": _titles(records), "last_day": day}
+            _remind(kind, records, fact(event, records[0][0]["_id"], data, at=at), context)
+    for (recipient_id, _), records in places.items():
+        idle = {"volunteer_id": recipient_id, "titles": _titles(records), "days": IDLE_AFTER.days}
+        _remind(PLACES, records, fact(PlacesUnused, records[0][0]["_id"], idle, at=at), context)
+    return len(tasks) + len(projects) + len(calls) + len(places)
+
+
+def _unscheduled_tasks(context: Context) -> DueRecords:
+    records: DueRecords = defaultdict(list)
+    for year, month in months_ending_soon(context.today):
+        items = context.store.cases.tasks_ending_in(year, month)
+        assigned = context.store.cases.assigned_ids([item["_id"] for item in items])
+        for item in items:
+            if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
+                day = last_day(item).isoformat()
+                records[item["owner_id"], day].append((item, day))
+    return records
+
+
+def _due_projects(context: Context) -> DueRecords:
+    """Find projects whose mid-term review or closing date is near."""
+    today, records = context.today, defaultdict(list)
+    for project, day in context.store.cases.due_projects(
+        today.isoformat(), (today + MILESTONE_NOTICE).isoformat()
+    ):
+        records[project["by"], day].append((project, day))
+    return records
+
+
+def _due_calls(context: Context) -> DueRecords:
+    today, records = context.today, defaultdict(list)
+    for call in context.store.cases.open_calls(today.isoformat()):
+        day = next_deadline(call, today.isoformat())
+        if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:
+            records[call["by"], day].append((call, day))
+    return records
+
+
+def _idle_places(context: Context) -> DueRecords:
+    records: DueRecords = defaultdict(list)
+    places = context.store.cases.managed_places()
+    last_used = context.store.lines.last_days(place["_id"] for place in places)
+    for place in places:
+        recorded = place["at"].astimezone(context.zone).date().isoformat()
+        last = last_used.get(place["_id"], recorded)
+        if is_idle(last, context.today) and place.get("reminded") != last:
+            records[place["keeper_id"], ""].append((place, last))
+    return records
+
+
+def _titles(records: list[tuple[Document, str]]) -> list[str]:
+    return [record["title"] for record, _ in records]
+
+
+def _remind(
+    collection: str, records: list[tuple[Document, str]], event: OutboxEntry, context: Context
+) -> None:
+    dates = {record["_id"]: day for record, day in records}
+
+    def work(session: ClientSession) -> None:
+        context.store.cases.remind(collection, dates, event, session)
+
+    context.store.transaction(work)

@@ -1,0 +1,35 @@
+"""Titles, headings and number formatting for work report exports, in both languages."""
+
+from services.registers.views.report import Report
+
+SOURCES = {
+    "checked_in": ("签到", "checked in"),
+    "counted": ("清点", "counted"),
+    "reported": ("填报", "reported"),
+    "recorded": ("系统记录", "recorded"),
+}
+TABLE = ("数字来源", "Where the figures come from")
+HEADS = (
+    ("句子", "Sentence"), ("数字", "Figure"), ("单位", "Unit"), ("来源", "Source"),
+)  # fmt: skip
+EARLIER = ("去年同期", "A year before")
+WHOLE_EARLIER = ("去年整个时段", "All of it a year before")
+"""The comparison heading while the current period is still running."""
+MONTHS, UNITS = ("按月", "By month"), ("按组织", "By organisation")
+MONTH, UNIT = ("月份", "Month"), ("组织", "Organisation")
+BEFORE = ("去年", "before")
+
+
+def title_of(report: Report, language: str) -> str:
+    """Return the report's title, like 文溪县妇女联合会2026年上半年工作总结."""
+    name, year = report.organisation["name"], report.year
+    if language == "en":
+        half = {None: "", 1: "first half of ", 2: "second half of "}[report.half]
+        return f"{name}: work report, {half}{year}"
+    half = {None: "", 1: "上半年", 2: "下半年"}[report.half]
+    return f"{name}{year}年{half}工作总结"
+
+
+def format_number(value: float | None) -> str:
+    """Format a number for a table, or a dash for None."""
+    return "–" if value is None else f"{value:,.2f}".rstrip("0").rstrip(".")

@@ -1,0 +1,161 @@
+"""Bootstrap an installation with its initial organisations, accounts and roles.
+
+Called directly by the set-up tooling, since no user exists yet. Rerunning it is safe and does not
+overwrite later edits.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.domain.organisations import check_placement, parse_area_code
+from services.volunteers.domain.roles import ROLES
+from services.volunteers.domain.setup import AlreadySetUp
+from services.volunteers.operations.organisations.add_organisation import new_node
+from services.volunteers.operations.people.register_volunteer import Registration, build_person
+from services.volunteers.store import Store
+from services.volunteers.store.districts import is_district
+from services.volunteers.store.phones import parse_phone
+from shared.ids import id_from
+from shared.storage.mongo import Document
+
+
+@dataclass(frozen=True, slots=True)
+class InitialAccount:
+    """An account to create during bootstrap.
+
+    ``registration`` holds the Registration fields except organisation and consent. ``organisation``
+    is a name in the tree, and ``roles`` are (role, organisation name) pairs.
+    """
+
+    registration: Mapping[str, Any]
+    organisation: str
+    roles: Sequence[tuple[str, str]] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapPlan:
+    """The organisations and accounts to create.
+
+    ``tree`` is {"name", "level", "code"?, "children"?: […]}, with unique names.
+    """
+
+    tree: Mapping[str, Any]
+    people: Sequence[InitialAccount]
+
+
+@dataclass(frozen=True, slots=True)
+class BootstrapResult:
+    """The resulting organisations by name, and accounts in plan order."""
+
+    organisations: dict[str, Document]
+    people: list[Document]
+
+
+def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> BootstrapResult:
+    """Create the plan's missing records in one transaction and return the current records.
+
+    Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
+    """
+    store, at = context.store, context.clock()
+    tree: dict[str, Document] = {}
+    new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
+    ids = [first_person_id(person, context) for person in plan.people]
+    new_people = [
+        build_first_person(person, tree, context)
+        for person, person_id in zip(plan.people, ids, strict=True)
+        if store.people.find(person_id) is None
+    ]
+
+    def work(session: ClientSession) -> None:
+        store.organisations.lock(session)
+        if store.setup.completed_by(session):
+            raise AlreadySetUp()
+        for node in new_nodes:
+            store.organisations.insert(node, at, session)
+        for person in new_people:
+            store.people.insert(person, session)
+        name_site(plan.tree["name"], store, at, session)
+        store.setup.revoke_links(session)
+
+    if new_nodes or new_people or not store.site.get()["revision"]:
+        store.transaction(work)
+    return BootstrapResult(tree, [store.people.get(person_id) for person_id in ids])
+
+
+def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> None:
+    """Name the site after its first organisation, unless it has settings already."""
+    if not (site := store.site.get(session))["revision"]:
+        store.site.change(site, {"name": name}, at, session)
+
+
+def _missing_nodes(
+    planned: Mapping[str, Any],
+    parent: Document | None,
+    ancestor_names: tuple[str, ...],
+    tree: dict[str, Document],
+    store: Store,
+    at: datetime,
+) -> Iterator[Document]:
+    """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
+    name = planned["name"]
+    if name in tree:
+        raise ValueError(f"duplicate organisation name in the plan: {name}")
+    names = (*ancestor_names, name)
+    node_id = id_from("first organisation", *names)
+    node = store.organisations.find(node_id)
+    if node is None:
+        check_placement(planned["level"], parent)
+        code = parse_area_code(planned["level"], planned.get("code"), is_district)
+        node = new_node(node_id, name, planned["level"], code, parent, at)
+        yield node
+    tree[name] = node
+    for child in planned.get("children", ()):
+        yield from _missing_nodes(child, node, names, tree, store, at)
+
+
+def first_person_id(planned: InitialAccount, context: Context) -> str:
+    """Derive the id from phone and name, so that a second run finds the record."""
+    phone = parse_phone(planned.registration["phone"], context.settings.phone_region)
+    return id_from("first person", phone, planned.registration["name"])
+
+
+def build_first_person(
+    planned: InitialAccount, tree: Mapping[str, Document], context: Context
+) -> Document:
+    """Validate a person and build the record with roles and password. Needs no database."""
+    at, organisation = context.clock(), tree[planned.organisation]
+    registration = Registration(
+        **planned.registration,
+        organisation_id=organisation["_id"],
+        consent_version=context.settings.consent_version,
+    )
+    person = build_person(
+        registration,
+        person_id=first_person_id(planned, context),
+        organisation=organisation,
+        context=context,
+        at=at,
+        by=None,
+    )
+    person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
+    if registration.password is not None:
+        person["password_hash"] = context.store.passwords.hash(registration.password)
+    return context.store.people.complete(person, at)
+
+
+def first_grant(role: str, organisation: Document, at: datetime) -> Document:
+    """Build a role grant issued by the system rather than by a user."""
+    if role not in ROLES:
+        raise ValueError(f"unknown role: {role}")
+    return {
+        "role": role,
+        "organisation_id": organisation["_id"],
+        "organisation_path": organisation["path"],
+        "by": None,
+        "at": at,
+    }

@@ -1,0 +1,116 @@
+"""Create, edit, dissolve and restore teams."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from pymongo.client_session import ClientSession
+
+from services.volunteers.context import Context
+from services.volunteers.domain import teams
+from services.volunteers.store import Store
+from services.volunteers.store.people import UnknownVolunteer
+from shared.auth import Identity
+from shared.ids import command_id
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+from shared.storage.repeats import is_repeat
+
+
+class NoSuchLeader(Invalid):
+    """Raised when the input names a leader who is not registered."""
+
+    zh = "所选队长不是已注册的志愿者。"
+    en = "The selected leader is not a registered volunteer."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewTeam:
+    """Input for a new team. Leaders become members."""
+
+    name: str
+    organisation_id: str
+    leader_ids: Sequence[str] = ()
+
+
+def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Document:
+    """Create a team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
+    team_id = command_id()
+    leaders = teams.check_leaders(details.leader_ids)
+
+    def work(session: ClientSession) -> Document:
+        if existing := context.store.teams.find(team_id, session):
+            return existing
+        at = context.clock()
+        organisation = context.store.organisations.get_active(
+            details.organisation_id, session, field="organisation_id"
+        )
+        actor.must_reach("coordinator", organisation["path"])
+        team: Document = {
+            "_id": team_id,
+            "name": details.name,
+            "organisation_id": organisation["_id"],
+            "organisation_path": organisation["path"],
+            "leader_ids": leaders,
+            "status": "active",
+            "revision": 1,
+            "created_at": at,
+        }
+        context.store.teams.insert(team, at, session)
+        _add_leaders_as_members(team, leaders, actor, context.store, session, at)
+        return team
+
+    return context.store.transaction(work)
+
+
+def change_team(
+    team_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
+) -> Document:
+    """Apply a partial update of name, leader_ids or status and return the team.
+
+    New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
+    TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
+    """
+
+    def work(session: ClientSession) -> Document:
+        at = context.clock()
+        team = context.store.teams.get(team_id, session)
+        actor.must_reach("coordinator", team["organisation_path"])
+        if is_repeat(team):
+            return team
+        if team["status"] != "active":
+            if patch.get("status") != "active":
+                raise teams.TeamDissolved()
+            # A team can only be restored in an active organisation.
+            context.store.organisations.get_active(team["organisation_id"], session, field="status")
+        updates = dict(patch)
+        if "leader_ids" in patch:
+            updates["leader_ids"] = teams.check_leaders(patch["leader_ids"])
+            _add_leaders_as_members(team, updates["leader_ids"], actor, context.store, session, at)
+        changes = {key: value for key, value in updates.items() if team[key] != value}
+        if not changes:
+            return team
+        return context.store.teams.change(team, changes, at=at, session=session)
+
+    return context.store.transaction(work)
+
+
+def _add_leaders_as_members(
+    team: Document,
+    leaders: Sequence[str],
+    actor: Identity,
+    store: Store,
+    session: ClientSession,
+    at: datetime,
+) -> None:
+    for leader_id in leaders:
+        try:
+            person = store.people.get(leader_id, session)
+        except UnknownVolunteer:
+            raise NoSuchLeader(field="leader_ids") from None
+        teams.check_belongs(team, person, actor.reaches("organiser", person["organisation_path"]))
+        team_ids = teams.join(team, person)
+        if team_ids != person["team_ids"]:
+            changes = {"team_ids": team_ids}
+            store.people.change(person, changes, told="teams", at=at, session=session)

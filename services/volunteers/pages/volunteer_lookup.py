@@ -1,0 +1,34 @@
+"""Resolve the volunteer that a coordinator names in a form."""
+
+from services.volunteers.context import Context
+from services.volunteers.views import people
+from shared.identity_numbers import redact
+from shared.people.directory import Directory
+from shared.people.matching import PersonNotFound
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+from shared.web import current
+
+
+class SeveralFound(Invalid):
+    """Raised when a name matches more than one volunteer."""
+
+    zh = "有多位志愿者符合，请在下面选择。"
+    en = "More than one volunteer matches. Select one below."
+
+
+class NoExactMatch(Invalid):
+    zh = "没有完全符合的志愿者。是下面这位吗？"
+    en = "No exact match was found. Did you mean the volunteer below?"
+
+
+def find_volunteer_id(text: str, field: str, candidates: list[Document], context: Context) -> str:
+    """Return the matching volunteer's ID, or fill ``candidates`` and raise a form error."""
+    paths = current().paths("coordinator")
+    match = Directory(context.store.people.collection, paths, context.today).match_text(text, field)
+    if match.person:
+        return str(match.person["_id"])
+    candidates.extend(map(people.serialise_summary, match.candidates))
+    if not candidates:
+        raise PersonNotFound(field=field, text=redact(text))
+    raise SeveralFound(field=field) if len(candidates) > 1 else NoExactMatch(field=field)

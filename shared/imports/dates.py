@@ -1,0 +1,190 @@
+"""Parse dates in imported tables, detecting text that could mean more than one date."""
+
+import re
+import unicodedata
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from datetime import date, datetime, timedelta
+
+from shared.numbers import number_in
+from shared.refusal import Invalid
+
+Numbers = tuple[int, int, int]
+
+_FIRST_YEAR, _LAST_YEAR = 1900, 2199
+_PIVOT_YEAR = 1970
+"""Two-digit years resolve to the hundred years starting here when a single date is required."""
+_MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
+_MONTH = f"({'|'.join(_MONTHS)})[a-z]*\\.?"
+_DAY_MONTH = re.compile(rf"^(\d\d?)(?:st|nd|rd|th)?[\s-]*{_MONTH}[\s,-]*(\d{{4}}|\d\d)(?!\d)")
+_MONTH_DAY = re.compile(rf"^{_MONTH}[\s-]*(\d\d?)(?:st|nd|rd|th)?[\s,-]+(\d{{4}})(?!\d)")
+_SERIAL_EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  the spreadsheet epoch
+_SERIAL = re.compile(r"^[1-7]\d{4}(\.\d+)?$")
+_DIGITS = {sign: str(value) for value, sign in enumerate("〇一二三四五六七八九")} | {"零": "0"}
+_NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
+_WEEKDAYS = ("一mon", "二tue", "三wed", "四thu", "五fri", "六sat", "日天sun")
+_WEEKDAY = re.compile(
+    r"[\s,(]*(?:(?:星期|礼拜|周)([一二三四五六日天])|(mon|tue|wed|thu|fri|sat|sun)[a-z]*)[\s,)]*"
+)
+MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d)?")
+
+
+class DayUnreadable(Invalid):
+    zh = "无法识别，应为带年份的日期，如 2026-03-01。"
+    en = "This date was not recognised. Enter a date with its year, such as 2026-03-01."
+
+
+class DayUnclear(Invalid):
+    """Raised for an ambiguous date: 01/02/2026, 27-3-12, 2027年3月."""
+
+    zh = "可能是 {first}，也可能是 {second}，请写成 2026-03-01 的形式。"
+    en = "This could be {first} or {second}. Use the format 2026-03-01."
+
+
+def _year_first(year: int, month: int, day: int) -> Iterator[Numbers]:
+    yield year, month, day
+
+
+def _year_last(first: int, second: int, year: int) -> Iterator[Numbers]:
+    """Yield both the day-first and the month-first reading."""
+    yield year, second, first
+    yield year, first, second
+
+
+def _any_order(first: int, second: int, third: int) -> Iterator[Numbers]:
+    yield first, second, third
+    yield from _year_last(first, second, third)
+
+
+def _whole_month(year: int, month: int) -> Iterator[Numbers]:
+    yield from ((year, month, day) for day in range(1, 32))
+
+
+def _january_or_october(year: int) -> Iterator[Numbers]:
+    """Yield January and October, since spreadsheets shorten 1979.10 to 1979.1."""
+    yield from _whole_month(year, 1)
+    yield from _whole_month(year, 10)
+
+
+def _six_digits(first: int, second: int, third: int) -> Iterator[Numbers]:
+    """Yield the readings as YYMMDD (270312) and as YYYYMM (197908)."""
+    yield first, second, third
+    if first * 100 + second >= _FIRST_YEAR:
+        yield from _whole_month(first * 100 + second, third)
+
+
+# Date patterns, each with a function that yields its (year, month, day) readings. First match wins.
+_DATE_PATTERNS: tuple[tuple[re.Pattern[str], Callable[..., Iterator[Numbers]]], ...] = tuple(
+    (re.compile(f"{form}(?!\\d)"), readings)
+    for form, readings in (
+        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", _year_first),
+        (r"(\d{4})(\d\d)(\d\d)", _year_first),
+        (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", _year_first),
+        (r"(\d\d?)[-/.](\d\d?)[-/.](\d{4})", _year_last),
+        (r"(\d\d?)[-/.](\d\d?)[-/.](\d\d?)", _any_order),
+        (r"(\d\d)(\d\d)(\d\d)", _six_digits),
+        (r"(\d{4})\.1", _january_or_october),
+        (r"(\d{4}) ?[-/.年] ?(\d\d?) ?月?", _whole_month),
+    )
+)
+
+
+def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date], str]:
+    """Return the possible dates at the start of ``text``, and the remaining text.
+
+    ``formats`` (``strptime``) are tried first and are unambiguous. A weekday in the text narrows
+    the candidates. Raises DayUnreadable.
+    """
+    normalised = _normalise(text)
+    for pattern in formats:
+        if (parsed := _parse_with_format(normalised, pattern)) is not None:
+            clock = f"{parsed:%H:%M}{parsed:%z}" if parsed.hour or parsed.minute else ""
+            return [parsed.date()], f"t{clock}" if clock else ""
+    normalised = _to_numeric_date(normalised.casefold())
+    matches = ((form.match(normalised), readings) for form, readings in _DATE_PATTERNS)
+    match, readings = next((pair for pair in matches if pair[0]), (None, None))
+    if match is None or readings is None:
+        raise DayUnreadable
+    days = [
+        day for numbers in readings(*map(int, match.groups())) for day in _valid_dates(*numbers)
+    ]
+    rest = normalised[match.end() :]
+    if weekday := _WEEKDAY.match(rest):
+        name, rest = weekday[1] or weekday[2], rest[weekday.end() :]
+        days = [day for day in days if name in _WEEKDAYS[day.weekday()]]
+    if not days:
+        raise DayUnreadable
+    return sorted(set(days)), rest.strip()
+
+
+def possible_dates(text: str, formats: Sequence[str] = ()) -> list[date]:
+    """Return every date that the whole text could mean. Raises DayUnreadable."""
+    days, rest = parse_date_prefix(text, formats)
+    if rest and not fits_format(text, formats) and not MIDNIGHT.fullmatch(rest):
+        raise DayUnreadable
+    return days
+
+
+def parse_date(text: str, formats: Sequence[str] = ()) -> date:
+    """Parse an unambiguous date. Raises DayUnreadable, DayUnclear."""
+    return resolve_date(possible_dates(text, formats))
+
+
+def resolve_date(days: Sequence[date]) -> date:
+    """Return the single candidate, preferring the years 1970 to 2069. Raises DayUnclear."""
+    near = [day for day in days if 0 <= day.year - _PIVOT_YEAR < 100]
+    first, *others = near if len(days) > 1 and near else days
+    if others:
+        raise DayUnclear(first=first, second=others[0])
+    return first
+
+
+def fits_format(text: str, formats: Sequence[str]) -> bool:
+    """Return whether one of a mapping's date formats reads the whole text."""
+    return any(
+        _parse_with_format(_normalise(text), pattern) for pattern in formats if "%d" in pattern
+    )
+
+
+def _normalise(text: str) -> str:
+    return " ".join(unicodedata.normalize("NFKC", text).split())
+
+
+def _parse_with_format(text: str, pattern: str) -> datetime | None:
+    try:
+        parsed = datetime.strptime(text, pattern)  # noqa: DTZ007  dates have no time zone
+    except ValueError:
+        return None
+    # Digits must round-trip: 2027111 could be 2027-11-01 or 2027-01-11, and strptime just picks
+    # one.
+    return None if text.isdigit() and parsed.strftime(pattern) != text else parsed
+
+
+def _to_numeric_date(text: str) -> str:
+    """Convert month names, Chinese numerals and spreadsheet serial dates to numeric dates."""
+    if _SERIAL.match(text):
+        moment = _SERIAL_EPOCH + timedelta(minutes=round(float(text) * 24 * 60))
+        return f"{moment:%Y-%m-%d} {moment.hour}:{moment:%M}"
+    text = _NUMERAL.sub(lambda match: numeral_to_digits(match[0]), text)
+    text = _DAY_MONTH.sub(lambda match: f"{match[3]}年{_month(match[2])}月{match[1]}日", text)
+    return _MONTH_DAY.sub(lambda match: f"{match[3]}年{_month(match[1])}月{match[2]}日", text)
+
+
+def _month(name: str) -> int:
+    return _MONTHS.index(name) + 1
+
+
+def numeral_to_digits(text: str) -> str:
+    """Convert a Chinese number up to 99, or a year written digit by digit, to digits."""
+    if "十" not in text:
+        return "".join(_DIGITS[sign] for sign in text)
+    number = number_in(text)
+    return text if number is None else str(number)
+
+
+def _valid_dates(year: int, month: int, day: int) -> Iterator[date]:
+    """Yield the date if it is valid, in both centuries for a two-digit year."""
+    for full in (1900 + year, 2000 + year) if year < 100 else (year,):
+        with suppress(ValueError):
+            if _FIRST_YEAR <= full <= _LAST_YEAR:
+                yield date(full, month, day)

@@ -1,0 +1,157 @@
+"""Process queued import jobs in a worker: validate the file, stage its records and write them.
+
+A worker may crash at any point. Validation writes only to ``imports_staged``, so the next worker
+can start again. A single write then moves the job to "writing", after which any worker can import
+the staged records, one batch per transaction. One transaction for thousands of records would exceed
+MongoDB's cache and time limits. A batch that exceeds them on a busy machine is halved.
+
+    imports_staged: {_id: <attempt>:<number>, job_id, attempt, keys, rows, record}
+"""
+
+import zlib
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from pymongo import ASCENDING, ReturnDocument
+from pymongo.client_session import ClientSession
+from pymongo.errors import PyMongoError
+
+from shared.clock import Clock
+from shared.context import request_id
+from shared.ids import new_id
+from shared.imports.extraction import extract_table
+from shared.imports.importer import Entry, Importer
+from shared.imports.jobs import COLLECTION, PREVIEW_LIFETIME, STAGED, expire_previews
+from shared.imports.validation import ImportValidation
+from shared.storage.faults import is_data_error
+from shared.storage.mongo import Busy, Db, Document, transaction
+
+MAX_ATTEMPTS = 5
+BATCH_SIZE = 500
+
+
+def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
+    """Run the oldest queued job to completion. Return False if there is none."""
+    jobs = database[COLLECTION]
+    query = {"name": importer.name, "state": {"$in": ["waiting", "writing"]}}
+    job = jobs.find_one(query, sort=[("_id", ASCENDING)])
+    if job is None:
+        expire_previews(database, clock())
+        return False
+    request_id.set(job["request_id"])
+    if job["state"] == "waiting":
+        job = _validate_and_stage(importer, job, database, clock)
+    if job["state"] == "writing":
+        _import_staged(importer, job, database)
+        _finish_job(job, {"state": "done"}, database, clock)
+    return True
+
+
+def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: Clock) -> Document:
+    """Validate the file and return the job, now either finished or in the state "writing"."""
+    jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
+    claimed = jobs.find_one_and_update(
+        {**job_filter, "state": "waiting"},
+        {"$inc": {"tries": 1}},
+        return_document=ReturnDocument.AFTER,
+    )
+    if claimed is None:
+        return job | {"state": "another worker was quicker"}
+    if claimed["tries"] > MAX_ATTEMPTS:
+        return _finish_job(job, {"state": "failed"}, database, clock)
+    try:
+        validation = _validate_file(importer, job, database)
+        if validation.problems and not job["accept_valid"]:
+            return _finish_job(job, {"state": "refused", **validation.outcome()}, database, clock)
+        if job["dry_run"] or not validation.entries:
+            return _finish_job(job, {"state": "done", **validation.outcome()}, database, clock)
+        staged = _stage(job, validation.entries, database)
+    except (Busy, PyMongoError) as error:
+        if not is_data_error(error):  # infrastructure errors do not count as attempts
+            jobs.update_one(job_filter, {"$inc": {"tries": -1}})
+        raise
+    decided = {"state": "writing", "staged": staged, "done": job["total"], **validation.outcome()}
+    return _transition_job(job, decided, database)
+
+
+def _validate_file(importer: Importer, job: Document, database: Db) -> ImportValidation:
+    data = zlib.decompress(importer.unseal(job["file"], job["_id"]))
+    mapping = job["mapping"] and importer.unseal(job["mapping"], job["_id"])
+    validation = ImportValidation(importer, job)
+    for row in extract_table(importer.columns, mapping, (job["file_name"], data)).rows:
+        validation.read(row)
+    jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
+    validation.close(lambda done: jobs.update_one(job_filter, {"$set": {"done": done}}))
+    return validation
+
+
+def _stage(job: Document, entries: Sequence[Entry], database: Db) -> str:
+    """Stage the records under a new attempt id and return that id."""
+    attempt = new_id()
+    common = {"job_id": job["_id"], "attempt": attempt}
+    for start in range(0, len(entries), BATCH_SIZE):
+        database[STAGED].insert_many(
+            {"_id": f"{attempt}:{number:06}", **common, **entry._asdict()}
+            for number, entry in enumerate(entries[start : start + BATCH_SIZE], start)
+        )
+    return attempt
+
+
+def _import_staged(importer: Importer, job: Document, database: Db) -> None:
+    batch_size, has_more = BATCH_SIZE, True
+    while has_more:
+        try:
+            has_more = _import_batch(importer, job, database, batch_size)
+        except Busy:
+            if batch_size == 1:
+                raise
+            batch_size //= 2
+
+
+def _import_batch(importer: Importer, job: Document, database: Db, batch_size: int) -> bool:
+    """Import one batch of staged records. Return False if none were left."""
+    query = {"job_id": job["_id"], "attempt": job["staged"]}
+    batch = list(database[STAGED].find(query, sort=[("_id", ASCENDING)], limit=batch_size))
+
+    def work(session: ClientSession) -> None:
+        batch_filter = {"_id": {"$in": [row["_id"] for row in batch]}}
+        if not database[STAGED].delete_many(batch_filter, session=session).deleted_count:
+            return  # another worker has just done it
+        existing = importer.known([key for row in batch for key in row["keys"]])
+        fresh = [row for row in batch if existing.isdisjoint(row["keys"])]
+        if fresh:
+            importer.write([row["record"] for row in fresh], job, session)
+        counts = {"written": sum(row["rows"] for row in batch)}
+        if duplicates := counts["written"] - sum(row["rows"] for row in fresh):
+            counts |= {"accepted": -duplicates, "repeated": duplicates}  # stored since validation
+        database[COLLECTION].update_one({"_id": job["_id"]}, {"$inc": counts}, session=session)
+
+    if batch:
+        transaction(database, work)
+    return bool(batch)
+
+
+def _finish_job(job: Document, end: Mapping[str, Any], database: Db, clock: Clock) -> Document:
+    """Finish the job and delete its staged records, unless another worker changed its state."""
+    now = clock()
+    expiry = {"kept_until": now + PREVIEW_LIFETIME} if job["dry_run"] and job.get("preview") else {}
+    ended = _transition_job(
+        job, {"done": job["total"], **end, "finished_at": now, **expiry}, database
+    )
+    if ended["state"] == end["state"]:
+        database[STAGED].delete_many({"job_id": job["_id"]})
+    return ended
+
+
+def _transition_job(job: Document, changes: Mapping[str, Any], database: Db) -> Document:
+    """Update and return the job unless another worker changed its state first.
+
+    The uploaded file is deleted, except for a preview that awaits confirmation.
+    """
+    cleanup = {} if "kept_until" in changes else {"$unset": {"file": "", "mapping": ""}}
+    updated = database[COLLECTION].find_one_and_update(
+        {"_id": job["_id"], "state": job["state"]},
+        {"$set": dict(changes), **cleanup},
+        return_document=ReturnDocument.AFTER,
+    )
+    return updated or job | {"state": "another worker was quicker"}

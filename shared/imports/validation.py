@@ -1,0 +1,160 @@
+"""Validate the rows of an import and classify them as new, already imported or invalid."""
+
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from shared.imports.columns import Column
+from shared.imports.importer import Entry, Importer, ParsedRow
+from shared.imports.rows import Row, mask_long_numbers
+from shared.logs import logger
+from shared.refusal import Conflict, Invalid, Refusal
+from shared.storage.mongo import Document
+
+MAX_PROBLEMS = 20_000
+BATCH_SIZE = 200
+
+
+class MoreCells(Conflict):
+    zh, en = "单元格比表头多，可能有未加引号的逗号。", "This row has more cells than the header."
+
+
+class SameAgain(Conflict):
+    zh, en = "与第 {row} 行是同一条记录。", "This row duplicates row {row}."
+
+
+class OthersWrong(Conflict):
+    """Raised for a valid row when another row of the same record is invalid."""
+
+    zh, en = "同一记录的第 {row} 行有误。", "Row {row} of the same record has an error."
+
+
+class NearlyEmpty(Invalid):
+    zh = "该行只有一个单元格有内容。如为标题或备注，可忽略。"
+    en = "Only one cell is filled in. Ignore this if the row is a heading or a note."
+
+
+class Impossible(Invalid):
+    """Raised when a value is too far out of range to process."""
+
+    zh, en = "数值超出范围，无法处理。", "A value in this row is out of range."
+
+
+Group = list[tuple[Row, ParsedRow | None]]
+
+
+@dataclass
+class ImportValidation:
+    """The validation state of one import. Call ``read`` for each row, then ``close``."""
+
+    importer: Importer
+    job: Document
+    entries: list[Entry] = field(default_factory=list)
+    problems: list[Document] = field(default_factory=list)
+    refused: set[tuple[str, int]] = field(default_factory=set)
+    repeated: int = 0
+    skipped: int = 0
+    _groups: dict[str, Group] = field(default_factory=dict)
+    _order: dict[tuple[str, int], int] = field(default_factory=dict)
+
+    def read(self, row: Row) -> None:
+        """Parse one row, first yielding to other green threads."""
+        time.sleep(0)
+        field_map = row.field_map
+        self._order[row.key] = len(self._order)
+        if not field_map.includes_row(row.cells):
+            self.skipped += 1
+            return
+        values: dict[str, Any] = {}
+        errors: list[Refusal] = [MoreCells()] if "" in row.cells else []
+        for column in self.importer.columns:
+            try:
+                values[column.name] = column.value(
+                    field_map.text(column.name, row.cells), field_map.dates
+                )
+            except Refusal as error:
+                errors.append(error)
+        if len(errors) > 1 and row.nearly_empty():
+            errors = [NearlyEmpty()]
+        for reason in errors:
+            self._reject_row(row, reason)
+        parsed = None if errors else ParsedRow(row.number, values)
+        group = values.get(self.importer.group_by or "")
+        key = f"row {row.place}" if group is None else f"of {group}"
+        self._groups.setdefault(key, []).append((row, parsed))
+
+    def close(self, progress: Callable[[int], object]) -> None:
+        """Build the records and separate new ones from those already stored.
+
+        ``progress`` is called with the number of processed rows after each batch of groups.
+        """
+        entries: list[Entry] = []
+        row_by_key: dict[str, str] = {}
+        groups, done = list(self._groups.values()), self.skipped
+        for start in range(0, len(groups), BATCH_SIZE):
+            batch = groups[start : start + BATCH_SIZE]
+            self.importer.look_up([parsed for group in batch for _, parsed in group if parsed])
+            for group in batch:
+                self._build_entry(group, entries, row_by_key)
+            done += sum(map(len, batch))
+            progress(done)
+        existing = self.importer.known(list(row_by_key))
+        self.entries = [entry for entry in entries if existing.isdisjoint(entry.keys)]
+        self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
+
+    def _build_entry(self, group: Group, entries: list[Entry], row_by_key: dict[str, str]) -> None:
+        """Append the group's record to ``entries``, or reject all of the group's rows."""
+        time.sleep(0)
+        rows, (first, _) = [parsed for _, parsed in group if parsed], group[0]
+        try:
+            if len(rows) == len(group):
+                entry = self.importer.entry(rows, self.job)
+                for duplicate in filter(row_by_key.__contains__, entry.keys):
+                    raise SameAgain(row=row_by_key[duplicate])
+                row_by_key |= dict.fromkeys(entry.keys, first.place)
+                entries.append(entry)
+                return
+        except Refusal as error:
+            self._reject_row(first, error)
+        except (ArithmeticError, ValueError) as overflow:
+            logger().warning("row beyond all bounds", reason=repr(overflow)[:300])
+            self._reject_row(first, Impossible())
+        invalid_row = next(row for row, _ in group if row.key in self.refused)
+        for row, _ in group:
+            if row.key not in self.refused:
+                self._reject_row(row, OthersWrong(row=invalid_row.place))
+
+    def outcome(self) -> Document:
+        """Return the counts and errors to store in the job document."""
+
+        def place(problem: Document) -> int:
+            return self._order[problem.get("sheet", ""), problem["row"]]
+
+        return {
+            "accepted": sum(entry.rows for entry in self.entries),
+            "repeated": self.repeated,
+            "skipped": self.skipped,
+            "refused": len(self.refused),
+            "problems": sorted(self.problems, key=place),
+        }
+
+    def _reject_row(self, row: Row, error: Refusal) -> None:
+        self.refused.add(row.key)
+        if len(self.problems) >= MAX_PROBLEMS:
+            return
+        column = self._column((error.field or "").replace(".", "_"))
+        headings = row.field_map.names(column.name) if column else []
+        value = " ".join(row.cells[place] for place in headings)[:80]
+        if column and column.secret:
+            value = "*" * (len(value) - 2) + value[-2:] if len(value) > 6 else "*" * len(value)
+        title = ", ".join(headings) or (column.zh if column else error.field or "")
+        details = {"zh": error.text("zh"), "en": error.text("en")}
+        details |= {"sheet": row.sheet} if row.sheet else {}
+        self.problems.append(
+            {"row": row.number, "column": title, "value": mask_long_numbers(value), **details}
+        )
+
+    def _column(self, name: str) -> Column | None:
+        """Find the column of an error by prefix: "guardian" matches guardian_name."""
+        return next((c for c in self.importer.columns if name and c.name.startswith(name)), None)

@@ -1,0 +1,81 @@
+"""Error handlers that render exceptions as translated HTML error pages."""
+
+from typing import Any
+
+from flask import Response, redirect, request
+from pymongo.errors import PyMongoError
+from werkzeug.exceptions import HTTPException
+
+from shared.context import request_id
+from shared.logs import logger
+from shared.pages.rendering import empty_fragment, show
+from shared.pages.return_urls import quote_local_url
+from shared.pages.words import t
+from shared.refusal import NotYet, Refusal, TooMany
+from shared.storage.faults import is_data_error
+from shared.tokens import NotSignedIn
+from shared.web import problems
+from shared.web.messages import TITLES
+from shared.web.problems import STATUS, language
+
+
+def status_of(error: Refusal) -> int:
+    """Return the HTTP status of a refusal, which is the same as in the API."""
+    return next((code for kind, code in STATUS if isinstance(error, kind)), 409)
+
+
+def redirect_to_sign_in(_: NotSignedIn) -> Any:
+    """Redirect to the sign-in page, returning to the current page afterwards."""
+    if "/parts/" in request.path:
+        return empty_fragment()
+    if request.accept_mimetypes.best == "application/json":
+        return problems.on_refusal(_)
+    return_url = request.full_path if request.method == "GET" else request.path
+    return redirect(f"/sign-in?next={quote_local_url(return_url)}", 303)
+
+
+def on_refusal(error: Refusal) -> Any:
+    """Render a refusal that no form has handled."""
+    wait = error.seconds if isinstance(error, TooMany) else 2 if isinstance(error, NotYet) else None
+    return _render_error(error, status_of(error), error.text(language()), wait)
+
+
+def on_http(error: HTTPException) -> Any:
+    """Render a framework error, such as an unknown URL or an oversized upload."""
+    if error.code and error.code < 400:
+        return error
+    status, titles = error.code or 500, TITLES[language()]
+    return _render_error(error, status, titles.get(404 if status == 405 else status, titles[500]))
+
+
+def on_unexpected_error(error: Exception) -> Any:
+    """Log an unexpected exception or database error and render a generic message."""
+    if isinstance(error, PyMongoError) and not is_data_error(error):
+        logger().warning("database trouble", reason=str(error)[:300])
+        return _render_error(error, 503, TITLES[language()][503], 2)
+    logger().error("fault", exc_info=error, path=request.path)
+    return _render_error(error, 500, TITLES[language()][500])
+
+
+def _render_error(error: Exception, status: int, text: str, wait: int | None = None) -> Response:
+    if "/parts/" in request.path:
+        return empty_fragment()
+    if request.accept_mimetypes.best == "application/json":
+        if isinstance(error, Refusal):
+            return problems.on_refusal(error)
+        return problems.problem(status, "page", text)
+    titles = {
+        403: t("您无权查看", "You do not have permission"),
+        404: t("未找到相关内容", "Not found"),
+        405: t("未找到相关内容", "Not found"),
+        429: t("请稍候", "Try again shortly"),
+        503: t("请稍候", "Try again shortly"),
+        500: t("系统异常", "Something went wrong"),
+    }
+    title = titles.get(status, t("操作未完成", "There is a problem"))
+    response = show(
+        "refused.html", title=title, status=status, text=text, wait=wait, name=request_id.get()
+    )
+    if wait:
+        response.headers["Retry-After"] = str(wait)
+    return response

@@ -1,0 +1,43 @@
+"""Register a service's HTML pages, templates and static files with its Flask application."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from flask import Blueprint, Flask
+from werkzeug.exceptions import HTTPException
+
+from shared.pages import assets, rendering
+from shared.pages.routes import Pages, on_unrouted_error
+from shared.web.access import policy_of
+
+_HERE = Path(__file__).parent
+
+
+def put_up(app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder: Path) -> None:
+    """Register ``blueprints`` with ``app``. ``folder`` holds the service's templates/ and static/.
+
+    Raises RuntimeError if a page has no access policy.
+    """
+    app.extensions["pages"] = (service, folder / "static")
+    common = Blueprint("pages_kernel", __name__, template_folder=str(_HERE / "templates"))
+    own = Blueprint("pages_own", __name__, template_folder=str(folder / "templates"))
+    app.register_blueprint(own)
+    app.register_blueprint(common)
+    app.register_blueprint(assets.blueprint(service, folder / "static"))
+    app.context_processor(rendering.template_globals)
+    app.jinja_env.trim_blocks = app.jinja_env.lstrip_blocks = True
+    app.register_error_handler(HTTPException, on_unrouted_error)
+    for blueprint in blueprints:
+        app.register_blueprint(blueprint)
+    _require_access_policies(
+        app, {blueprint.name for blueprint in blueprints if isinstance(blueprint, Pages)}
+    )
+
+
+def _require_access_policies(app: Flask, names: set[str]) -> None:
+    for rule in app.url_map.iter_rules():
+        if rule.endpoint.partition(".")[0] not in names:
+            continue
+        for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}:
+            if not policy_of(app, rule.endpoint, method):
+                raise RuntimeError(f"{method} {rule.rule} has no access policy")

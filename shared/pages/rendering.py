@@ -1,0 +1,136 @@
+"""Render pages and fragments, and provide the variables that all templates share."""
+
+import json
+import secrets
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from typing import Any, cast
+from urllib.parse import urlencode
+
+from flask import Response, current_app, g, make_response, redirect, render_template, request
+from markupsafe import Markup
+
+from shared.english import agree
+from shared.ids import new_id
+from shared.pages import cookies, navigation, words
+from shared.pages.assets import asset
+from shared.pages.return_urls import safe_local_url
+from shared.pages.tour import current_tour
+from shared.pages.words import Both
+from shared.site import Site, load_site
+from shared.web.problems import language
+
+_FRAGMENT_PATH_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/_-?=&.%"
+
+
+def show(
+    template: str,
+    *,
+    title: str,
+    status: int = 200,
+    heading: bool = True,
+    back: tuple[str, str | Both] | None = None,
+    **context: Any,
+) -> Response:
+    """Render a full page.
+
+    ``back`` is the back link's URL and label. With ``heading=False`` the template supplies its
+    <h1>.
+    """
+    lang = language()
+    body = render_template(
+        template, title=title, heading=heading, back=back, notice=_read_flash_message(), **context
+    )
+    response = make_response(body, status)
+    response.headers["Content-Language"] = "zh-CN" if lang == "zh" else "en"
+    if not cookies.get(cookies.CSRF):
+        cookies.put(response, cookies.CSRF, csrf())
+    if cookies.NOTICE in request.cookies:
+        response.delete_cookie(cookies.NOTICE)
+    return response
+
+
+def fragment(template: str, **context: Any) -> Response:
+    """Render an HTML fragment for inclusion in another service's page."""
+    return make_response(render_template(template, **context))
+
+
+def empty_fragment() -> Response:
+    """Return an empty fragment, for when there is no content or access is denied."""
+    return Response("", mimetype="text/html")
+
+
+def include_fragment(path: str) -> Markup:
+    """Return an SSI directive that makes nginx include another service's fragment at ``path``."""
+    if not set(path) <= set(_FRAGMENT_PATH_CHARACTERS):
+        raise ValueError(f"invalid fragment path: {path}")
+    return Markup(f'<!--# include virtual="{path}" -->')  # noqa: S704 - letters checked above
+
+
+def done(href: str, zh: str, en: str) -> Response:
+    """Redirect to ``href``, or to ``?then=`` if given, and show a success message there."""
+    response = make_response(redirect(safe_local_url(request.args.get("then") or href), 303))
+    payload = urlsafe_b64encode(json.dumps([zh, en]).encode()).decode()
+    cookies.put(response, cookies.NOTICE, payload[:2000], seconds=60)
+    return response
+
+
+def answer(body: dict[str, Any], status: int = 200) -> Response:
+    """Return a JSON response for a page's script."""
+    payload = json.dumps(body, ensure_ascii=False)
+    return Response(payload, status=status, mimetype="application/json")
+
+
+def csrf() -> str:
+    """Return this browser's CSRF token, creating one if needed."""
+    if "csrf" not in g:
+        g.csrf = cookies.get(cookies.CSRF) or secrets.token_urlsafe(24)
+    return str(g.csrf)
+
+
+def template_globals() -> dict[str, Any]:
+    """Return the variables available to every template. The language is resolved once per page."""
+    lang = language()
+    return {
+        "me": g.get("identity"),
+        "language": lang,
+        "large": cookies.get_preference(cookies.SIZE) == "large",
+        "here": request.path,
+        "there": _url_with_query,
+        "t": words.translator_for(lang),
+        "agree": agree,
+        "when": words.when,
+        "day": words.day,
+        "on_day": words.on_day,
+        "clock": words.clock,
+        "minutes": words.minutes,
+        "dial": words.dial,
+        "asset": asset,
+        "site": current_site,
+        "office_ways": navigation.build_menu(request.path, g.get("identity")),
+        "part": include_fragment,
+        "tour": current_tour(),
+        "csrf": csrf,
+        "mark": new_id,
+    }
+
+
+def current_site() -> Site:
+    """Return the site settings, cached for the request."""
+    if "site" not in g:
+        g.site = load_site(current_app.extensions["kindhours"].database)
+    return cast(Site, g.site)
+
+
+def _url_with_query(**changes: str) -> str:
+    """Return the current URL with some query parameters replaced."""
+    unchanged = {key: value for key, value in request.args.items() if key not in changes}
+    return f"{request.path}?{urlencode({**unchanged, **changes})}"
+
+
+def _read_flash_message() -> str | None:
+    """Return the success message that the previous request stored in a cookie, if any."""
+    try:
+        payload = json.loads(urlsafe_b64decode(request.cookies[cookies.NOTICE]))
+        return words.t(str(payload[0]), str(payload[1]))
+    except (LookupError, ValueError, TypeError):
+        return None

@@ -1,0 +1,29 @@
+"""Wake idle workers on any write to the service's database, using a MongoDB change stream.
+
+The stream is only a signal; workers read the actual work from the collections.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from shared.storage import kernel, leases, outbox
+from shared.storage.mongo import Db, Document
+
+_WAIT_MILLISECONDS = 20_000
+# The workers' own bookkeeping, which must not wake them.
+_IGNORED_COLLECTIONS = [leases.COLLECTION, kernel.HEARTBEATS, kernel.BUS_STATUS, outbox.HISTORY]
+_PIPELINE: list[Document] = [
+    {"$match": {"ns.coll": {"$nin": _IGNORED_COLLECTIONS}}},
+    {"$project": {"_id": 1}},
+]
+
+
+@contextmanager
+def watch_writes(database: Db) -> Iterator[Callable[[], bool]]:
+    """Yield a function that waits up to 20 seconds and returns whether a write occurred.
+
+    Only later writes are seen, so check for pending work once after entering. If the stream has
+    closed, the function always returns True.
+    """
+    with database.watch(_PIPELINE, max_await_time_ms=_WAIT_MILLISECONDS) as changes:
+        yield lambda: changes.try_next() is not None or not changes.alive

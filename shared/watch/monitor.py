@@ -1,0 +1,175 @@
+"""The worker job that records queue status and carries out dead-letter requests."""
+
+import hashlib
+import json
+import re
+import time
+from collections.abc import Callable, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from kombu import Connection
+
+from shared.clock import system_clock
+from shared.contracts.catalogue import dead_letter_queue_name
+from shared.logs import logger
+from shared.messaging import dead_letters
+from shared.messaging.dead_letters import DeadLetter
+from shared.storage import outbox
+from shared.storage.mongo import Db, Document
+from shared.watch import store
+
+POLL_SECONDS = 10.0
+MAX_RESENT = 100  # more than 200 failures at once would stop the consumer
+_REQUEST_TIMEOUT = timedelta(minutes=10)
+_SAFE_REASONS = (
+    "breaks its contract",
+    "not an event",
+    "not JSON",
+    "version ",
+    "rejected by the broker",
+)
+_PERSONAL = re.compile(r"[^\x00-\x7f]+|\d{5,}|\S+@\S+")
+
+
+class QueueMonitor:
+    """The queue monitor, called every few seconds on the leading worker.
+
+    It takes a snapshot periodically and after each request. Failed requests are retried, which is
+    safe because handlers ignore duplicate events.
+    """
+
+    def __init__(
+        self,
+        database: Db,
+        handlers: Sequence[str],
+        outboxes: Sequence[str],
+        connect: Callable[[], Connection],
+    ) -> None:
+        self._database, self._handlers, self._outboxes = database, handlers, outboxes
+        self._connect = connect
+        self._next_poll = 0.0
+        self._letters: dict[str, tuple[int, list[Document]]] = {}
+
+    def __call__(self) -> None:
+        requests = store.pending_requests(self._database)
+        for request in requests:
+            self._run_request(request)
+        if requests or time.monotonic() >= self._next_poll:
+            self._take_snapshot(refresh=bool(requests))
+            self._next_poll = time.monotonic() + POLL_SECONDS
+
+    def _run_request(self, request: Document) -> None:
+        now = system_clock()
+        try:
+            work = self._resend if request["wish"] == "again" else self._set_aside
+            count = work(request) if request["handler"] in self._handlers else 0
+        except Exception as error:
+            logger().warning("request waits", request=request["_id"], reason=str(error)[:300])
+            if now - request["at"] > _REQUEST_TIMEOUT:
+                store.settle(self._database, request, "failed", 0, now)
+            return
+        store.settle(self._database, request, "done", count, now)
+
+    def _resend(self, request: Document) -> int:
+        handler, key = request["handler"], request["key"]
+        limit = dead_letters.MAX_READ if key else MAX_RESENT
+        sent = dead_letters.resend(self._connect(), handler, limit, key)
+        stored = store.find_set_aside(self._database, handler, key) if key else []
+        events = [json.loads(letter["body"]) for letter in stored if letter["type"]]
+        if events:
+            dead_letters.send(self._connect(), handler, events)
+            store.delete_set_aside(self._database, stored)
+        return sent + len(events)
+
+    def _set_aside(self, request: Document) -> int:
+        moved, handler = 0, request["handler"]
+        with (
+            self._connect() as connection,
+            dead_letters.letters(connection, handler, dead_letters.MAX_READ) as entries,
+        ):
+            for letter, message in entries:
+                if request["key"] in (None, key_of(letter)):
+                    details = {"handler": handler, "body": letter.body, "wish": request["_id"]}
+                    store.set_aside(self._database, _summarise(letter) | details, system_clock())
+                    message.ack()
+                    moved += 1
+        return moved
+
+    def _take_snapshot(self, *, refresh: bool) -> None:
+        snapshot: Document = {"trouble": None, "queues": []}
+        try:
+            snapshot["queues"] = self._queues(refresh) if self._handlers else []
+        except Exception as error:
+            snapshot["trouble"] = type(error).__name__
+            logger().warning("bus not seen", reason=str(error)[:300])
+        rows = ((name, {"outbox.id": {"$exists": True}}) for name in self._outboxes)
+        snapshot["unsent"] = sum(
+            self._database[name].count_documents(unsent, limit=store.MAX_COUNTED, hint=outbox.FIELD)
+            for name, unsent in rows
+        )
+        store.save_snapshot(self._database, snapshot, system_clock())
+
+    def _queues(self, refresh: bool) -> list[Document]:
+        """Return each queue's counts and first dead letters.
+
+        Dead letters are reread only when their count changes or on request, because reading
+        requeues them and the broker may limit redeliveries.
+        """
+        counts = {}
+        with self._connect() as connection, connection.channel() as channel:
+            for handler in self._handlers:
+                waiting = channel.queue_declare(handler, passive=True).message_count
+                dead = channel.queue_declare(
+                    dead_letter_queue_name(handler), passive=True
+                ).message_count
+                counts[handler] = (int(waiting), int(dead))
+        queues = []
+        for handler, (waiting, dead) in counts.items():
+            cached = self._letters.get(handler)
+            if not dead:
+                cached = (0, [])
+            elif cached is None or cached[0] != dead or refresh:
+                read = dead_letters.read(self._connect(), handler, store.MAX_LETTERS)
+                cached = (dead, [_summarise(letter) for letter in read])
+            self._letters[handler] = cached
+            queues.append(
+                {"handler": handler, "waiting": waiting, "dead": dead, "letters": cached[1]}
+            )
+        return queues
+
+
+def key_of(letter: DeadLetter) -> str:
+    """Return the event's id, or a hash of the body if it has none."""
+    event_id: Any = letter.event and letter.event.get("id")
+    return (
+        event_id
+        if isinstance(event_id, str)
+        else hashlib.sha256(letter.body.encode()).hexdigest()[:24]
+    )
+
+
+def _summarise(letter: DeadLetter) -> Document:
+    """Summarise a dead letter without its body, which may hold personal data."""
+    kind: Any = letter.event and letter.event.get("type")
+    return {
+        "key": key_of(letter),
+        "reason": redact_reason(letter.reason),
+        "type": str(kind)[:80] if letter.event else None,
+        "died_at": _instant(letter.at),
+    }
+
+
+def _instant(text: str) -> datetime | None:
+    """Parse the failure time. Messages dead-lettered by the broker have none."""
+    try:
+        return datetime.fromisoformat(text)
+    except ValueError:
+        return None
+
+
+def redact_reason(reason: str) -> str:
+    """Redact a failure reason. Only validation errors keep their text; others keep their type."""
+    if not reason.startswith(_SAFE_REASONS) and " does not hear " not in reason:
+        reason = reason.partition(":")[0]
+    return _PERSONAL.sub("…", reason)[:300]

@@ -1,0 +1,99 @@
+"""Store queue status snapshots and administrators' dead-letter requests in MongoDB.
+
+Web processes have no broker connection, so they read the worker's snapshot and queue requests.
+
+bus_seen       _id "bus"; at: snapshot time, UTC; trouble: str | None, the broker error;
+               unsent: int, records with unpublished events (up to MAX_COUNTED);
+               queues [{handler, waiting, dead, letters [{key, reason, type, died_at}]}]: counts,
+               and the first MAX_LETTERS dead letters of each, without their bodies;
+               _id "lost": deploy/refill.py
+bus_wishes     _id, wish "again" | "aside", handler, key | None (all), by, number, at,
+               state "waiting" | "done" | "failed", count: letters moved, settled_at; three years
+letters_aside  _id "handler:key", handler, key, reason, type, died_at, body, at, wish: the letters
+               that were set aside, with their bodies; kept for 90 days
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from pymongo import ASCENDING, DESCENDING, IndexModel
+
+from shared.auth import Identity
+from shared.ids import command_id
+from shared.storage.indexes import Indexes
+from shared.storage.kernel import BUS_STATUS
+from shared.storage.mongo import Db, Document
+
+REQUESTS, ASIDE = "bus_wishes", "letters_aside"
+MAX_COUNTED = 1_000
+MAX_LETTERS = 50
+KEEP_ASIDE_SECONDS = 90 * 24 * 3600
+_KEEP_REQUESTS_SECONDS = 1100 * 24 * 3600  # as long as the other audit logs
+_WITHOUT_BODY = {"body": 0}
+INDEXES: Indexes = {
+    REQUESTS: [IndexModel([("at", ASCENDING)], expireAfterSeconds=_KEEP_REQUESTS_SECONDS)],
+    ASIDE: [IndexModel([("at", ASCENDING)], expireAfterSeconds=KEEP_ASIDE_SECONDS)],
+}
+
+
+def load_snapshot(database: Db) -> Document | None:
+    """Return the latest queue snapshot, or None if no worker has stored one."""
+    return database[BUS_STATUS].find_one({"_id": "bus"})
+
+
+def save_snapshot(database: Db, snapshot: Mapping[str, Any], at: datetime) -> None:
+    database[BUS_STATUS].replace_one({"_id": "bus"}, {**snapshot, "at": at}, upsert=True)
+
+
+def ask(
+    database: Db, action: str, handler: str, key: str | None, by: Identity, at: datetime
+) -> None:
+    """Queue a dead-letter request for the worker. A retried command adds no duplicate."""
+    request = {"wish": action, "handler": handler, "key": key}
+    requester = {"by": by.volunteer_id, "number": by.number}
+    document = {
+        **request,
+        **requester,
+        "at": at,
+        "state": "waiting",
+        "count": 0,
+        "settled_at": None,
+    }
+    database[REQUESTS].update_one({"_id": command_id()}, {"$setOnInsert": document}, upsert=True)
+
+
+def pending_requests(database: Db) -> list[Document]:
+    """Return the pending requests, oldest first."""
+    return list(database[REQUESTS].find({"state": "waiting"}).sort("at", ASCENDING))
+
+
+def settle(database: Db, request: Document, state: str, count: int, at: datetime) -> None:
+    changes = {"state": state, "count": count, "settled_at": at}
+    database[REQUESTS].update_one({"_id": request["_id"]}, {"$set": changes})
+
+
+def recent_requests(database: Db, limit: int = 10) -> list[Document]:
+    """Return the most recent requests."""
+    return list(database[REQUESTS].find({}, limit=limit).sort("at", DESCENDING))
+
+
+def set_aside(database: Db, letter: Mapping[str, Any], at: datetime) -> None:
+    """Store a dead letter with its body, unless it is already stored."""
+    key = f"{letter['handler']}:{letter['key']}"
+    database[ASIDE].update_one({"_id": key}, {"$setOnInsert": {**letter, "at": at}}, upsert=True)
+
+
+def list_set_aside(database: Db, limit: int = 20) -> list[Document]:
+    """Return the dead letters most recently set aside, without their bodies."""
+    return list(database[ASIDE].find({}, _WITHOUT_BODY, limit=limit).sort("at", DESCENDING))
+
+
+def find_set_aside(database: Db, handler: str, key: str) -> Sequence[Document]:
+    """Return the set-aside dead letter with this key, including its body, if there is one."""
+    return list(database[ASIDE].find({"_id": f"{handler}:{key}"}))
+
+
+def delete_set_aside(database: Db, letters: Sequence[Document]) -> None:
+    """Delete set-aside dead letters after they have been resent."""
+    database[ASIDE].delete_many({"_id": {"$in": [letter["_id"] for letter in letters]}})

@@ -1,0 +1,39 @@
+"""Check access tokens against a cached list of revocations."""
+
+import time
+
+from pymongo.errors import PyMongoError
+
+from shared.auth import Identity
+from shared.clock import Clock
+from shared.storage import endings
+from shared.storage.mongo import Db
+
+RELOAD_SECONDS = 2.0
+
+
+class RevocationCache:
+    """An in-memory cache of revocations, reloaded every two seconds instead of per request."""
+
+    def __init__(self, database: Db, clock: Clock) -> None:
+        self._database, self._clock = database, clock
+        self._revoked: dict[str, tuple[float, str]] = {}
+        self._checked_at = float("-inf")
+
+    def over(self, identity: Identity, command: str = "") -> bool:
+        """Return whether the token is revoked. A retry of the revoking ``command`` is exempt."""
+        if time.monotonic() - self._checked_at >= RELOAD_SECONDS:
+            self._reload()
+        entries = (self._revoked.get(key) for key in (identity.volunteer_id, identity.session_id))
+        applicable = [entry for entry in entries if entry and identity.since < entry[0]]
+        return bool(applicable) and not (
+            command and all(command == entry[1] for entry in applicable)
+        )
+
+    def _reload(self) -> None:
+        """Reload the revocations. On a database error, keep the cached ones."""
+        self._checked_at = time.monotonic()
+        try:
+            self._revoked = endings.load_active(self._database, self._clock())
+        except PyMongoError:
+            return
