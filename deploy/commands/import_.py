@@ -93,7 +93,7 @@ def _build_import_command(kind: str) -> click.Command:
         _report(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
 
     run.__doc__ = f"Import {kind} from FILE."
-    return click.command(kind)(run)  # fmt: skip
+    return click.command(kind)(run)
 
 
 command.add_command(_build_import_command("volunteers"))

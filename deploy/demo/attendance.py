@@ -10,7 +10,8 @@ from random import Random
 from deploy.demo.client import Response, Unanswered
 from deploy.demo.programme import LAUNCH, POINT
 from deploy.demo.sign_ups import roster
-from deploy.demo.state import Actor, DemoActivity, DemoState, Plain
+from deploy.demo.state import Actor, DemoActivity, DemoState
+from shared.json_types import JsonDict
 
 _CHECK_INS, _CHECK_OUTS = "/api/v1/check-ins", "/api/v1/check-outs"
 _BATCH_SIZE = 200  # rows per roll-call request
@@ -24,10 +25,10 @@ class CodeBoard:
         self._stage, self._token = stage, staged.organiser.token
         self._path = f"/api/v1/shifts/{shift_id}/code"
         self._lock = threading.Lock()
-        self._code: Plain = {}
+        self._code: JsonDict = {}
         self._until = 0.0
 
-    def show(self) -> Plain:
+    def show(self) -> JsonDict:
         """Return the current code: {url, digits, …}."""
         with self._lock:
             if time.monotonic() >= self._until:
@@ -64,7 +65,7 @@ class ShiftSimulation:
 
     stage: DemoState
     staged: DemoActivity
-    shift: Plain
+    shift: JsonDict
     attendees: list[Attendee]
     board: CodeBoard
 
@@ -111,7 +112,7 @@ class ShiftSimulation:
 
         self.stage.phases.all(name, rolls, send)
 
-    def _note_roll(self, action: str, first: Plain, again: Plain) -> None:
+    def _note_roll(self, action: str, first: JsonDict, again: JsonDict) -> None:
         log = self.stage.log
         for row, retried_row in zip(first["rows"], again["rows"], strict=True):
             if row["outcome"] == "refused":
@@ -132,7 +133,7 @@ class ShiftSimulation:
             again = self._submit(_CHECK_OUTS, attendee)
             self.stage.log.compare(f"check-out {attendee.sign_up_id}", attendance, again)
 
-    def _submit(self, path: str, attendee: Attendee) -> Plain:
+    def _submit(self, path: str, attendee: Attendee) -> JsonDict:
         """Submit a check-in or check-out, rescanning if the code has rotated meanwhile."""
         response: Response | None = None
         for _ in range(_MAX_SCANS):
@@ -143,10 +144,10 @@ class ShiftSimulation:
             self.board.invalidate()
         if response is None or not response.ok:
             raise Unanswered(f"{path} at {self.staged.planned.title}: {response}")
-        attendance: Plain = response.data
+        attendance: JsonDict = response.data
         return attendance
 
-    def _proof(self, attendee: Attendee) -> Plain:
+    def _proof(self, attendee: Attendee) -> JsonDict:
         if attendee.by == "location":
             place = Random(attendee.sign_up_id)
             near = [degrees + place.uniform(-0.001, 0.001) for degrees in POINT]
@@ -158,7 +159,7 @@ class ShiftSimulation:
         return {"token": code["url"]}
 
 
-def prepare_shift(stage: DemoState, staged: DemoActivity, shift: Plain) -> ShiftSimulation:
+def prepare_shift(stage: DemoState, staged: DemoActivity, shift: JsonDict) -> ShiftSimulation:
     """Load the shift's roster and assign each volunteer a behaviour."""
     rows = roster(stage, staged, shift["shift_id"], "accepted")
     attendees = [_make_attendee(stage, staged, row) for row in rows]
@@ -166,7 +167,7 @@ def prepare_shift(stage: DemoState, staged: DemoActivity, shift: Plain) -> Shift
     return ShiftSimulation(stage, staged, shift, attendees, board)
 
 
-def _make_attendee(stage: DemoState, staged: DemoActivity, row: Plain) -> Attendee:
+def _make_attendee(stage: DemoState, staged: DemoActivity, row: JsonDict) -> Attendee:
     """Choose a behaviour that is deterministic for the volunteer and activity."""
     special = staged.planned.special
     rng = Random(f"{staged.planned.title} {stage.by_id[row['volunteer_id']].made_up.index}")

@@ -16,8 +16,8 @@ from typing import Any
 import urllib3
 
 from shared.ids import id_from
+from shared.json_types import JsonDict
 
-Plain = dict[str, Any]
 _STILL_RUNNING = "/problems/still-running"
 
 
@@ -74,19 +74,19 @@ class Client:
         self._patience = 0
         self._pool.close()
 
-    def get(self, path: str, token: str | None = None) -> Plain:
+    def get(self, path: str, token: str | None = None) -> JsonDict:
         """Return the body of a successful GET. Raises Unanswered otherwise."""
         return self.send_ok("GET", path, token=token)
 
-    def send_ok(self, method: str, path: str, body: Any = None, **options: Any) -> Plain:
+    def send_ok(self, method: str, path: str, body: Any = None, **options: Any) -> JsonDict:
         """Return the body of a 2xx response. Raises Unanswered otherwise."""
         response = self.send(method, path, body, **options)
         if not response.ok:
             raise Unanswered(f"{method} {path}: {response.status} {response.data}")
-        data: Plain = response.data
+        data: JsonDict = response.data
         return data
 
-    def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> Plain:
+    def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> JsonDict:
         """Upload a file (name, content, media type) as multipart form data. Raises Unanswered."""
         body, kind = urllib3.encode_multipart_formdata({"file": file}, boundary="demo")
         return self.send_ok(

@@ -6,8 +6,9 @@ from deploy.demo.attendance import minutes
 from deploy.demo.hour_adjustments import list_credits
 from deploy.demo.rewards_and_certificates import count_superseded
 from deploy.demo.sign_ups import roster
-from deploy.demo.state import DemoActivity, DemoState, Plain
+from deploy.demo.state import DemoActivity, DemoState
 from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from shared.json_types import JsonDict
 
 _MAX_CORRECTED, _MAX_VOIDED, _MAX_REVERSED = 20, 3, 3
 
@@ -54,7 +55,7 @@ def correct_attendances(stage: DemoState) -> None:
     stage.phases.all("作废 void", wrong[:_MAX_VOIDED], lambda args: _void(stage, *args))
 
 
-def _correct(stage: DemoState, staged: DemoActivity, row: Plain, attendance: Plain) -> None:
+def _correct(stage: DemoState, staged: DemoActivity, row: JsonDict, attendance: JsonDict) -> None:
     """Move a check-out half an hour earlier, sending the request twice to test idempotency."""
     check_out = datetime.fromisoformat(attendance["check_out_at"]) - minutes(30)
     check_in = datetime.fromisoformat(attendance["check_in_at"])
@@ -66,7 +67,7 @@ def _correct(stage: DemoState, staged: DemoActivity, row: Plain, attendance: Pla
     stage.log.corrected += 1
 
 
-def _void(stage: DemoState, staged: DemoActivity, row: Plain, attendance: Plain) -> None:
+def _void(stage: DemoState, staged: DemoActivity, row: JsonDict, attendance: JsonDict) -> None:
     body = {"reason": "经核实未参加", "void": True}
     path = f"/api/v1/attendances/{attendance['attendance_id']}/correct"
     stage.client.send_ok("POST", path, body, token=staged.organiser.token, key=f"void {path}")
@@ -75,13 +76,13 @@ def _void(stage: DemoState, staged: DemoActivity, row: Plain, attendance: Plain)
 
 def reverse_credits(stage: DemoState) -> None:
     """Have the coordinator reverse a few credits, which invalidates certificates based on them."""
-    wrong: list[tuple[str, Plain]] = []
+    wrong: list[tuple[str, JsonDict]] = []
     for actor in (actor for actor in stage.actors if actor not in stage.organisers):
         wrong += [(actor.volunteer_id, entry) for entry in list_credits(stage, actor)[:1]]
         if len(wrong) >= _MAX_REVERSED:
             break
 
-    def reverse(credit: tuple[str, Plain]) -> None:
+    def reverse(credit: tuple[str, JsonDict]) -> None:
         volunteer_id, entry = credit
         path = f"/api/v1/journals/{entry['journal_id']}/reverse"
         body, token = {"reason": "重复登记的活动"}, stage.coordinator

@@ -8,8 +8,9 @@ import segno
 from deploy.demo.attendance import minutes
 from deploy.demo.client import Unanswered
 from deploy.demo.sign_ups import roster
-from deploy.demo.state import Actor, DemoActivity, DemoState, Plain
+from deploy.demo.state import Actor, DemoActivity, DemoState
 from deploy.demo.waiting import wait_for
+from shared.json_types import JsonDict
 
 _BACK_ENTRIES, _CORRECTIONS = 3, 2
 
@@ -20,9 +21,9 @@ def held_activities(stage: DemoState) -> list[DemoActivity]:
     return sorted(took_place, key=lambda activity: str(activity.shifts[-1]["end"]), reverse=True)
 
 
-def list_credits(stage: DemoState, actor: Actor) -> list[Plain]:
+def list_credits(stage: DemoState, actor: Actor) -> list[JsonDict]:
     """Return a volunteer's credits that have not been reversed, latest first."""
-    entries: list[Plain] = stage.client.get("/api/v1/hours/me/statement", actor.token)["items"]
+    entries: list[JsonDict] = stage.client.get("/api/v1/hours/me/statement", actor.token)["items"]
     reversed_ids = {entry["reverses"] for entry in entries}
     credit_entries = [
         entry for entry in entries if entry["kind"] == "credit" and entry["minutes"] > 0
@@ -43,7 +44,9 @@ def submit_back_entries(stage: DemoState) -> None:
     )
 
 
-def _submit_back_entry(stage: DemoState, staged: DemoActivity, shift: Plain, row: Plain) -> None:
+def _submit_back_entry(
+    stage: DemoState, staged: DemoActivity, shift: JsonDict, row: JsonDict
+) -> None:
     path, token = "/api/v1/back-entries", staged.organiser.token
     body = {
         "shift_id": shift["shift_id"],
@@ -75,7 +78,7 @@ def _picture(text: str) -> bytes:
 
 def request_corrections(stage: DemoState) -> None:
     """Have volunteers request corrections, which organisers check and the coordinator accepts."""
-    wrong: list[tuple[DemoActivity, Actor, Plain]] = []
+    wrong: list[tuple[DemoActivity, Actor, JsonDict]] = []
     for staged in held_activities(stage):
         for actor in stage.actors:
             if actor is staged.organiser or len(wrong) >= _CORRECTIONS:
@@ -89,12 +92,14 @@ def request_corrections(stage: DemoState) -> None:
     )
 
 
-def _can_shorten(entry: Plain, staged: DemoActivity) -> bool:
+def _can_shorten(entry: JsonDict, staged: DemoActivity) -> bool:
     """Check that the entry belongs to the activity and is long enough to shorten."""
     return bool(entry["activity_id"] == staged.activity_id and entry["minutes"] > 60)
 
 
-def _request_correction(stage: DemoState, staged: DemoActivity, actor: Actor, entry: Plain) -> None:
+def _request_correction(
+    stage: DemoState, staged: DemoActivity, actor: Actor, entry: JsonDict
+) -> None:
     left = datetime.fromisoformat(entry["check_out_at"]) - minutes(20)
     body = {
         "journal_id": entry["journal_id"],
@@ -123,13 +128,13 @@ def raise_objections(stage: DemoState) -> None:
     stage.phases.all("异议 object", cases, lambda case: _decide(stage, *case))
 
 
-def _list_notice_entries(stage: DemoState) -> list[Plain]:
+def _list_notice_entries(stage: DemoState) -> list[JsonDict]:
     path = f"/api/v1/notices?organisation_id={stage.county_id}&limit=50"
-    items: list[Plain] = stage.client.get(path, stage.coordinator)["items"]
+    items: list[JsonDict] = stage.client.get(path, stage.coordinator)["items"]
     return [entry for entry in items if not entry["back_entered"]]
 
 
-def _raise_objection(stage: DemoState, journal_id: str) -> Plain | None:
+def _raise_objection(stage: DemoState, journal_id: str) -> JsonDict | None:
     """Raise an objection as the first eligible volunteer: another member of the organisation.
 
     Returns None if there is none, as may happen in a small village.
@@ -142,7 +147,7 @@ def _raise_objection(stage: DemoState, journal_id: str) -> Plain | None:
     return next((response.data for response in tries if response.ok), None)
 
 
-def _decide(stage: DemoState, verdict: str, objection: Plain) -> None:
+def _decide(stage: DemoState, verdict: str, objection: JsonDict) -> None:
     path = f"/api/v1/objections/{objection['objection_id']}/decide"
     body = {"verdict": verdict, "reason": "已与负责人核实"}
     first = stage.client.send_ok("POST", path, body, token=stage.coordinator, key=path)

@@ -5,8 +5,9 @@ from typing import Any
 from deploy.demo.county import COUNTY, COUNTY_CODE, DISTRICTS, UNIT, Town, towns
 from deploy.demo.people import FakePerson, PopulationOptions, make_people
 from deploy.demo.programme import QUALIFICATION
-from deploy.demo.state import Actor, DemoState, Plain
+from deploy.demo.state import Actor, DemoState
 from deploy.local.banner import SignIn
+from shared.json_types import JsonDict
 
 _ORGANISATIONS = "/api/v1/organisations"
 _TEAM_MEMBER_EVERY, _QUALIFIED_EVERY = 4, 25  # every fourth volunteer, every twenty-fifth
@@ -29,7 +30,7 @@ def create_county(stage: DemoState, administrator: SignIn) -> None:
         advance(1)
 
 
-def _add_town(stage: DemoState, town: Town) -> Plain:
+def _add_town(stage: DemoState, town: Town) -> JsonDict:
     organisation = _add_organisation(stage, f"{town.name}妇联", "town", stage.county_id, town.code)
     organisation["short"] = town.name
     organisation["villages"] = [
@@ -43,7 +44,7 @@ def _add_town(stage: DemoState, town: Town) -> Plain:
 
 def _add_organisation(
     stage: DemoState, name: str, level: str, parent_id: str, code: str | None
-) -> Plain:
+) -> JsonDict:
     body = {"name": name, "level": level, "parent_id": parent_id, "code": code}
     return stage.client.send_ok(
         "POST", _ORGANISATIONS, body, token=stage.administrator, key=f"found {name}"

@@ -6,13 +6,14 @@ from typing import Any
 from rich.console import Console
 from rich.table import Table
 
-from deploy.demo.state import DemoActivity, DemoState, Plain
+from deploy.demo.state import DemoActivity, DemoState
 from deploy.verify.readers import Databases
+from shared.json_types import JsonDict
 
 _SAMPLE_ROWS = 8
 
 
-def ask(stage: DemoState, console: Console) -> Plain:
+def ask(stage: DemoState, console: Console) -> JsonDict:
     """Print the result tables and return the totals for the report."""
     totals = _totals(stage)
     _show_organisations(console, totals)
@@ -45,14 +46,14 @@ _LABELS = {
 }
 
 
-def _totals(stage: DemoState) -> Plain:
+def _totals(stage: DemoState) -> JsonDict:
     now = stage.clock.now()
     months = f"from={stage.first_day:%Y-%m}&to={now:%Y-%m}"
     path = f"/api/v1/hours/totals?organisation_id={stage.county_id}&by=organisation&{months}"
     return stage.client.get(path, stage.coordinator)
 
 
-def _show_organisations(console: Console, totals: Plain) -> None:
+def _show_organisations(console: Console, totals: JsonDict) -> None:
     table = Table(title="各级组织 · by organisation", title_justify="left")
     for title in ("组织 · organisation", "人次 · attendances", "小时 · hours"):
         table.add_column(title, justify="left" if "organisation" in title else "right")
@@ -83,9 +84,13 @@ def _show_roster(stage: DemoState, staged: DemoActivity, console: Console) -> No
         table.add_column(column.replace(" ", "\n"))
     for row in page["items"]:
         table.add_row(
-            row["name"], row["number"], row["phone"], row["status"],
-            str(row["minutes_present"]), " ".join(row["marks"]),
-        )  # fmt: skip
+            row["name"],
+            row["number"],
+            row["phone"],
+            row["status"],
+            str(row["minutes_present"]),
+            " ".join(row["marks"]),
+        )
     console.print(table)
 
 

@@ -5,8 +5,9 @@ from datetime import timedelta
 
 from deploy.demo.client import Unanswered
 from deploy.demo.hour_adjustments import list_credits
-from deploy.demo.state import Actor, DemoState, Plain
+from deploy.demo.state import Actor, DemoState
 from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from shared.json_types import JsonDict
 
 _BUYERS, _HOLDERS, _PRICE = 3, 3, 30
 _NOTICE = timedelta(days=21)
@@ -71,7 +72,7 @@ def redeem(stage: DemoState) -> None:
         stage.log.compare(path, before + _PRICE, _wallet(stage, actor))
 
 
-def _reserve(stage: DemoState, offer: Plain, actor: Actor) -> Plain:
+def _reserve(stage: DemoState, offer: JsonDict, actor: Actor) -> JsonDict:
     path, key = f"/api/v1/offers/{offer['offer_id']}/reservations", actor.volunteer_id
     reservation = stage.client.send_ok(
         "POST", path, {"minutes": _PRICE}, token=actor.token, key=key
@@ -122,7 +123,7 @@ def count_superseded(stage: DemoState, volunteer_id: str) -> None:
                 stage.log.count("superseded")
 
 
-def _expect_state(stage: DemoState, certificate: Plain, state: str) -> None:
+def _expect_state(stage: DemoState, certificate: JsonDict, state: str) -> None:
     path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
     actual = stage.client.get(path)["state"]
     if actual != state:

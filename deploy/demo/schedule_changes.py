@@ -5,8 +5,9 @@ from datetime import datetime, timedelta
 
 from deploy.demo.programme import LAUNCH
 from deploy.demo.sign_ups import ACTIVITIES, roster, transition_activity
-from deploy.demo.state import DemoActivity, DemoState, Plain
+from deploy.demo.state import DemoActivity, DemoState
 from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
+from shared.json_types import JsonDict
 
 _CANCEL_EVERY = 25
 _ROLE_FIELDS = ("role_id", "name", "places")
@@ -22,7 +23,7 @@ def select_applicants(stage: DemoState) -> None:
         for place, row in enumerate(roster(stage, staged, shift["shift_id"], "applied"))
     ]
 
-    def decide(call: tuple[DemoActivity, Plain, bool]) -> None:
+    def decide(call: tuple[DemoActivity, JsonDict, bool]) -> None:
         staged, row, accept = call
         path = f"/api/v1/sign-ups/{row['sign_up_id']}/{'accept' if accept else 'decline'}"
         body = None if accept else {"reason": "名额已满"}
@@ -42,7 +43,7 @@ def cancel_some_sign_ups(stage: DemoState) -> None:
             elif staged.planned.special not in ("camp", LAUNCH):
                 leaving += rows[::_CANCEL_EVERY]
 
-    def withdraw(row: Plain) -> None:
+    def withdraw(row: JsonDict) -> None:
         path = f"/api/v1/sign-ups/{row['sign_up_id']}/withdraw"
         token = stage.by_id[row["volunteer_id"]].token
         stage.client.send_ok("POST", path, token=token, key=path)
@@ -81,7 +82,7 @@ def _reschedule(stage: DemoState, staged: DemoActivity) -> None:
     staged.data = stage.client.send_ok("PATCH", path, body, token=token, key=path, headers=headers)
 
 
-def _all_start_at(start: str) -> Callable[[list[Plain]], bool]:
+def _all_start_at(start: str) -> Callable[[list[JsonDict]], bool]:
     return lambda rows: all(row["start"] == start for row in rows)
 
 
@@ -90,7 +91,7 @@ def _an_hour_later(moment: str) -> str:
 
 
 def _wait_for_sign_ups(
-    stage: DemoState, staged: DemoActivity, condition: Callable[[list[Plain]], bool]
+    stage: DemoState, staged: DemoActivity, condition: Callable[[list[JsonDict]], bool]
 ) -> None:
     """Wait until every shift's accepted sign-ups satisfy the condition."""
     wait_for(

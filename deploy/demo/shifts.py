@@ -5,7 +5,8 @@ from datetime import datetime
 
 from deploy.demo.attendance import Attendee, ShiftSimulation, minutes, prepare_shift
 from deploy.demo.programme import LAUNCH
-from deploy.demo.state import DemoActivity, DemoState, Plain
+from deploy.demo.state import DemoActivity, DemoState
+from shared.json_types import JsonDict
 
 IN, OUT, LAUNCH_IN, LAUNCH_OUT = (
     "签到 check in",
@@ -28,11 +29,11 @@ def run_shifts(stage: DemoState) -> None:
         _run_shift(stage, staged, shift)
 
 
-def _start_time(held: tuple[Plain, DemoActivity]) -> datetime:
+def _start_time(held: tuple[JsonDict, DemoActivity]) -> datetime:
     return datetime.fromisoformat(held[0]["start"])
 
 
-def _run_shift(stage: DemoState, staged: DemoActivity, shift: Plain) -> None:
+def _run_shift(stage: DemoState, staged: DemoActivity, shift: JsonDict) -> None:
     stage.clock.move_to(datetime.fromisoformat(shift["start"]) - minutes(30))
     simulation = prepare_shift(stage, staged, shift)
     present = [attendee for attendee in simulation.attendees if not attendee.absent]

@@ -3,9 +3,10 @@
 from typing import NamedTuple
 
 from deploy.demo.programme import LAUNCH, PROGRAMME, PlannedActivity, build_draft, demand_of
-from deploy.demo.state import Actor, DemoActivity, DemoState, Plain
+from deploy.demo.state import Actor, DemoActivity, DemoState
 from deploy.demo.waiting import wait_for
 from deploy.verify.idle import are_replicas_current
+from shared.json_types import JsonDict
 
 ACTIVITIES = "/api/v1/activities"
 _DUPLICATE_EVERY = 30
@@ -48,8 +49,8 @@ def _publish(stage: DemoState, planned: PlannedActivity) -> DemoActivity:
 
 
 def transition_activity(
-    stage: DemoState, activity_id: str, step: str, token: str, body: Plain | None = None
-) -> Plain:
+    stage: DemoState, activity_id: str, step: str, token: str, body: JsonDict | None = None
+) -> JsonDict:
     """Publish or cancel an activity and return its new state."""
     path = f"{ACTIVITIES}/{activity_id}/{step}"
     return stage.client.send_ok("POST", path, body, token=token, key=path)
@@ -97,10 +98,10 @@ def _sign_up(stage: DemoState, sign_up: PlannedSignUp) -> None:
         stage.log.compare(f"sign-up {key}", first.data, again.data)
 
 
-def roster(stage: DemoState, staged: DemoActivity, shift_id: str, status: str) -> list[Plain]:
+def roster(stage: DemoState, staged: DemoActivity, shift_id: str, status: str) -> list[JsonDict]:
     """Return a shift's roster rows with the given status, read as its organiser."""
     path = f"/api/v1/rosters?shift_id={shift_id}&status={status}&limit=200"
-    rows: list[Plain] = []
+    rows: list[JsonDict] = []
     cursor = ""
     while True:
         page = stage.client.get(path + cursor, staged.organiser.token)

@@ -5,7 +5,6 @@ from collections import Counter
 from dataclasses import dataclass, field
 from datetime import datetime
 from random import Random
-from typing import Any
 
 from deploy.demo.client import Client
 from deploy.demo.people import FakePerson
@@ -13,8 +12,7 @@ from deploy.demo.programme import PlannedActivity
 from deploy.demo.progress import Phases
 from deploy.demo.simulated_clock import SimulatedClock
 from deploy.verify.readers import Databases
-
-Plain = dict[str, Any]
+from shared.json_types import JsonDict
 
 
 @dataclass(slots=True)
@@ -38,7 +36,7 @@ class DemoActivity:
     """A published activity with its API data and its organiser."""
 
     planned: PlannedActivity
-    data: Plain
+    data: JsonDict
     organiser: Actor
     cancelled: bool = False
 
@@ -47,8 +45,8 @@ class DemoActivity:
         return str(self.data["activity_id"])
 
     @property
-    def shifts(self) -> list[Plain]:
-        shifts: list[Plain] = self.data["shifts"]
+    def shifts(self) -> list[JsonDict]:
+        shifts: list[JsonDict] = self.data["shifts"]
         return shifts
 
 
@@ -70,7 +68,7 @@ class ResponseLog:
     voided: int = 0
     check_ins_per_second: float = 0.0
     counts: Counter[str] = field(default_factory=Counter)
-    certificates: list[tuple[str, Plain]] = field(default_factory=list)
+    certificates: list[tuple[str, JsonDict]] = field(default_factory=list)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def record_check_in(self, attendance_id: str) -> None:
@@ -110,12 +108,12 @@ class DemoState:
     first_day: datetime
     log: ResponseLog = field(default_factory=ResponseLog)
     county_id: str = ""
-    towns: list[Plain] = field(default_factory=list)
-    unit: Plain = field(default_factory=dict)
+    towns: list[JsonDict] = field(default_factory=list)
+    unit: JsonDict = field(default_factory=dict)
     administrator: str = ""
     coordinator: str = ""
     actors: list[Actor] = field(default_factory=list)
     organisers: list[Actor] = field(default_factory=list)
-    teams: list[Plain] = field(default_factory=list)
+    teams: list[JsonDict] = field(default_factory=list)
     activities: list[DemoActivity] = field(default_factory=list)
     by_id: dict[str, Actor] = field(default_factory=dict)

@@ -7,8 +7,9 @@ from itertools import cycle, islice
 from deploy.demo.client import Unanswered
 from deploy.demo.waiting import wait_for
 from deploy.example import county, programme
-from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.api_client import ExampleClient
 from deploy.example.programme import ExampleActivity
+from shared.json_types import JsonDict
 
 
 class Rota:
@@ -26,7 +27,7 @@ class Rota:
         return list(islice((name for name in self._rest if name != organiser), event.wanted))
 
 
-def publish(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime]) -> Plain:
+def publish(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime]) -> JsonDict:
     """Create and publish an activity with a shift at each of ``starts``."""
     activity = draft(cast, event, starts)
     return transition_activity(cast, activity["activity_id"], "publish", event)
@@ -34,7 +35,7 @@ def publish(cast: ExampleClient, event: ExampleActivity, starts: Sequence[dateti
 
 def transition_activity(
     cast: ExampleClient, activity_id: str, step: str, event: ExampleActivity
-) -> Plain:
+) -> JsonDict:
     """Publish or close the activity as its organiser."""
     return cast.send(f"activities/{activity_id}/{step}", None, county.IN_CHARGE[event.unit])
 
@@ -46,7 +47,7 @@ def record_results(cast: ExampleClient, activity_id: str, event: ExampleActivity
     cast.send(f"activities/{activity_id}/results", body, organiser, method="PUT")
 
 
-def draft(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime]) -> Plain:
+def draft(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime]) -> JsonDict:
     """Create the activity as a draft."""
     is_course = event.gives == "training"
     roles = [
@@ -80,14 +81,14 @@ def draft(cast: ExampleClient, event: ExampleActivity, starts: Sequence[datetime
     return cast.send("activities", body, county.IN_CHARGE[event.unit])
 
 
-def sign_up(cast: ExampleClient, shift: Plain, names: Iterable[str]) -> list[Plain]:
+def sign_up(cast: ExampleClient, shift: JsonDict, names: Iterable[str]) -> list[JsonDict]:
     """Sign the named volunteers up for the shift and return their sign-ups."""
     path = f"shifts/{shift['shift_id']}/sign-ups"
     return cast.all(lambda name: cast.send(path, {}, name), names)
 
 
 def roll_call(
-    cast: ExampleClient, shift: Plain, action: str, rows: Sequence[Plain], organiser: str
+    cast: ExampleClient, shift: JsonDict, action: str, rows: Sequence[JsonDict], organiser: str
 ) -> None:
     """Check the sign-ups "in" or "out" by roll call. Raises Unanswered if any is rejected."""
     calls = [{"sign_up_id": row["sign_up_id"], "action": action} for row in rows]
@@ -96,12 +97,12 @@ def roll_call(
         raise Unanswered(f"roll call: {refused[0]}")
 
 
-def wait_for_credits(cast: ExampleClient, shift: Plain, people: int) -> None:
+def wait_for_credits(cast: ExampleClient, shift: JsonDict, people: int) -> None:
     """Wait for the shift's hours to be credited, so that they are dated before the clock moves."""
     journals, query = cast.databases.hours["journals"], {"shift_id": shift["shift_id"]}
     wait_for(lambda: journals.count_documents(query) >= people, "the hours of a shift")
 
 
-def times_of(shift: Plain) -> tuple[datetime, datetime]:
+def times_of(shift: JsonDict) -> tuple[datetime, datetime]:
     """Return the shift's start and end."""
     return datetime.fromisoformat(shift["start"]), datetime.fromisoformat(shift["end"])

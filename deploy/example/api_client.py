@@ -13,8 +13,8 @@ from deploy.example.language import Language, translate
 from deploy.local.banner import SignIn
 from deploy.verify.readers import Databases
 from shared.ids import id_from
+from shared.json_types import JsonDict
 
-Plain = dict[str, Any]
 Item = TypeVar("Item")
 Result = TypeVar("Found")
 
@@ -80,11 +80,11 @@ class ExampleClient:
         """Return the local time at ``hour``, ``day`` days from today."""
         return self.today + timedelta(days=day, hours=hour)
 
-    def get(self, path: str, by: str) -> Plain:
+    def get(self, path: str, by: str) -> JsonDict:
         """GET ``path`` as the person ``by``. Raises Unanswered, like every request here."""
         return self.client.get(f"/api/v1/{path}", self.token(by))
 
-    def send(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> Plain:
+    def send(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> JsonDict:
         """Send an idempotent command, with its texts in the example's language."""
         body = translate(body, self.language)
         token = self.token(by) if by else None
@@ -106,7 +106,7 @@ class ExampleClient:
                 person.until = datetime.fromisoformat(session["expires_at"]) - _EXPIRY_MARGIN
         return person.token
 
-    def _refresh(self, person: Person) -> Plain | None:
+    def _refresh(self, person: Person) -> JsonDict | None:
         """Refresh the session (a tenth of the cost of a sign-in). Returns None if it ended."""
         if not person.renewal:
             return None
@@ -114,6 +114,6 @@ class ExampleClient:
         response = self.client.send("POST", "/api/v1/sessions/refresh", body, key=person.renewal)
         return response.data if response.ok else None
 
-    def _sign_in(self, person: Person) -> Plain:
+    def _sign_in(self, person: Person) -> JsonDict:
         body = {"phone": person.phone, "password": person.password}
         return self.client.send_ok("POST", "/api/v1/sessions", body)

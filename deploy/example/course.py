@@ -13,9 +13,10 @@ from deploy.example.activity_steps import (
     times_of,
     transition_activity,
 )
-from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.api_client import ExampleClient
 from deploy.example.timeline import Timeline
 from shared.ids import id_from
+from shared.json_types import JsonDict
 
 _LESSONS = 3
 
@@ -38,7 +39,7 @@ def _weekly(cast: ExampleClient, day: int, hour: float) -> list[datetime]:
 
 
 def _schedule_lesson(
-    cast: ExampleClient, timeline: Timeline, shift: Plain, learners: list[str]
+    cast: ExampleClient, timeline: Timeline, shift: JsonDict, learners: list[str]
 ) -> None:
     organiser, (start, end) = county.IN_CHARGE[programme.COURSE.unit], times_of(shift)
     rows = [{"sign_up_id": id_from(shift["shift_id"], learner)} for learner in learners]

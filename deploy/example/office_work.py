@@ -7,11 +7,12 @@ import segno
 
 from deploy.example import county
 from deploy.example.activity_steps import times_of
-from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.api_client import ExampleClient
 from deploy.example.language import translate
+from shared.json_types import JsonDict
 
 
-def ask(cast: ExampleClient, shift: Plain, absent: Plain) -> None:
+def ask(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -> None:
     """Create something for each role to act on, following yesterday's ``shift``."""
     cast.send("messages/read-all", None, "volunteer")
     _submit_back_entry(cast, shift, absent)
@@ -28,7 +29,7 @@ def _enter_figures(cast: ExampleClient) -> None:
         cast.send("reported", scope | body, "coordinator")
 
 
-def _submit_back_entry(cast: ExampleClient, shift: Plain, absent: Plain) -> None:
+def _submit_back_entry(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -> None:
     """Submit a back-entry with proof, pending the coordinator's decision."""
     start, end = times_of(shift)
     body = {
@@ -50,7 +51,7 @@ def _picture() -> bytes:
     return buffer.getvalue()
 
 
-def _request_corrections(cast: ExampleClient, shift: Plain) -> None:
+def _request_corrections(cast: ExampleClient, shift: JsonDict) -> None:
     """Submit two correction requests, and have the organiser check one."""
     people = {person.volunteer_id: name for name, person in cast.people.items()}
     rows = cast.get(f"rosters?shift_id={shift['shift_id']}&status=accepted&limit=50", "organiser")

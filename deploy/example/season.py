@@ -15,17 +15,18 @@ from deploy.example.activity_steps import (
     transition_activity,
     wait_for_credits,
 )
-from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.api_client import ExampleClient
 from deploy.example.course import schedule_past_course
 from deploy.example.programme import ExampleActivity
 from deploy.example.timeline import Timeline
+from shared.json_types import JsonDict
 
 _EARLY_MINUTES = 10
 
 
 def simulate_history(
     cast: ExampleClient, turns: Rota, on_progress: Callable[[datetime], None]
-) -> tuple[Plain, Plain]:
+) -> tuple[JsonDict, JsonDict]:
     """Publish and fill the past activities, then run them in chronological order.
 
     Returns the last shift, and a sign-up for it that has no check-in and needs a back-entry.
@@ -62,8 +63,8 @@ def _schedule_shift(
     cast: ExampleClient,
     timeline: Timeline,
     event: ExampleActivity,
-    shift: Plain,
-    rows: Sequence[Plain],
+    shift: JsonDict,
+    rows: Sequence[JsonDict],
 ) -> None:
     """Schedule a shift's roll calls; the last volunteer leaves a little early."""
     organiser, (start, end) = county.IN_CHARGE[event.unit], times_of(shift)

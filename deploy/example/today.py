@@ -4,8 +4,9 @@ from datetime import datetime
 
 from deploy.example import county, programme
 from deploy.example.activity_steps import Rota, draft, publish, sign_up, times_of
-from deploy.example.api_client import ExampleClient, Plain
+from deploy.example.api_client import ExampleClient
 from deploy.example.course import publish_next_course
+from shared.json_types import JsonDict
 
 _CHECKED_IN = 4
 
@@ -19,13 +20,13 @@ def publish_upcoming(cast: ExampleClient, turns: Rota) -> None:
     draft(cast, programme.DRAFT, [cast.at(programme.DRAFT.day, programme.DRAFT.hour)])
 
 
-def start_current_shift(cast: ExampleClient, turns: Rota, now: datetime) -> Plain:
+def start_current_shift(cast: ExampleClient, turns: Rota, now: datetime) -> JsonDict:
     """Return a shift that is under way, with some people checked in.
 
     The example's volunteer account is left out, to be free for the guided tour.
     """
     duty = programme.duty_at(now.hour)
-    shift: Plain = publish(cast, duty, [cast.at(duty.day, duty.hour)])["shifts"][0]
+    shift: JsonDict = publish(cast, duty, [cast.at(duty.day, duty.hour)])["shifts"][0]
     names = turns.take(duty)
     sign_up(cast, shift, names)
     cast.clock.move_to(times_of(shift)[0])

@@ -10,8 +10,9 @@ from typing import Any
 
 from deploy.demo.hour_adjustments import list_credits
 from deploy.demo.sign_ups import ACTIVITIES, transition_activity
-from deploy.demo.state import Actor, DemoState, Plain
+from deploy.demo.state import Actor, DemoState
 from deploy.demo.waiting import wait_for
+from shared.json_types import JsonDict
 
 _MINUTE = timedelta(minutes=1)
 _CORRECTIONS = 2
@@ -78,20 +79,22 @@ def _minutes(stage: DemoState, actor: Actor) -> int:
     return int(stage.client.get("/api/v1/hours/me", actor.token)["minutes"])
 
 
-def _announce(stage: DemoState, organiser: Actor, midnight: datetime, row: Sequence[Any]) -> Plain:
+def _announce(
+    stage: DemoState, organiser: Actor, midnight: datetime, row: Sequence[Any]
+) -> JsonDict:
     *details, days, hour, hours = row
     start = midnight + timedelta(days=days, hours=hour)
     return _publish(stage, organiser, details, start, start + timedelta(hours=hours))
 
 
-def _begin_now(stage: DemoState, organiser: Actor) -> Plain:
+def _begin_now(stage: DemoState, organiser: Actor) -> JsonDict:
     start = stage.clock.now() + 30 * _MINUTE
     return _publish(stage, organiser, _NOW, start, start + 180 * _MINUTE)
 
 
 def _publish(
     stage: DemoState, organiser: Actor, details: Sequence[str], start: datetime, end: datetime
-) -> Plain:
+) -> JsonDict:
     title, kind, address, bring = details
     body = {
         "title": title,
@@ -116,18 +119,20 @@ def _publish(
     return transition_activity(stage, draft["activity_id"], "publish", organiser.token)
 
 
-def _sign_up(stage: DemoState, activity: Plain, people: Sequence[Actor]) -> list[Plain]:
+def _sign_up(stage: DemoState, activity: JsonDict, people: Sequence[Actor]) -> list[JsonDict]:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/sign-ups"
     return [stage.client.send_ok("POST", path, {}, token=actor.token) for actor in people]
 
 
-def _call_in(stage: DemoState, organiser: Actor, activity: Plain, rows: Sequence[Plain]) -> None:
+def _call_in(
+    stage: DemoState, organiser: Actor, activity: JsonDict, rows: Sequence[JsonDict]
+) -> None:
     path = f"/api/v1/shifts/{activity['shifts'][0]['shift_id']}/roll-call"
     calls = [{"sign_up_id": row["sign_up_id"], "action": "in"} for row in rows]
     stage.client.send_ok("POST", path, {"rows": calls}, token=organiser.token)
 
 
-def _start(activity: Plain) -> datetime:
+def _start(activity: JsonDict) -> datetime:
     return datetime.fromisoformat(activity["shifts"][0]["start"])
 
 

@@ -1,7 +1,5 @@
 """HTTP API for the signed-in user's messages and notification settings."""
 
-from typing import Any
-
 from flask.views import MethodView
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
@@ -15,11 +13,10 @@ from services.notifications.operations.mark_all_read import mark_all_read
 from services.notifications.operations.mark_read import mark_read
 from services.notifications.operations.save_preferences import save_preferences
 from services.notifications.store import Store
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Input, Instant, YesNo
-
-Plain = dict[str, Any]
 
 
 class MessagesArgs(CursorArgs):
@@ -82,7 +79,7 @@ def _message_routes(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MessagesArgs(), location="query")
     @routes.response(200, MessagesAnswer())
-    def messages(args: Plain) -> Plain:
+    def messages(args: JsonDict) -> JsonDict:
         """List your messages, newest first."""
         query = views.InboxQuery(args["unread"], args["cursor"], args["limit"])
         return views.list_messages(current().volunteer_id, query, store=context.store)
@@ -90,14 +87,14 @@ def _message_routes(context: Context) -> Blueprint:
     @routes.get("/unread")
     @allow("volunteer")
     @routes.response(200, UnreadAnswer())
-    def unread() -> Plain:
+    def unread() -> JsonDict:
         """Count your unread messages."""
         return views.count_unread(current().volunteer_id, store=context.store)
 
     @routes.post("/<string:message_id>/read")
     @allow("volunteer", provisional=True)
     @routes.response(200, MessageAnswer())
-    def read(message_id: str) -> Plain:
+    def read(message_id: str) -> JsonDict:
         """Mark a message as read, keeping the time it was first read."""
         message = mark_read(message_id, current().volunteer_id, context=context)
         return views.serialise_message(message, store=context.store)
@@ -105,7 +102,7 @@ def _message_routes(context: Context) -> Blueprint:
     @routes.post("/read-all")
     @allow("volunteer", provisional=True)
     @routes.response(200, ReadAnswer())
-    def read_all() -> Plain:
+    def read_all() -> JsonDict:
         """Mark all your messages as read and return how many were unread."""
         return {"read": mark_all_read(current().volunteer_id, context=context)}
 
@@ -115,7 +112,7 @@ def _message_routes(context: Context) -> Blueprint:
 def _preference_routes(store: Store) -> Blueprint:
     routes = Blueprint("preferences", __name__, url_prefix="/api/v1/preferences")
 
-    def load() -> Plain:
+    def load() -> JsonDict:
         return views.get_preferences(current().volunteer_id, store=store)
 
     @routes.route("")
@@ -131,7 +128,7 @@ def _preference_routes(store: Store) -> Blueprint:
         @routes.arguments(PreferencesInput())
         @routes.response(200, PreferencesAnswer())
         @if_match(load, key=lambda: current().volunteer_id)
-        def put(self, body: Plain) -> Tagged:
+        def put(self, body: JsonDict) -> Tagged:
             """Replace your notification settings."""
             volunteer_id = current().volunteer_id
             updated = Preferences(body["language"], body["email"], body["sms"])

@@ -2,15 +2,13 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from services.notifications.domain.people import language_of, wants_email, wants_sms
 from services.notifications.domain.words import KINDS
 from services.notifications.store import Store
 from shared import paging
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
-
-Plain = dict[str, Any]
 
 
 @dataclass(frozen=True)
@@ -24,7 +22,7 @@ class InboxQuery:
 
 def list_messages(
     volunteer_id: str, query: InboxQuery, *, store: Store, language: str | None = None
-) -> Plain:
+) -> JsonDict:
     """Return {language, items, next_cursor}, newest first, by default in the user's language."""
     after = _decode_cursor(query.cursor) if query.cursor else None
     rows = store.inbox.page(volunteer_id, unread=query.unread, after=after, limit=query.limit + 1)
@@ -37,17 +35,17 @@ def list_messages(
     }
 
 
-def serialise_message(row: Document, *, store: Store, language: str | None = None) -> Plain:
+def serialise_message(row: Document, *, store: Store, language: str | None = None) -> JsonDict:
     """Serialise one message."""
     return _serialise(row, language or _language(row["volunteer_id"], store))
 
 
-def count_unread(volunteer_id: str, *, store: Store) -> Plain:
+def count_unread(volunteer_id: str, *, store: Store) -> JsonDict:
     """Return {unread: count}."""
     return {"unread": store.inbox.count_unread(volunteer_id)}
 
 
-def get_preferences(volunteer_id: str, *, store: Store) -> Plain:
+def get_preferences(volunteer_id: str, *, store: Store) -> JsonDict:
     """Return the effective settings, with the volunteer's explicit choices under ``chosen``.
 
     ``address`` and ``usual_email`` (the default for email notifications) come from the
@@ -79,6 +77,6 @@ def _decode_cursor(cursor: str) -> tuple[datetime, str]:
     return at, last
 
 
-def _serialise(row: Document, language: str) -> Plain:
+def _serialise(row: Document, language: str) -> JsonDict:
     header = {"id": row["_id"], "kind": row["kind"], "at": row["at"], "read_at": row["read_at"]}
     return {**header, **row["texts"][language], "about": row["about"]}

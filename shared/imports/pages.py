@@ -103,9 +103,16 @@ def _add_upload_routes(routes: Pages, config: ImportPageConfig) -> None:
             config.database, config.importer.name, current().paths("coordinator")
         )
         return show(
-            "imports/begin.html", title=str(config.title), status=form.status, form=form,
-            units=organisations, jobs=latest, desk=config, states=STATES, back=_back_link(config.back),
-        )  # fmt: skip
+            "imports/begin.html",
+            title=str(config.title),
+            status=form.status,
+            form=form,
+            units=organisations,
+            jobs=latest,
+            desk=config,
+            states=STATES,
+            back=_back_link(config.back),
+        )
 
     @routes.get("/template.<string:kind>")
     @allow("coordinator")
@@ -132,9 +139,13 @@ def _add_job_routes(routes: Pages, config: ImportPageConfig) -> None:
     def decide(job_id: str) -> Response:
         config.job(job_id)
         jobs.confirm_preview(
-            job_id, request.form.get("accept_valid") == "on", current().volunteer_id,
-            name=config.importer.name, database=config.database, now=config.clock(),
-        )  # fmt: skip
+            job_id,
+            request.form.get("accept_valid") == "on",
+            current().volunteer_id,
+            name=config.importer.name,
+            database=config.database,
+            now=config.clock(),
+        )
         return done(f"{config.href}/{job_id}", "开始导入。", "Import started.")
 
     @routes.get("/<string:job_id>/problems.<string:kind>")

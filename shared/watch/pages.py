@@ -44,13 +44,22 @@ def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> 
         )
         times = [worker["relayed_at"] for worker in heartbeats if worker.get("relayed_at")]
         return fragment(
-            "watch/part.html", service=service, title=title, work=work, seen=snapshot,
-            state=state_of(snapshot, heartbeats, now), workers=len(heartbeats),
+            "watch/part.html",
+            service=service,
+            title=title,
+            work=work,
+            seen=snapshot,
+            state=state_of(snapshot, heartbeats, now),
+            workers=len(heartbeats),
             relayed_at=max(times, default=None),
-            requests=store.recent_requests(database), aside=store.list_set_aside(database), reason=explain_reason,
-            stopped=_handlers_in_state(heartbeats, "stopped"), held=_handlers_in_state(heartbeats, "held"),
-            most=store.MAX_COUNTED, decides=is_root_administrator(current()),
-        )  # fmt: skip
+            requests=store.recent_requests(database),
+            aside=store.list_set_aside(database),
+            reason=explain_reason,
+            stopped=_handlers_in_state(heartbeats, "stopped"),
+            held=_handlers_in_state(heartbeats, "held"),
+            most=store.MAX_COUNTED,
+            decides=is_root_administrator(current()),
+        )
 
     @routes.post("/dead-letters")
     @allow("administrator")

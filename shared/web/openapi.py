@@ -8,9 +8,9 @@ from flask import Flask
 from flask_smorest import Api, Blueprint
 from marshmallow import Schema, fields
 
+from shared.json_types import JsonDict
 from shared.web.access import policy_of
 
-Plain = dict[str, Any]
 View = TypeVar("View", bound=Callable[..., Any])
 PROBLEM = "application/problem+json"
 _ACCESS_DESCRIPTIONS = {"public": "No sign-in required.", "volunteer": "Requires sign-in."}
@@ -86,7 +86,7 @@ class _Truth(BasePlugin):
         self._spec = spec
 
     def operation_helper(
-        self, path: str | None = None, operations: Plain | None = None, **kwargs: Any
+        self, path: str | None = None, operations: JsonDict | None = None, **kwargs: Any
     ) -> None:
         for method, operation in (operations or {}).items():
             role = policy_of(self._app, kwargs["rule"].endpoint, method) or ""
@@ -101,25 +101,25 @@ class _Truth(BasePlugin):
             if "requestBody" in operation:
                 operation["requestBody"]["required"] = self._must_be_sent(operation["requestBody"])
 
-    def _must_be_sent(self, body: Plain) -> bool:
+    def _must_be_sent(self, body: JsonDict) -> bool:
         """Return whether the body has required fields. A missing body counts as empty."""
         schemas = (media["schema"] for media in body["content"].values())
         return any(self._found(schema).get("required") for schema in schemas)
 
-    def _found(self, schema: Plain) -> Plain:
+    def _found(self, schema: JsonDict) -> JsonDict:
         name = schema.get("$ref", "").rpartition("/")[2]
-        resolved: Plain = self._spec.components.schemas[name] if name else schema
+        resolved: JsonDict = self._spec.components.schemas[name] if name else schema
         return resolved
 
 
-def _drop_file_default(_: Any, __: Any, *, ret: Plain) -> Plain:
+def _drop_file_default(_: Any, __: Any, *, ret: JsonDict) -> JsonDict:
     """Remove the null default of optional file fields."""
     if ret.get("format") == "binary":
         ret.pop("default", None)
     return {}
 
 
-def _remove_null(schema: Plain) -> None:
+def _remove_null(schema: JsonDict) -> None:
     """Remove null from a parameter's schema, since a URL cannot express it."""
     if "null" in schema.get("type", ()):
         schema["type"] = next(kind for kind in schema["type"] if kind != "null")

@@ -21,6 +21,7 @@ from tests.architecture.sources import (
 DESCRIBED = (
     "shared.english",
     "shared.fields",
+    "shared.json_types",
     "shared.identity_numbers",
     "shared.contracts.activity_fields",
     "shared.contracts.volunteer_fields",

@@ -107,9 +107,20 @@ def roster_flags(row: Row) -> list[str]:
 def serialise_roster_row(row: Row, whole_phone: bool) -> dict[str, Any]:
     """Serialise a sign-up for the roster API."""
     fields = (
-        "activity_id", "activity_title", "shift_id", "start", "end", "role_id", "role",
-        "volunteer_id", "number", "name", "team_ids", "status", "signed_up_at",
-    )  # fmt: skip
+        "activity_id",
+        "activity_title",
+        "shift_id",
+        "start",
+        "end",
+        "role_id",
+        "role",
+        "volunteer_id",
+        "number",
+        "name",
+        "team_ids",
+        "status",
+        "signed_up_at",
+    )
     return {field: row[field] for field in fields} | {
         **said(EXTRA_FIELDS, row),
         "sign_up_id": row["_id"],
@@ -130,9 +141,14 @@ def serialise_roster_row(row: Row, whole_phone: bool) -> dict[str, Any]:
 
 def _serialise_interval(interval: Row) -> dict[str, Any]:
     fields = (
-        "attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "void",
+        "attendance_id",
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "checked_out_by",
+        "void",
         "revision",
-    )  # fmt: skip
+    )
     return {field: interval[field] for field in fields}
 
 

@@ -26,13 +26,12 @@ from services.activities.operations.publishing.preview_activity_edit import (
 )
 from services.activities.store import Store
 from services.activities.views import activities as views
+from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
 from shared.web.revisions import etag
-
-Plain = dict[str, Any]
 
 
 class IfMatchMissing(Invalid):
@@ -55,7 +54,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("public")
     @routes.arguments(ActivitiesArgs(), location="query")
     @routes.response(200, ActivitiesAnswer())
-    def activities(args: Plain) -> Plain:
+    def activities(args: JsonDict) -> JsonDict:
         """List activities in order of start time."""
         return views.search_activities(
             args, current_or_none(), store=context.store, now=context.clock()
@@ -78,7 +77,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.arguments(NewActivity())
     @routes.response(201, ActivityAnswer())
-    def draft(fields: Plain) -> Any:
+    def draft(fields: JsonDict) -> Any:
         """Create a draft activity."""
         message = DraftActivity(fields, current())
         return made(draft_activity(message, context=context), context.store)
@@ -96,7 +95,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, ActivityAnswer())
-    def change(fields: Plain, activity_id: str) -> Any:
+    def change(fields: JsonDict, activity_id: str) -> Any:
         """Update an activity.
 
         A list of shifts replaces the existing shifts. Requires If-Match.
@@ -117,7 +116,7 @@ def _add_preview_route(routes: Blueprint, context: Context) -> None:
     @routes.arguments(ActivityFields())
     @routes.arguments(EffectsArgs(), location="query")
     @routes.response(200, EffectsAnswer())
-    def effects(fields: Plain, query: Plain, activity_id: str) -> Effects:
+    def effects(fields: JsonDict, query: JsonDict, activity_id: str) -> Effects:
         """Preview who an update would affect.
 
         Accepts the same body as PATCH and saves nothing.

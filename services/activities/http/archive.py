@@ -20,13 +20,13 @@ from services.activities.operations.publishing.edit_archive import (
 from services.activities.views import archive as views
 from services.activities.views.activities import serialise_activity
 from shared.imports.http import File, Routes
+from shared.json_types import JsonDict
 from shared.pictures import MAX_BYTES
 from shared.web import allow, current, sends
 from shared.web.openapi import documents_if_match
 from shared.web.revisions import etag
 from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
 
-Plain = dict[str, Any]
 MAX_GOODS = 20
 _MAX_QUANTITY = 100_000_000
 
@@ -94,7 +94,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
-    def summary(body: Plain, activity_id: str) -> Plain:
+    def summary(body: JsonDict, activity_id: str) -> JsonDict:
         """Save an activity's summary.
 
         Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
@@ -107,7 +107,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(ResultsInput())
     @routes.response(200, ActivityAnswer())
-    def results(body: Plain, activity_id: str) -> Any:
+    def results(body: JsonDict, activity_id: str) -> Any:
         """Save an activity's results.
 
         Allowed from its start, even after closing. Send If-Match to detect concurrent edits.
@@ -131,7 +131,7 @@ def _add_photo_routes(routes: Routes, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(PhotoForm(), location="files", unknown=None)
     @routes.response(201, PhotoAnswer())
-    def add(form: dict[str, FileStorage], activity_id: str) -> Plain:
+    def add(form: dict[str, FileStorage], activity_id: str) -> JsonDict:
         """Upload a photo.
 
         Accepts JPEG, PNG, HEIC or WebP up to 30 MB. It is resized and its metadata removed.
@@ -142,7 +142,7 @@ def _add_photo_routes(routes: Routes, context: Context) -> None:
     @routes.get("/<string:activity_id>/photos")
     @allow("volunteer")
     @routes.response(200, PhotosAnswer())
-    def listed(activity_id: str) -> Plain:
+    def listed(activity_id: str) -> JsonDict:
         """List an activity's photos."""
         return {"items": views.list_archive_photos(activity_id, current(), store=context.store)}
 

@@ -1,7 +1,5 @@
 """API routes for check-in codes, check-in, check-out, roll call and attendance corrections."""
 
-from typing import Any
-
 import segno
 from flask_smorest import Blueprint
 
@@ -17,10 +15,9 @@ from services.activities.operations.presence.check_out import check_out
 from services.activities.operations.presence.correct_attendance import correct_attendance
 from services.activities.operations.presence.prove_presence import Claim
 from services.activities.operations.presence.show_code import show_code
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -35,7 +32,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.PresenceAnswer())
-    def come(body: Plain) -> Plain:
+    def come(body: JsonDict) -> JsonDict:
         """Check in with a QR token, a six-digit code or a location."""
         return check_in(build_claim(body), context=context)
 
@@ -43,7 +40,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def go(body: Plain) -> Plain:
+    def go(body: JsonDict) -> JsonDict:
         """Check out. Hours are credited automatically."""
         return check_out(build_claim(body), context=context)
 
@@ -54,7 +51,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/shifts/<string:shift_id>/code")
     @allow("volunteer")
     @routes.response(200, answers.CodeAnswer())
-    def code(shift_id: str) -> Plain:
+    def code(shift_id: str) -> JsonDict:
         """Get a shift's current check-in code.
 
         For the activity's organisers. The code changes at ``next_at``.
@@ -66,7 +63,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.RollInput())
     @routes.response(200, answers.RollAnswer())
-    def roll(body: Plain, shift_id: str) -> Plain:
+    def roll(body: JsonDict, shift_id: str) -> JsonDict:
         """Check up to 500 people in or out, with an outcome for each."""
         calls = [RollCallEntry(**row) for row in body["rows"]]
         outcomes = call_roll(Roll(shift_id, calls, current()), context=context)
@@ -76,12 +73,12 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionInput())
     @routes.response(200, answers.AttendanceAnswer())
-    def correct(body: Plain, attendance_id: str) -> Plain:
+    def correct(body: JsonDict, attendance_id: str) -> JsonDict:
         """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
 
-def build_claim(body: Plain) -> Claim:
+def build_claim(body: JsonDict) -> Claim:
     """Build the caller's claim from a loaded ``ClaimInput``."""
     coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
     location = (

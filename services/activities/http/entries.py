@@ -10,12 +10,12 @@ from services.activities.domain.roster_rows import format_phone
 from services.activities.http.attendance_responses import problem_slug
 from services.activities.operations.presence.admission import LineOutcome, PersonLine
 from services.activities.operations.presence.enter_people import EnterPeople, enter_people
+from shared.json_types import JsonDict
 from shared.people.details import WhoIsThat
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose, YesNo
 
-Plain = dict[str, Any]
 MAX_PEOPLE = 200
 
 
@@ -29,7 +29,7 @@ class PersonInput(Input):
     new = YesNo()
 
     @validates_schema
-    def _require_one_identifier(self, data: Plain, **_: Any) -> None:
+    def _require_one_identifier(self, data: JsonDict, **_: Any) -> None:
         if len({"written", "volunteer_id"} & set(data)) != 1:
             raise WhoIsThat(field="people")
 
@@ -84,7 +84,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(EntriesInput())
     @routes.response(200, EntriesAnswer())
-    def enter(body: Plain, shift_id: str) -> Plain:
+    def enter(body: JsonDict, shift_id: str) -> JsonDict:
         """Add people to a shift, with an outcome for each.
 
         Unregistered people are recorded by name; the office completes their profiles later.
@@ -99,7 +99,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def serialise_outcome(row: int, outcome: LineOutcome) -> Plain:
+def serialise_outcome(row: int, outcome: LineOutcome) -> JsonDict:
     """Serialise one person's outcome in the request's language."""
     return {
         "row": row,
@@ -112,7 +112,7 @@ def serialise_outcome(row: int, outcome: LineOutcome) -> Plain:
     }
 
 
-def _serialise_person(person: Any) -> Plain:
+def _serialise_person(person: Any) -> JsonDict:
     return {
         "volunteer_id": person["_id"],
         "name": person["name"],

@@ -1,7 +1,5 @@
 """API routes for course attendance (出勤簿) and for leaving a course."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
@@ -13,10 +11,10 @@ from services.activities.operations.sign_ups.withdraw import leave_course
 from services.activities.views import sign_ups as views
 from services.activities.views.learning import attendance_sheet
 from services.activities.views.managed_activity import get_managed_activity
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import Instant
 
-Plain = dict[str, Any]
 ATTENDANCE_STATUSES = ("present", "late", "early", "excused", "absent")
 
 
@@ -60,7 +58,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/activities/<string:activity_id>/lessons")
     @allow("volunteer")
     @routes.response(200, SheetAnswer())
-    def sheet(activity_id: str) -> Plain:
+    def sheet(activity_id: str) -> JsonDict:
         """Get a course's attendance sheet, as its organiser."""
         activity = get_managed_activity(activity_id, current(), store=context.store)
         return attendance_sheet(activity, context=context, now=context.clock())
@@ -82,7 +80,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.post("/activities/<string:activity_id>/sign-ups/withdraw")
     @allow("volunteer", provisional=True)
     @routes.response(200, SignUpsAnswer())
-    def leave(activity_id: str) -> Plain:
+    def leave(activity_id: str) -> JsonDict:
         """Leave a course.
 
         Cancels your sign-ups for all lessons whose cancellation deadline has not passed.

@@ -1,7 +1,5 @@
 """API routes for messages to the volunteers who signed up for an activity."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
@@ -9,10 +7,9 @@ from services.activities.context import Context
 from services.activities.domain.message_rules import AUDIENCES, MAX_MESSAGE_LENGTH
 from services.activities.operations.send_message import SendMessage, send_message
 from services.activities.views import messages as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, Instant, Prose, Text
-
-Plain = dict[str, Any]
 
 
 class MessageInput(Input):
@@ -59,7 +56,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(MessageInput())
     @routes.response(201, MessageAnswer())
-    def send(body: Plain, activity_id: str) -> Plain:
+    def send(body: JsonDict, activity_id: str) -> JsonDict:
         """Send a message to the volunteers who signed up.
 
         It goes to their inbox and, if they have chosen so, by email.
@@ -70,7 +67,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:activity_id>/messages")
     @allow("volunteer")
     @routes.response(200, MessagesAnswer())
-    def sent(activity_id: str) -> Plain:
+    def sent(activity_id: str) -> JsonDict:
         """List an activity's sent messages, newest first."""
         return {"items": views.list_sent_messages(activity_id, current(), store=context.store)}
 

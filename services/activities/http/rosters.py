@@ -1,6 +1,5 @@
 """API routes for rosters, their exports, saved views and the access log."""
 
-from typing import Any
 from urllib.parse import quote
 
 from flask import Response
@@ -15,10 +14,10 @@ from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.rosters.save_roster_view import save_roster_view
 from services.activities.store import Store
 from services.activities.views.access_log import list_access_log
+from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.problems import language
 
-Plain = dict[str, Any]
 _CONTENT_TYPES = {
     "csv": "text/csv; charset=utf-8",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -39,7 +38,7 @@ def _add_roster_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.RosterArgs(), location="query")
     @routes.response(200, schemas.RosterAnswer())
-    def page(args: Plain) -> Plain:
+    def page(args: JsonDict) -> JsonDict:
         """List roster rows. The first page includes counts by status."""
         sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
         criteria, caller = Criteria(**args), current()
@@ -49,7 +48,7 @@ def _add_roster_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.ExportArgs(), location="query")
     @sends(routes, *_CONTENT_TYPES.values())
-    def export(args: Plain) -> Response:
+    def export(args: JsonDict) -> Response:
         """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
         sort, file_format = args.pop("sort"), args.pop("format")
         table = export_roster(
@@ -65,7 +64,7 @@ def _add_access_log_route(routes: Blueprint, store: Store) -> None:
     @allow("coordinator")
     @routes.arguments(schemas.LooksArgs(), location="query")
     @routes.response(200, schemas.LooksAnswer())
-    def seen(args: Plain) -> Plain:
+    def seen(args: JsonDict) -> JsonDict:
         """List the roster access log of your organisations, newest first."""
         return list_access_log(current(), store=store, **args)
 
@@ -74,7 +73,7 @@ def _add_saved_view_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("/views")
     @allow("volunteer")
     @routes.response(200, schemas.ViewsAnswer())
-    def views() -> Plain:
+    def views() -> JsonDict:
         """List your saved views by name."""
         return {"items": store.roster_views.list_for_owner(current().volunteer_id)}
 
@@ -82,7 +81,7 @@ def _add_saved_view_routes(routes: Blueprint, store: Store) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.ViewInput())
     @routes.response(200, schemas.ViewAnswer())
-    def save(given: Plain) -> Plain:
+    def save(given: JsonDict) -> JsonDict:
         """Save a view, replacing any with the same name."""
         volunteer_id = current().volunteer_id
         return save_roster_view(given["name"], given["words"], volunteer_id, store=store)

@@ -1,7 +1,6 @@
 """API routes to create, update and cancel a weekly series, with an outcome for each week."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
@@ -18,12 +17,11 @@ from services.activities.operations.publishing.repeat_weekly import (
     WeekOutcome,
     repeat_weekly,
 )
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.openapi import documents_if_match
 from shared.web.problems import language
 from shared.web.schemas import Input, Instant, WholeNumber, YesNo
-
-Plain = dict[str, Any]
 
 
 class RepeatInput(Input):
@@ -63,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(RepeatInput())
     @routes.response(200, WeeksAnswer())
-    def repeat(body: Plain, activity_id: str) -> Plain:
+    def repeat(body: JsonDict, activity_id: str) -> JsonDict:
         """Repeat an activity weekly, as drafts or published.
 
         Weeks that already exist are not duplicated.
@@ -78,7 +76,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(ActivityFields())
     @routes.response(200, WeeksAnswer())
-    def change(body: Plain, activity_id: str) -> Plain:
+    def change(body: JsonDict, activity_id: str) -> JsonDict:
         """Update this and all later activities in the series.
 
         Requires If-Match.
@@ -90,7 +88,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(Reason())
     @routes.response(200, WeeksAnswer())
-    def cancel(body: Plain, activity_id: str) -> Plain:
+    def cancel(body: JsonDict, activity_id: str) -> JsonDict:
         """Cancel this and all later activities in the series."""
         message = CancelActivity(activity_id, body["reason"], current())
         return _serialise_weeks(cancel_series(message, context=context))
@@ -98,7 +96,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def _serialise_weeks(weeks: Sequence[WeekOutcome]) -> Plain:
+def _serialise_weeks(weeks: Sequence[WeekOutcome]) -> JsonDict:
     return {
         "items": [
             {

@@ -18,12 +18,11 @@ from services.activities.operations.presence.record_sign_in_sheet import (
 )
 from services.activities.operations.rosters.print_sheet import print_sheet
 from services.activities.views.pdfs import sheet_pdf
+from shared.json_types import JsonDict
 from shared.people.details import WhoIsThat
 from shared.web import allow, current, sends
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant, YesNo
-
-Plain = dict[str, Any]
 
 
 class SignedInput(PersonInput):
@@ -35,7 +34,7 @@ class SignedInput(PersonInput):
     left_at = Instant(allow_none=True, load_default=None)
 
     @validates_schema
-    def _require_one_identifier(self, data: Plain, **_: Any) -> None:
+    def _require_one_identifier(self, data: JsonDict, **_: Any) -> None:
         if len({"written", "volunteer_id", "sign_up_id"} & set(data)) != 1:
             raise WhoIsThat(field="rows")
 
@@ -70,7 +69,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(SheetInput())
     @routes.response(200, EntriesAnswer())
-    def type_back(body: Plain, shift_id: str) -> Plain:
+    def type_back(body: JsonDict, shift_id: str) -> JsonDict:
         """Enter a completed sign-in sheet, with an outcome for each row.
 
         Allowed until a day after the shift.
@@ -85,7 +84,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def signed(row: Plain) -> SheetLine:
+def signed(row: JsonDict) -> SheetLine:
     """Convert a loaded ``SignedInput`` for the operation."""
     times = {name: row.pop(name, None) for name in ("came_at", "left_at", "role_id")}
     if "sign_up_id" in row:

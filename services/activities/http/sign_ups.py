@@ -18,9 +18,8 @@ from services.activities.operations.sign_ups.move_sign_up import MoveSignUp, mov
 from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.views import sign_ups as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -35,7 +34,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", provisional=True)
     @routes.arguments(SignUpInput())
     @routes.response(201, SignUpAnswer())
-    def enter(body: Plain, shift_id: str) -> Any:
+    def enter(body: JsonDict, shift_id: str) -> Any:
         """Sign up for a shift.
 
         The status is accepted, waitlisted, or applied if the organiser selects volunteers.
@@ -49,7 +48,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(MineArgs(), location="query")
     @routes.response(200, SignUpsAnswer())
-    def mine(args: Plain) -> Plain:
+    def mine(args: JsonDict) -> JsonDict:
         """List your upcoming sign-ups, soonest first, or past ones."""
         return views.list_own_sign_ups(
             args, current().volunteer_id, context=context, now=context.clock()
@@ -58,7 +57,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/sign-ups/<string:sign_up_id>")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def one(sign_up_id: str) -> Plain:
+    def one(sign_up_id: str) -> JsonDict:
         """Get a sign-up, as its volunteer or organiser."""
         return views.one(sign_up_id, current(), context=context, now=context.clock())
 
@@ -66,7 +65,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", provisional=True)
     @routes.arguments(OptionalReason())
     @routes.response(200, SignUpAnswer())
-    def give_back(body: Plain, sign_up_id: str) -> Plain:
+    def give_back(body: JsonDict, sign_up_id: str) -> JsonDict:
         """Cancel a sign-up.
 
         The place goes to the first person on the waitlist. Volunteers can cancel until the
@@ -83,7 +82,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def choose(sign_up_id: str) -> Plain:
+    def choose(sign_up_id: str) -> JsonDict:
         """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
@@ -93,7 +92,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(DeclineInput())
     @routes.response(200, SignUpAnswer())
-    def refuse(body: Plain, sign_up_id: str) -> Plain:
+    def refuse(body: JsonDict, sign_up_id: str) -> JsonDict:
         """Decline an application or remove an accepted volunteer.
 
         Accepting the sign-up undoes this.
@@ -106,7 +105,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(MoveInput())
     @routes.response(200, SignUpAnswer())
-    def move(body: Plain, sign_up_id: str) -> Plain:
+    def move(body: JsonDict, sign_up_id: str) -> JsonDict:
         """Move a volunteer to another role or shift.
 
         Also works after check-in. The volunteer is notified.

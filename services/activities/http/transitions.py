@@ -31,12 +31,11 @@ from services.activities.operations.publishing.undo_last_edit import UndoLastEdi
 from services.activities.store import Store
 from services.activities.views import activities as views
 from services.activities.views.managed_activity import get_managed_activity
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import etag, if_match
 from shared.web.schemas import Id, Input
-
-Plain = dict[str, Any]
 
 
 class BelongsTo(Input):
@@ -62,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
-    def cancel(body: Plain, activity_id: str) -> Any:
+    def cancel(body: JsonDict, activity_id: str) -> Any:
         """Cancel an activity and notify everyone who signed up.
 
         An activity that was only logged afterwards is voided.
@@ -97,7 +96,7 @@ def _add_shift_routes(routes: Blueprint, context: Context) -> None:
     @allow("organiser")
     @routes.arguments(Reason())
     @routes.response(200, ActivityAnswer())
-    def drop(body: Plain, shift_id: str) -> Any:
+    def drop(body: JsonDict, shift_id: str) -> Any:
         """Cancel a shift. Cancelling the last one cancels the activity."""
         message = CancelShift(shift_id, body["reason"], current())
         return _activity_response(cancel_shift(message, context=context), context.store)
@@ -120,7 +119,7 @@ def _add_undo_and_link_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(BelongsTo())
     @routes.response(200, ActivityAnswer())
     @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
-    def assign(body: Plain, activity_id: str) -> Any:
+    def assign(body: JsonDict, activity_id: str) -> Any:
         """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _activity_response(assign_activity(message, context=context), context.store)

@@ -16,10 +16,9 @@ from services.activities.store import Store
 from services.activities.store.series import series_of
 from services.activities.views import activity_details
 from services.activities.views.home_page import add_card_pictures
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current, current_or_none
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
@@ -56,7 +55,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _lesson_counts_by_role(activity: Plain, now: datetime) -> dict[str, int]:
+def _lesson_counts_by_role(activity: JsonDict, now: datetime) -> dict[str, int]:
     """Map each learner role's ID to the number of lessons that its button signs up for.
 
     The first upcoming lesson's button covers them all; later ones get 0 and have no button. Empty
@@ -77,7 +76,7 @@ def _lesson_counts_by_role(activity: Plain, now: datetime) -> dict[str, int]:
     return counts
 
 
-def _other_dates(activity: Plain, now: datetime, store: Store) -> list[Plain]:
+def _other_dates(activity: JsonDict, now: datetime, store: Store) -> list[JsonDict]:
     """Return the other upcoming published activities in the series."""
     weeks = store.series.list_activities(series_of(activity), now)
     upcoming = [week for week in weeks if week["status"] == "published"]

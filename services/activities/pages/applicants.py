@@ -26,13 +26,13 @@ from services.activities.views.activities import serialise_activity as as_shown
 from services.activities.views.double_bookings import find_double_bookings
 from services.activities.views.managed_activity import get_managed_activity
 from services.activities.views.messages import list_sent_messages
+from shared.json_types import JsonDict
 from shared.pages import Both, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Prose
 
-Plain = dict[str, Any]
 _PAGE_SIZE = 50
 
 
@@ -96,8 +96,8 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     store, caller, now = context.store, current(), context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
     activity = as_shown(record, store)
-    roster: Plain = {"items": [], "next_cursor": None, "counts": {}}
-    args: Plain = {}
+    roster: JsonDict = {"items": [], "next_cursor": None, "counts": {}}
+    args: JsonDict = {}
     if record["status"] != "draft":
         args, filter_form = _read_filters(activity), Form()
         if filter_form.attempt(lambda: _load_roster(activity_id, args, context)):
@@ -124,7 +124,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _read_filters(activity: Plain) -> Plain:
+def _read_filters(activity: JsonDict) -> JsonDict:
     """Return the roster filters, defaulting to pending applications if there are any.
 
     For a course the default shows one lesson, because a decision applies to all lessons.
@@ -142,13 +142,15 @@ def _read_filters(activity: Plain) -> Plain:
     return {key: query[key] for key in ("shift_id", "status", "q", "cursor") if query.get(key)}
 
 
-def _load_roster(activity_id: str, args: Plain, context: Context) -> Plain:
+def _load_roster(activity_id: str, args: JsonDict, context: Context) -> JsonDict:
     schema = RosterArgs()
     loaded = schema.load(form_to_json(schema, MultiDict(args)))
     loaded.pop("limit")
     sort, cursor = loaded.pop("sort"), loaded.pop("cursor")
     criteria = Criteria(activity_id=activity_id, **loaded)
-    roster: Plain = read_roster_page(criteria, sort, cursor, _PAGE_SIZE, current(), context=context)
+    roster: JsonDict = read_roster_page(
+        criteria, sort, cursor, _PAGE_SIZE, current(), context=context
+    )
     return roster
 
 

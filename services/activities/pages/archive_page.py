@@ -21,8 +21,6 @@ from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
 
-Plain = dict[str, Any]
-
 
 def pages(context: Context) -> Pages:
     """Build the pages for the activity's person in charge, organisers and coordinators."""

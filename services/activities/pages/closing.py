@@ -25,13 +25,12 @@ from services.activities.pages.results import parse_results, results_form_values
 from services.activities.views import closing as views
 from services.activities.views.managed_activity import get_managed_activity
 from services.activities.views.presence import get_managed_interval
+from shared.json_types import JsonDict
 from shared.pages import Both, EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
@@ -72,11 +71,11 @@ def render_page(
     )
 
 
-def caption_form(photo: Plain, *, sent: bool = False) -> EditForm:
+def caption_form(photo: JsonDict, *, sent: bool = False) -> EditForm:
     return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
 
 
-def _archive_form(activity: Plain, context: Context, *, sent: bool = False) -> EditForm:
+def _archive_form(activity: JsonDict, context: Context, *, sent: bool = False) -> EditForm:
     """Build the form for summary and results; new results start from the last similar activity."""
     results = activity.get("results") or context.store.organised.last_results(activity)
     values = {
@@ -196,7 +195,7 @@ def _check_out_selected(
 ) -> tuple[int, list[str]]:
     """Check out the sign-ups. Return the number checked out and a message for each failure."""
     rows = context.store.organised.list_names(activity_id, sign_up_ids)
-    shifts: dict[str, list[Plain]] = {}
+    shifts: dict[str, list[JsonDict]] = {}
     for row in rows:
         shifts.setdefault(row["shift_id"], []).append(row)
     count, errors = 0, []

@@ -35,9 +35,13 @@ def pages(context: Context) -> Pages:
     def render_page(form: Form) -> Response:
         courses = views.my_courses(current().volunteer_id, context=context, now=context.clock())
         return show(
-            "activities/my_courses.html", title=t("我的课程", "My courses"), found=courses,
-            standings=ATTENDANCE_BADGES, form=form, status=form.status,
-        )  # fmt: skip
+            "activities/my_courses.html",
+            title=t("我的课程", "My courses"),
+            found=courses,
+            standings=ATTENDANCE_BADGES,
+            form=form,
+            status=form.status,
+        )
 
     @routes.get("/my/courses")
     @allow("volunteer")

@@ -27,12 +27,12 @@ from services.activities.pages.activity_form import (
 from services.activities.pages.publish import complete_fields, flag_blank_fields, render_form
 from services.activities.pages.series import summarise_weeks
 from services.activities.views.managed_activity import get_managed_activity
+from shared.json_types import JsonDict
 from shared.pages import Pages, done
 from shared.pages.form_data import flatten_record, form_to_json
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
-Plain = dict[str, Any]
 _MAX_DATES = 6  # the notice travels in a cookie
 
 
@@ -62,7 +62,7 @@ def _add_edit_route(routes: Pages, context: Context) -> None:
         return render_form(form, activity, None, context)
 
 
-def _redirect_after_save(weeks: list[WeekOutcome], before: Plain, zone: tzinfo) -> Response:
+def _redirect_after_save(weeks: list[WeekOutcome], before: JsonDict, zone: tzinfo) -> Response:
     """Redirect with a confirmation. ``weeks``: the outcomes for this and any later weeks."""
     activity = weeks[0].activity or before
     url = f"/organise/{activity['_id']}"
@@ -96,7 +96,7 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
     return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
 
 
-def _save_changes(form: Sheet, activity: Plain, context: Context) -> Any:
+def _save_changes(form: Sheet, activity: JsonDict, context: Context) -> Any:
     schema = ActivityFields()
     loaded = schema.load(form_to_json(schema, form.typed()))
     fields = complete_fields(form, loaded, activity, context)
@@ -114,7 +114,7 @@ def _save_changes(form: Sheet, activity: Plain, context: Context) -> Any:
 
 
 def _publish(
-    form: Sheet, draft: Plain, change: ChangeActivity, context: Context
+    form: Sheet, draft: JsonDict, change: ChangeActivity, context: Context
 ) -> list[WeekOutcome]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
     flag_blank_fields(form, {**draft, **change.fields})
@@ -139,7 +139,7 @@ def _needs_confirmation(form: Sheet, change: ChangeActivity, context: Context) -
     return True
 
 
-def _initial_values(activity: Plain, context: Context) -> Plain:
+def _initial_values(activity: JsonDict, context: Context) -> JsonDict:
     """Convert an activity to initial form values, omitting cancelled shifts."""
     active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     values = activity_form_options.activity_form_values(

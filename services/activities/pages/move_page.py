@@ -14,8 +14,6 @@ from services.activities.views.activities import serialise_activity as activity_
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
-Plain = dict[str, Any]
-
 
 def pages(context: Context) -> Pages:
     """Build the page, which is also open to a person in charge without a role.

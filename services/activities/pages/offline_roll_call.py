@@ -6,7 +6,6 @@ The page contains no names, so the browser may cache it. The script downloads th
 
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
 
 from flask import Response, request
 from marshmallow import ValidationError
@@ -26,12 +25,12 @@ from services.activities.operations.presence.sync_taps import (
 from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.pages.offline_messages import describe_outcome
 from services.activities.pages.offline_schemas import BatchInput
+from shared.json_types import JsonDict
 from shared.pages import Pages, answer, cookies, show, t
 from shared.pages.rendering import csrf
 from shared.web import allow, current
 from shared.web.problems import flat_messages, problem
 
-Plain = dict[str, Any]
 _WORKER = Path(__file__).parents[1] / "static" / "onsite_worker.js"
 
 
@@ -111,7 +110,7 @@ def _validation_problem(error: ValidationError) -> Response:
     return problem(422, "not-valid", detail, rows)
 
 
-def _serialise_sync(synced: SyncResult) -> Plain:
+def _serialise_sync(synced: SyncResult) -> JsonDict:
     """Serialise a sync result. ``clock`` is a warning about the device's clock, or None."""
     return {
         "taps": [_serialise_tap(result) for result in synced.settled],
@@ -119,7 +118,7 @@ def _serialise_sync(synced: SyncResult) -> Plain:
     }
 
 
-def _serialise_tap(result: TapResult) -> Plain:
+def _serialise_tap(result: TapResult) -> JsonDict:
     error = result.outcome.refusal
     return {
         "id": result.tap_id,

@@ -28,10 +28,9 @@ from services.activities.settings import ActivitySettings
 from services.activities.views import my_activities as views
 from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity, RoleMissing
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
@@ -85,7 +84,7 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
 
 def _load_activities(
     caller: Identity, all_param: str | None, now: datetime, context: Context
-) -> tuple[bool, Plain]:
+) -> tuple[bool, JsonDict]:
     """Return whether the list covers all the caller's organisations, and its activities.
 
     Defaults to the caller's own activities, falling back to all if an organiser has none.

@@ -84,10 +84,19 @@ def _default_values(context: Context) -> dict[str, Any]:
 def _render_page(form: Form, context: Context) -> Response:
     caller, store = current(), context.store
     return show(
-        "activities/organise/held.html", title=t("活动补录", "Log a past activity"),
-        status=form.status, form=form, said=FIELDS_BY_NAME, units=activity_form_options.organisation_options(caller, store),
-        cases=activity_form_options.plan_and_project_options(caller, form.list("belongs_to"), store),
-        places=[(venue["_id"], venue["title"]) for venue in activity_form_options.list_venues(caller, "", store)],
+        "activities/organise/held.html",
+        title=t("活动补录", "Log a past activity"),
+        status=form.status,
+        form=form,
+        said=FIELDS_BY_NAME,
+        units=activity_form_options.organisation_options(caller, store),
+        cases=activity_form_options.plan_and_project_options(
+            caller, form.list("belongs_to"), store
+        ),
+        places=[
+            (venue["_id"], venue["title"])
+            for venue in activity_form_options.list_venues(caller, "", store)
+        ],
         kinds=store.organised.kinds(caller.paths("organiser")),
         back=("/organise", t("活动", "Activities")),
-    )  # fmt: skip
+    )

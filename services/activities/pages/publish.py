@@ -25,13 +25,12 @@ from services.activities.views import my_activities as views
 from services.activities.views.managed_activity import get_managed_activity
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
 from shared.coordinates import MAPS, MapMissing
+from shared.json_types import JsonDict
 from shared.pages import Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
 from shared.web import allow, current
 from shared.web.problems import language
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
@@ -55,7 +54,7 @@ def _add_create_route(routes: Pages, context: Context) -> None:
         return render_form(form, None, copied, context)
 
 
-def _redirect_after_create(activity: Plain, times: str) -> Response:
+def _redirect_after_create(activity: JsonDict, times: str) -> Response:
     """Redirect to the new activity, or to the repeat page if weekly repeats were requested."""
     key = activity["_id"]
     published = activity["status"] == "published"
@@ -74,7 +73,7 @@ def _redirect_after_create(activity: Plain, times: str) -> Response:
     return done(url, "草稿已保存。", "Draft saved.")
 
 
-def _create_activity(form: Sheet, copied: Plain | None, context: Context) -> Any:
+def _create_activity(form: Sheet, copied: JsonDict | None, context: Context) -> Any:
     schema = NewActivity()
     loaded = schema.load(form_to_json(schema, form.typed()))
     fields = (drafting.fields_for_copy(copied) if copied else {}) | complete_fields(
@@ -88,7 +87,7 @@ def _create_activity(form: Sheet, copied: Plain | None, context: Context) -> Any
         return publish_draft(PublishDraft(fields, current(), copied=copied), context=context)
 
 
-def _move_to_first_day(form: Sheet, shifts: list[Plain], context: Context) -> list[Plain]:
+def _move_to_first_day(form: Sheet, shifts: list[JsonDict], context: Context) -> list[JsonDict]:
     """Move all of a copy's shifts by as many days as the organiser moved its first date."""
     try:
         days = [date.fromisoformat(form.value(name)) for name in ("first_day", "shown_day")]
@@ -103,7 +102,9 @@ def flag_blank_fields(form: Sheet, fields: Mapping[str, Any]) -> None:
         form.errors.setdefault(str(error.field), []).append(error.text(language()))
 
 
-def complete_fields(form: Sheet, loaded: Plain, before: Plain | None, context: Context) -> Plain:
+def complete_fields(
+    form: Sheet, loaded: JsonDict, before: JsonDict | None, context: Context
+) -> JsonDict:
     """Complete the loaded form: clear emptied settings, look up the person in charge and apply the
     location of a venue that was not selected ``before``.
     """
@@ -126,14 +127,14 @@ def complete_fields(form: Sheet, loaded: Plain, before: Plain | None, context: C
     return with_venue_details(fields, before or {}, context.store)
 
 
-def _load_copy_source(activity_id: str, context: Context) -> Plain | None:
+def _load_copy_source(activity_id: str, context: Context) -> JsonDict | None:
     if not activity_id:
         return None
-    activity: Plain = get_managed_activity(activity_id, current(), store=context.store)
+    activity: JsonDict = get_managed_activity(activity_id, current(), store=context.store)
     return activity
 
 
-def _initial_values(copied: Plain | None, context: Context) -> Plain:
+def _initial_values(copied: JsonDict | None, context: Context) -> JsonDict:
     """Return the defaults for a new activity, or a copy's values moved to the next future week."""
     settings: ActivitySettings = context.settings
     if copied is None:
@@ -171,7 +172,7 @@ def _initial_values(copied: Plain | None, context: Context) -> Plain:
 
 
 def render_form(
-    form: Sheet, activity: Plain | None, copied: Plain | None, context: Context
+    form: Sheet, activity: JsonDict | None, copied: JsonDict | None, context: Context
 ) -> Response:
     caller, store = current(), context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "Publish an activity")

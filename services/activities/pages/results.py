@@ -6,11 +6,11 @@ from typing import Any
 from marshmallow import ValidationError, fields, validate
 
 from services.activities.http.archive import MAX_GOODS, ResultsInput
+from shared.json_types import JsonDict
 from shared.numbers import COUNT, YUAN, number_in
 from shared.pages import Both, Form
 from shared.web.schemas import Input, Text
 
-Plain = dict[str, Any]
 _INVALID_COUNT = Both("请填写整数，例如 800。", "Enter a whole number, like 800.")
 _INVALID_AMOUNT = Both(
     "请填写金额，最多两位小数，例如 500 或 500.50。", "Enter an amount, like 500 or 500.50."
@@ -48,7 +48,7 @@ class ResultsForm(Input):
     fen = Amount(100, _INVALID_AMOUNT, YUAN)
 
 
-def parse_results(form: Form) -> Plain:
+def parse_results(form: Form) -> JsonDict:
     """Return {guests, goods, fen}, without goods whose quantity is 0. Raises ValidationError."""
     loaded = form.load(ResultsForm())
     goods: dict[str, int] = {}
@@ -59,11 +59,11 @@ def parse_results(form: Form) -> Plain:
             raise ValidationError({f"goods.{index}.number": [str(_MISSING_QUANTITY)]})
         if row["number"]:
             goods[row["name"]] = goods.get(row["name"], 0) + row["number"]
-    results: Plain = ResultsInput().load({**loaded, "goods": goods})
+    results: JsonDict = ResultsInput().load({**loaded, "goods": goods})
     return results
 
 
-def results_form_values(results: Plain) -> Plain:
+def results_form_values(results: JsonDict) -> JsonDict:
     """Convert stored results to form values, with an empty row for another item."""
     rows = [{"name": name, "number": number} for name, number in results["goods"].items()]
     fen = Decimal(results["fen"]) / 100

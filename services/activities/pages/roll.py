@@ -17,13 +17,13 @@ from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.pages.onsite import check_in_phase
 from services.activities.settings import ActivitySettings
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.web import allow, current
 from shared.web.schemas import Id, Input
 
-Plain = dict[str, Any]
 _PAGE_SIZE = 50
-_FILTERS: dict[str, Plain] = {
+_FILTERS: dict[str, JsonDict] = {
     "all": {"statuses": ("accepted", "no_show", "waitlisted", "applied")},
     "absent": {"statuses": ("accepted", "no_show"), "presence": "absent"},
     "in": {"statuses": ("accepted", "no_show"), "presence": "in"},
@@ -116,13 +116,13 @@ def _render_page(shift_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
+def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> JsonDict:
     """Return template values for the matching rows, or for a single sign-up."""
     query = request.values.get("q", "").strip()[:40]
     filter_name = request.values.get("show", "all")
     filter_name = filter_name if filter_name in _FILTERS else "all"
     store, clock, settings = context.store, context.clock, context.settings
-    page: Plain = {"items": [], "next_cursor": None}
+    page: JsonDict = {"items": [], "next_cursor": None}
     if sign_up_id:
         get_shift_overview(shift_id, current(), context=context)
         rows = store.attendance.get_many_in_shift(shift_id, [sign_up_id]).values()
@@ -151,14 +151,14 @@ def _load_rows(shift_id: str, context: Context, sign_up_id: str = "") -> Plain:
     }
 
 
-def _search_criteria(query: str) -> Plain:
+def _search_criteria(query: str) -> JsonDict:
     """Interpret a search as the end of a phone number, or part of a name or volunteer number."""
     if query.isascii() and query.isdigit() and 2 <= len(query) <= 11:
         return {"phone_tail": query}
     return {"text": query} if query else {}
 
 
-def _undoable_action(item: Plain, now: Any, settings: ActivitySettings) -> str | None:
+def _undoable_action(item: JsonDict, now: Any, settings: ActivitySettings) -> str | None:
     """Return the action that can still be undone on a roster row, if any."""
     attendances = item["attendances"]
     open_attendance = next(

@@ -109,13 +109,22 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             now=context.clock(),
         )
         return show(
-            "activities/rosters.html", title=t("花名册", "Rosters"), status=form.status, form=form,
-            found=page, choices=filter_options(choices), asked=filters, views=_saved_views(context.store),
+            "activities/rosters.html",
+            title=t("花名册", "Rosters"),
+            status=form.status,
+            form=form,
+            found=page,
+            choices=filter_options(choices),
+            asked=filters,
+            views=_saved_views(context.store),
             teams=team_names(page["items"], store=context.store) if page else {},
             quick=quick_filters(context.today),
-            query=urlencode(filters, doseq=True), first=not request.args.get("cursor"),
-            statuses=STATUS_LABELS, marks=FLAG_LABELS, said=EXTRA_FIELDS,
-        )  # fmt: skip
+            query=urlencode(filters, doseq=True),
+            first=not request.args.get("cursor"),
+            statuses=STATUS_LABELS,
+            marks=FLAG_LABELS,
+            said=EXTRA_FIELDS,
+        )
 
 
 def _saved_views(store: Store) -> list[dict[str, Any]]:
@@ -144,10 +153,15 @@ def _add_export_route(routes: Pages, context: Context) -> None:
                 f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}",
             )
         return show(
-            "activities/roster_not_exported.html", title=t("导出失败", "Export failed"),
-            status=form.status, form=form,
-            back=(f"{BASE_PATH}?{request.query_string.decode()}", t("返回花名册", "Back to the roster")),
-        )  # fmt: skip
+            "activities/roster_not_exported.html",
+            title=t("导出失败", "Export failed"),
+            status=form.status,
+            form=form,
+            back=(
+                f"{BASE_PATH}?{request.query_string.decode()}",
+                t("返回花名册", "Back to the roster"),
+            ),
+        )
 
 
 def _add_saved_view_routes(routes: Pages, store: Store) -> None:
@@ -167,10 +181,13 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
         if form.attempt(work):
             return done(back, "查询已保存。", "View saved.")
         return show(
-            "activities/roster_view.html", title=t("保存查询", "Save this view"),
-            status=form.status, form=form, words=saved_filters,
+            "activities/roster_view.html",
+            title=t("保存查询", "Save this view"),
+            status=form.status,
+            form=form,
+            words=saved_filters,
             back=(back, t("返回花名册", "Back to the roster")),
-        )  # fmt: skip
+        )
 
     @routes.post("/views/<string:view_id>/delete")
     @allow("volunteer")
@@ -186,7 +203,9 @@ def _add_access_log_route(routes: Pages, store: Store) -> None:
         cursor = request.args.get("cursor")
         args = LooksArgs().load({"cursor": cursor} if cursor else {})
         return show(
-            "activities/roster_looks.html", title=t("花名册访问记录", "Roster access log"),
-            found=list_access_log(current(), store=store, **args), statuses=STATUS_LABELS,
+            "activities/roster_looks.html",
+            title=t("花名册访问记录", "Roster access log"),
+            found=list_access_log(current(), store=store, **args),
+            statuses=STATUS_LABELS,
             back=(BASE_PATH, t("花名册", "Rosters")),
-        )  # fmt: skip
+        )

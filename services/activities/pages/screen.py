@@ -15,17 +15,16 @@ from services.activities.context import Context
 from services.activities.operations.presence.show_code import show_code
 from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.settings import ActivitySettings
+from shared.json_types import JsonDict
 from shared.pages import Pages, answer, show, t
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
     """Build the pages. The person displaying a code cannot check in with it."""
     routes = Pages("screen", __name__, url_prefix="/onsite")
 
-    def code_of(shift_id: str) -> Plain:
+    def code_of(shift_id: str) -> JsonDict:
         return show_code(shift_id, current(), context=context)
 
     @routes.get("/<string:shift_id>/screen")
@@ -70,7 +69,7 @@ def qr_response(text: str) -> Response:
     return response
 
 
-def _screen_state(code: Plain, shift: Plain, settings: ActivitySettings) -> Plain:
+def _screen_state(code: JsonDict, shift: JsonDict, settings: ActivitySettings) -> JsonDict:
     """Serialise the screen's state. ``left`` is the milliseconds until the next code."""
     step = int(code["next_at"].timestamp()) // settings.code_seconds
     return {
@@ -81,6 +80,6 @@ def _screen_state(code: Plain, shift: Plain, settings: ActivitySettings) -> Plai
     }
 
 
-def _time_remaining(code: Plain) -> Any:
+def _time_remaining(code: JsonDict) -> Any:
     next_at: datetime = code["next_at"]
     return next_at - code["at"]

@@ -14,10 +14,10 @@ from services.activities.views import activities as views
 from services.activities.views import browse
 from services.activities.views.home_page import add_card_pictures
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.pages import Both, Pages, show, t
 from shared.web import allow, current_or_none
 
-Plain = dict[str, Any]
 _PAGE_SIZE = 20
 _PERIOD_LABELS: Mapping[str, Both] = {
     "": Both("任何时间", "Any time"),
@@ -62,8 +62,8 @@ def pages(context: Context) -> Pages:
 
 
 def _build_cards(
-    items: list[Plain], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
-) -> list[Plain]:
+    items: list[JsonDict], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
+) -> list[JsonDict]:
     """Build one card per activity or series, omitting series shown on an earlier page."""
     cards = browse.collapse_series(browse.build_cards(items, now, bounds))
     if not request.args.get("cursor"):
@@ -92,7 +92,7 @@ def _build_list_args(
     bounds: tuple[datetime, datetime] | None,
     caller: Identity | None,
     store: Store,
-) -> Plain:
+) -> JsonDict:
     """Convert the page's filters to the arguments of the activity list view."""
     district = filters["district"]
     if filters["near"] and caller:
@@ -105,7 +105,7 @@ def _build_list_args(
         "cursor": request.args.get("cursor", ""),
         "free": "true" if filters["free"] else "",
     }
-    args: Plain = ActivitiesArgs().load({name: text for name, text in query.items() if text})
+    args: JsonDict = ActivitiesArgs().load({name: text for name, text in query.items() if text})
     args["limit"] = _PAGE_SIZE
     if bounds:
         args["from_"], args["to"] = bounds

@@ -24,7 +24,6 @@ from services.activities.views.managed_activity import get_managed_activity
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
-Plain = dict[str, Any]
 _DEFAULT_WEEKS = 4
 
 

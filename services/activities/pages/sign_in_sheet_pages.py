@@ -1,7 +1,6 @@
 """Pages to print a sign-in sheet, enter the completed sheet and download an activity's poster."""
 
 from datetime import datetime, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import Response, request
@@ -21,12 +20,11 @@ from services.activities.pages.people_list import PeopleList, build_rows, read_p
 from services.activities.store import Store
 from services.activities.views import activities as views
 from services.activities.views.pdfs import BLANK_LINES, poster_pdf, sheet_pdf
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, show, t
 from shared.refusal import Invalid
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
-
-Plain = dict[str, Any]
 
 
 class NotATime(Invalid):
@@ -133,7 +131,7 @@ def _add_entry_route(routes: Pages, context: Context) -> None:
         )
 
 
-def _find_shift(shift_id: str, store: Store) -> Plain:
+def _find_shift(shift_id: str, store: Store) -> JsonDict:
     activity = store.activities.get_by_shift(shift_id) or {"shifts": []}
     matches = [shift for shift in activity["shifts"] if shift["shift_id"] == shift_id]
     return matches[0] if matches else {"start": None}
@@ -145,7 +143,7 @@ def _read_sheet_rows(
     """Read the ticked lines, then those written below the list. Raises NotATime."""
     defaults = {name: form.value(f"usual.{name}") for name in ("in", "out")}
 
-    def times(key: str) -> Plain:
+    def times(key: str) -> JsonDict:
         check_in, check_out = (
             form.value(f"{direction}.{key}") or defaults[direction] for direction in ("in", "out")
         )

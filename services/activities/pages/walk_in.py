@@ -12,10 +12,9 @@ from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.presence.find_walk_in import find_walk_in
 from services.activities.operations.rosters.shift_overview import get_shift_overview
 from services.activities.pages.roll import raise_if_refused
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def pages(context: Context) -> Pages:
@@ -53,7 +52,7 @@ def _render_page(shift_id: str, form: Form, context: Context, full: str | None =
     """Render the search and its results. ``full`` is the volunteer refused for lack of places."""
     shift = get_shift_overview(shift_id, current(), context=context)
     query, search = request.values.get("q", "").strip()[:40], Form()
-    people: list[Plain] = []
+    people: list[JsonDict] = []
     if query:
         search.attempt(lambda: find_walk_in(query, shift_id, current(), context=context))
         people = search.result or []

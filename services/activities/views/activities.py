@@ -14,11 +14,11 @@ from services.activities.store.titles import normalise_title
 from shared import paging
 from shared.auth import Identity, OutOfScope
 from shared.contracts.activity_fields import with_defaults
+from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import letters, written
 
-Plain = dict[str, Any]
 _EARTH_RADIUS_METRES = 6_371_008.8
 
 
@@ -27,7 +27,7 @@ class HalfAPoint(Invalid):
     en = "Provide both latitude and longitude."
 
 
-def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> Plain:
+def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> JsonDict:
     """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
     row = store.activities.get(activity_id)
     if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
@@ -37,7 +37,7 @@ def get_activity_view(activity_id: str, identity: Identity | None, *, store: Sto
 
 def search_activities(
     args: Mapping[str, Any], identity: Identity | None, *, store: Store, now: datetime
-) -> Plain:
+) -> JsonDict:
     """Return a page of activities; ``args`` follows ActivitiesArgs.
 
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
@@ -105,12 +105,12 @@ def _scope_paths(
     return [requested_path]
 
 
-def serialise_activity(row: Document, store: Store) -> Plain:
+def serialise_activity(row: Document, store: Store) -> JsonDict:
     """Serialise one activity for a response."""
     return serialise_activities([row], store)[0]
 
 
-def serialise_activities(rows: Sequence[Document], store: Store) -> list[Plain]:
+def serialise_activities(rows: Sequence[Document], store: Store) -> list[JsonDict]:
     """Serialise activities with names and place counts, using three queries in total."""
     counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
     contacts = store.people.to_call(rows)
@@ -123,7 +123,7 @@ def _serialise(
     counters: Mapping[str, Document],
     contacts: Mapping[str, Document],
     organisations: Mapping[str, Document],
-) -> Plain:
+) -> JsonDict:
     in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
     return {
         **with_defaults(row),
@@ -150,7 +150,7 @@ def _undo_deadline(row: Document) -> datetime | None:
     return before["until"] if before and before["revision"] == row["revision"] else None
 
 
-def shifts_with_counts(row: Document, counters: Mapping[str, Document]) -> list[Plain]:
+def shifts_with_counts(row: Document, counters: Mapping[str, Document]) -> list[JsonDict]:
     """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
     return [
         {**shift, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
@@ -158,13 +158,15 @@ def shifts_with_counts(row: Document, counters: Mapping[str, Document]) -> list[
     ]
 
 
-def _role_with_counts(shift: Document, role: Document, counters: Mapping[str, Document]) -> Plain:
+def _role_with_counts(
+    shift: Document, role: Document, counters: Mapping[str, Document]
+) -> JsonDict:
     counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
     counts = {name: counter.get(name, 0) for name in ("taken", "waiting", "applied")}
     return {**role, **counts, "free": max(0, role["places"] - counts["taken"])}
 
 
-def _serialise_point(point: Document | None) -> Plain | None:
+def _serialise_point(point: Document | None) -> JsonDict | None:
     if point is None:
         return None
     longitude, latitude = point["coordinates"]

@@ -1,7 +1,6 @@
 """Data for the public activity page and for a volunteer's own sign-up page."""
 
 from datetime import datetime
-from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import courses, sign_up_rules
@@ -11,16 +10,16 @@ from services.activities.store import Store
 from services.activities.views import activities, sign_ups
 from shared.auth import Identity
 from shared.contracts.activity_fields import with_defaults
+from shared.json_types import JsonDict
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _MAX_MESSAGES = 20
 
 
 def get_activity_details(
     activity_id: str, identity: Identity | None, *, context: Context, now: datetime
-) -> Plain:
+) -> JsonDict:
     """Return the serialised activity with the caller's sign-ups. Raises NoSuchActivity.
 
     Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
@@ -55,7 +54,7 @@ def _can_sign_up_again(row: Document) -> bool:
 
 def get_sign_up_details(
     sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime
-) -> Plain:
+) -> JsonDict:
     """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
 
     Raises NoSuchSignUp.

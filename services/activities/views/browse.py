@@ -8,7 +8,6 @@ the other upcoming shifts; ``opens_at`` is set only before sign-up opens.
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
-from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain.courses import with_course_availability
@@ -16,21 +15,21 @@ from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
 from services.activities.store.series import series_of
 from services.activities.views.activities import shifts_with_counts
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _LOOKAHEAD_WINDOWS = tuple(timedelta(days=days) for days in (5, 40))
 _MAX_SCANNED = 200
 _COUNT_FIELDS = ("free", "places", "waiting")
 _MAX_PER_MONTH = 1000
 
 
-def list_upcoming_cards(*, store: Store, now: datetime, most: int) -> list[Plain]:
+def list_upcoming_cards(*, store: Store, now: datetime, most: int) -> list[JsonDict]:
     """Return cards for upcoming activities with a free place, soonest first.
 
     Looks 5 days ahead, or 40 if that gives too few.
     """
-    available: list[Plain] = []
+    available: list[JsonDict] = []
     for window in _LOOKAHEAD_WINDOWS:
         available = _available_cards(store, now, now + window)
         if len(available) >= most:
@@ -39,7 +38,7 @@ def list_upcoming_cards(*, store: Store, now: datetime, most: int) -> list[Plain
     return _with_organisation_names(selected, store)
 
 
-def _with_organisation_names(entries: list[Plain], store: Store) -> list[Plain]:
+def _with_organisation_names(entries: list[JsonDict], store: Store) -> list[JsonDict]:
     organisations = store.copies.organisations({entry["organisation_id"] for entry in entries})
     return [
         entry | {"organisation": _organisation_name(organisations, entry["organisation_id"])}
@@ -49,7 +48,7 @@ def _with_organisation_names(entries: list[Plain], store: Store) -> list[Plain]:
 
 def list_cards_between(
     begin: datetime, end: datetime, *, store: Store, now: datetime, most: int
-) -> list[Plain]:
+) -> list[JsonDict]:
     """Return cards for activities that start in this period and have a place available."""
     rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, over=False)
     counters = store.places.get_many(_counter_ids(rows, begin, end))
@@ -85,7 +84,7 @@ def empty_list_reason(*, store: Store, now: datetime) -> str:
     return "full" if still_open else "closed"
 
 
-def _available_cards(store: Store, now: datetime, until: datetime) -> list[Plain]:
+def _available_cards(store: Store, now: datetime, until: datetime) -> list[JsonDict]:
     """Return cards starting before ``until`` that have a free place and are not closed."""
     return [
         entry
@@ -94,7 +93,7 @@ def _available_cards(store: Store, now: datetime, until: datetime) -> list[Plain
     ]
 
 
-def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list[Plain]:
+def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list[JsonDict]:
     """Return cards for all activities starting before ``until``."""
     rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, over=False)
     counters = store.places.get_many(_counter_ids(rows, now, until))
@@ -118,8 +117,8 @@ def _counter_ids(rows: Iterable[Document], begin: datetime, end: datetime) -> li
 
 
 def build_cards(
-    items: Iterable[Plain], now: datetime, bounds: tuple[datetime, datetime] | None = None
-) -> list[Plain]:
+    items: Iterable[JsonDict], now: datetime, bounds: tuple[datetime, datetime] | None = None
+) -> list[JsonDict]:
     """Build a card for each activity, soonest first.
 
     Each shows the next shift within ``bounds``, preferring one with a free place.
@@ -129,12 +128,12 @@ def build_cards(
     return sorted((entry for entry in candidates if entry), key=lambda entry: entry["start"])
 
 
-def collapse_series(entries: Iterable[Plain]) -> list[Plain]:
+def collapse_series(entries: Iterable[JsonDict]) -> list[JsonDict]:
     """Reduce each series to its next card, preferring one with a free place.
 
     ``weekly`` is set to the number of other occurrences.
     """
-    groups: dict[str, list[Plain]] = {}
+    groups: dict[str, list[JsonDict]] = {}
     for entry in entries:
         groups.setdefault(entry["series"], []).append(entry)
     collapsed = []
@@ -145,8 +144,8 @@ def collapse_series(entries: Iterable[Plain]) -> list[Plain]:
 
 
 def build_card(
-    item: Plain, now: datetime, since: datetime, until: datetime | None = None
-) -> Plain | None:
+    item: JsonDict, now: datetime, since: datetime, until: datetime | None = None
+) -> JsonDict | None:
     """Build an activity's card, or return None if it has no upcoming shift.
 
     Only shifts starting before ``until`` count as open for sign-up.
@@ -184,7 +183,7 @@ def build_card(
     }
 
 
-def shifts_by_day(first: date, context: Context) -> dict[date, list[Plain]]:
+def shifts_by_day(first: date, context: Context) -> dict[date, list[JsonDict]]:
     """Return a month's shifts by local day, as {start, title, activity_id}.
 
     ``first`` is the month's first day. An overnight shift is listed on the day it starts.
@@ -192,7 +191,7 @@ def shifts_by_day(first: date, context: Context) -> dict[date, list[Plain]]:
     begin = datetime.combine(first, time(), context.zone)
     end = datetime.combine(first_of_next_month(first), time(), context.zone)
     rows = context.store.programme.list_starting_between(begin, end, _MAX_PER_MONTH, over=True)
-    days: dict[date, list[Plain]] = defaultdict(list)
+    days: dict[date, list[JsonDict]] = defaultdict(list)
     for row in rows:
         for shift in row["shifts"]:
             if shift["cancelled"] is None and begin <= shift["start"] < end:
@@ -206,7 +205,7 @@ def first_of_next_month(first: date) -> date:
     return (first.replace(day=1) + timedelta(days=32)).replace(day=1)
 
 
-def list_districts(*, store: Store, now: datetime) -> list[Plain]:
+def list_districts(*, store: Store, now: datetime) -> list[JsonDict]:
     """Return {organisation_id, name} for each district that has upcoming activities."""
     organisations = store.copies.organisations(store.programme.organisation_ids(now))
     ancestor_ids = {

@@ -2,18 +2,16 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
 
 from services.activities.domain.illustrations import choose_illustration
 from services.activities.domain.news import NoSuchNews
 from services.activities.store import Store
 from services.activities.store.news import FRONT
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 
-
-def add_card_pictures(cards: Iterable[Plain], *, store: Store) -> list[Plain]:
+def add_card_pictures(cards: Iterable[JsonDict], *, store: Store) -> list[JsonDict]:
     """Add ``picture`` (uploaded for the kind) and ``drawing`` (the default) to each card."""
     card_list = list(cards)
     uploaded = store.news.picture_ids({f"kind/{card['kind']}" for card in card_list})
@@ -32,17 +30,17 @@ def get_banner_picture_id(*, store: Store) -> str | None:
     return store.news.picture_ids([FRONT]).get(FRONT)
 
 
-def list_published_news(*, store: Store, now: datetime, most: int) -> list[Plain]:
+def list_published_news(*, store: Store, now: datetime, most: int) -> list[JsonDict]:
     """Return the published news, newest first."""
     return _with_pictures(store.news.list_published(now, most), store)
 
 
-def list_all_news(*, store: Store, most: int) -> list[Plain]:
+def list_all_news(*, store: Store, most: int) -> list[JsonDict]:
     """Return the news for the office, including scheduled and withdrawn items."""
     return _with_pictures(store.news.list_latest(most), store)
 
 
-def get_news_item(news_id: str, *, store: Store, now: datetime) -> Plain:
+def get_news_item(news_id: str, *, store: Store, now: datetime) -> JsonDict:
     """Return a published news item. Raises NoSuchNews."""
     item = store.news.get(news_id)
     if item is None or item["taken_back"] or item["shown_from"] > now:
@@ -50,7 +48,7 @@ def get_news_item(news_id: str, *, store: Store, now: datetime) -> Plain:
     return _with_pictures([item], store)[0]
 
 
-def _with_pictures(rows: list[Document], store: Store) -> list[Plain]:
+def _with_pictures(rows: list[Document], store: Store) -> list[JsonDict]:
     pictures = store.news.picture_ids([f"news/{item['_id']}" for item in rows])
     organisations = store.copies.organisations({item["organisation_id"] for item in rows})
     return [

@@ -8,13 +8,13 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import courses
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _MAX_SUGGESTIONS = 5
 
 
-def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
+def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDict:
     """Return a learner's courses as {learning, passed, open, today}.
 
     ``learning``: courses in progress, with their lessons.
@@ -56,7 +56,7 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> Plain:
 
 def _course_progress(
     activity: Document, rows: Iterable[Document], context: Context, now: datetime
-) -> Plain | None:
+) -> JsonDict | None:
     """Return the learner's progress in a course, or None if they have no lessons left."""
     by_shift = {row["shift_id"]: row for row in rows}
     lessons = [
@@ -90,7 +90,7 @@ def _course_progress(
     }
 
 
-def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> Plain:
+def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> JsonDict:
     """Return a course's attendance sheet as {lessons, learners}, with learners sorted by name.
 
     A learner is {name, number, volunteer_id, cells, attended, passed}. A cell is {standing,
@@ -124,7 +124,7 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
 
 def _attendance_cell(
     lesson: Mapping[str, Any], row: Document | None, context: Context, now: datetime
-) -> Plain | None:
+) -> JsonDict | None:
     if row is None:
         return None
     attendance_ids = [

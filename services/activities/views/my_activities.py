@@ -8,9 +8,9 @@ from services.activities.context import Context
 from services.activities.store import Store
 from services.activities.views.activities import serialise_activities
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _MAX_PER_GROUP = 60
 _PAGE_SIZE = 30
 _MAX_RECENT = 3
@@ -18,7 +18,7 @@ _MAX_RECENT = 3
 
 def my_activities(
     identity: Identity, *, all_units: bool, context: Context, now: datetime
-) -> dict[str, list[Plain]]:
+) -> dict[str, list[JsonDict]]:
     """Return the organiser's activities as {drafts, running, coming, to_close, done}.
 
     Each activity has ``numbers``: places, taken, waiting, applied, missing, still_in, forgotten.
@@ -38,7 +38,7 @@ def my_activities(
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
 
-    def serialise(rows: Sequence[Document]) -> list[Plain]:
+    def serialise(rows: Sequence[Document]) -> list[JsonDict]:
         return [by_id[row["_id"]] for row in rows]
 
     return {
@@ -50,7 +50,9 @@ def my_activities(
     }
 
 
-def list_running(identity: Identity, limit: int, *, context: Context, now: datetime) -> list[Plain]:
+def list_running(
+    identity: Identity, limit: int, *, context: Context, now: datetime
+) -> list[JsonDict]:
     """List activities open for check-in: the caller's own first, then their organisations'."""
     store = context.store
     starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
@@ -66,7 +68,7 @@ def list_running(identity: Identity, limit: int, *, context: Context, now: datet
 
 def done(
     identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
-) -> tuple[list[Plain], bool]:
+) -> tuple[list[JsonDict], bool]:
     """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
     owner_filter = _owner_filter(identity, all_units, store)
     query: Document = {"status": {"$in": ["closed", "cancelled"]}}
@@ -97,7 +99,7 @@ def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document
     return store.organised.owner_filter(identity.volunteer_id, paths or None)
 
 
-def _with_counts(rows: Sequence[Document], store: Store, now: datetime) -> dict[str, Plain]:
+def _with_counts(rows: Sequence[Document], store: Store, now: datetime) -> dict[str, JsonDict]:
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
     still_in, forgotten = (

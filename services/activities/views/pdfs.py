@@ -11,7 +11,6 @@ from typing import Any
 from services.activities.context import Context
 from shared.site import letterhead
 
-Plain = Mapping[str, Any]
 BLANK_LINES = 8
 """Number of blank rows for people who are not on the list."""
 
@@ -24,7 +23,7 @@ _HEADINGS = {
 }
 
 
-def sheet_pdf(sheet: Plain, language: str, zone: tzinfo) -> bytes:
+def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
     """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
     from shared.tables.pdf import Sheet  # imported lazily: the PDF library takes 45 MB
 
@@ -44,7 +43,7 @@ def sheet_pdf(sheet: Plain, language: str, zone: tzinfo) -> bytes:
         return pdf.bytes()
 
 
-def _draw_header(pdf: Any, sheet: Plain, language: str, zone: tzinfo) -> float:
+def _draw_header(pdf: Any, sheet: Mapping[str, Any], language: str, zone: tzinfo) -> float:
     from shared.tables.pdf import GREY, MARGIN, WIDTH
 
     pdf.add_page()
@@ -62,7 +61,9 @@ def _draw_header(pdf: Any, sheet: Plain, language: str, zone: tzinfo) -> float:
     return y + 2
 
 
-def _draw_role_table(pdf: Any, name: str, people: list[Plain], y: float, language: str) -> float:
+def _draw_role_table(
+    pdf: Any, name: str, people: list[Mapping[str, Any]], y: float, language: str
+) -> float:
     """Draw one role's table across as many pages as needed, and return the next y position."""
     from shared.tables.pdf import GREY, MARGIN, WIDTH
 
@@ -113,14 +114,14 @@ def _number_pages(pdf: Any) -> None:
         pdf.write_at(MARGIN, 283, f"{page} / {last}", 9, colour=GREY, width=WIDTH, align="C")
 
 
-def _format_shift_times(shift: Plain, zone: tzinfo) -> str:
+def _format_shift_times(shift: Mapping[str, Any], zone: tzinfo) -> str:
     start, end = (shift[name].astimezone(zone) for name in ("start", "end"))
     last = f"{end:%H:%M}" if start.date() == end.date() else f"{end:%Y-%m-%d %H:%M}"
     return f"{start:%Y-%m-%d %H:%M}–{last}"
 
 
 def poster_pdf(
-    activity: Plain, url: str, language: str, *, now: datetime, context: Context
+    activity: Mapping[str, Any], url: str, language: str, *, now: datetime, context: Context
 ) -> bytes:
     """Render a one-page poster with the title, times, address and a QR code for ``url``."""
     from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet

@@ -1,7 +1,7 @@
 """Attendance views for volunteers and staff: check-in state and minutes volunteered."""
 
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from services.activities.domain.attendance import interval_minutes
 from services.activities.domain.check_in_rules import (
@@ -19,9 +19,9 @@ from services.activities.store import Store
 from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity
 from shared.ids import id_from
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _MAX_RECENT = 100
 
 
@@ -31,12 +31,12 @@ class AttendanceSummary(NamedTuple):
     ``credited`` is None until the hours service reports the credited minutes.
     """
 
-    intervals: list[Plain]
+    intervals: list[JsonDict]
     minutes: int
     credited: int | None
 
 
-def check_in_state(row: Document | None, now: datetime, rules: CheckInRules) -> Plain:
+def check_in_state(row: Document | None, now: datetime, rules: CheckInRules) -> JsonDict:
     """Return the check-in state as {row, since, refusal}.
 
     ``since`` is the check-in time, if checked in; ``refusal`` is why the volunteer cannot proceed.
@@ -51,7 +51,7 @@ def check_in_state(row: Document | None, now: datetime, rules: CheckInRules) -> 
 
 def check_in_state_for_shift(
     shift_id: str, volunteer_id: str, *, store: Store, now: datetime, rules: CheckInRules
-) -> Plain:
+) -> JsonDict:
     """Return a volunteer's check-in state for a shift."""
     row = store.sign_ups.get(id_from(shift_id, volunteer_id))
     return check_in_state(row, now, rules)
@@ -67,7 +67,7 @@ def summarise_attendance(row: Document) -> AttendanceSummary:
 
 def get_managed_interval(
     attendance_id: str, by: Identity, *, store: Store
-) -> tuple[Document, Plain]:
+) -> tuple[Document, JsonDict]:
     """Return a sign-up and one of its completed intervals, if the caller manages the activity.
 
     Raises NoSuchAttendance, OutOfScope.
@@ -80,7 +80,7 @@ def get_managed_interval(
     return row, {**interval, "minutes": interval_minutes(interval)}
 
 
-def list_attendance_history(volunteer_id: str, *, store: Store) -> list[Plain]:
+def list_attendance_history(volunteer_id: str, *, store: Store) -> list[JsonDict]:
     """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``summarise_attendance``."""
     rows = store.mine.list_latest(volunteer_id, _MAX_RECENT)
     return [{**row, "given": summarise_attendance(row)} for row in rows]

@@ -10,14 +10,13 @@ from services.activities.domain.not_found import NoSuchSignUp
 from services.activities.settings import ActivitySettings
 from shared import paging
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
-
-Plain = dict[str, Any]
 
 
 def list_own_sign_ups(
     args: Mapping[str, Any], volunteer_id: str, *, context: Context, now: datetime
-) -> Plain:
+) -> JsonDict:
     """Return a page of a volunteer's sign-ups; ``args`` follows MineArgs. Raises CursorInvalid."""
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
     rows = context.store.sign_ups.list_for_person(
@@ -29,7 +28,7 @@ def list_own_sign_ups(
     return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 
-def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> Plain:
+def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> JsonDict:
     """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:
@@ -40,12 +39,14 @@ def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime)
     return serialise_sign_up(row, context=context, now=now)
 
 
-def serialise_sign_up(row: Document, *, context: Context, now: datetime) -> Plain:
+def serialise_sign_up(row: Document, *, context: Context, now: datetime) -> JsonDict:
     """Serialise one sign-up for a response."""
     return serialise_sign_ups([row], context=context, now=now)[0]
 
 
-def serialise_sign_ups(rows: Sequence[Document], *, context: Context, now: datetime) -> list[Plain]:
+def serialise_sign_ups(
+    rows: Sequence[Document], *, context: Context, now: datetime
+) -> list[JsonDict]:
     """Serialise sign-ups with their waitlist position, cancellation deadline and contact."""
     if not rows:
         return []
@@ -75,7 +76,7 @@ def _deadline_and_conflict(
     people: Mapping[str, Document],
     now: datetime,
     settings: ActivitySettings,
-) -> Plain:
+) -> JsonDict:
     """Return {withdraw_until, overlaps}: the cancellation deadline and any conflicting shift."""
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
     until = sign_up_rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)

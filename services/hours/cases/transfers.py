@@ -58,9 +58,12 @@ def _publish_decision(case: Case) -> None:
     row = case.record
     receiver = case.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
     case.tell(
-        Told, volunteer_id=row["volunteer_id"], organisation=receiver["name"],
-        verdict=row["status"], reason=row["decision"]["reason"],
-    )  # fmt: skip
+        Told,
+        volunteer_id=row["volunteer_id"],
+        organisation=receiver["name"],
+        verdict=row["status"],
+        reason=row["decision"]["reason"],
+    )
 
 
 _REASON = Field(

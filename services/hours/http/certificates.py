@@ -1,7 +1,5 @@
 """API routes to issue, download, verify and revoke certificates."""
 
-from typing import Any
-
 from flask import Response
 from flask_smorest import Blueprint
 
@@ -16,11 +14,10 @@ from services.hours.operations.certificates.set_signatories import set_signatori
 from services.hours.views.certificates.keys import get_public_key
 from services.hours.views.certificates.listing import list_own_certificates, summarise_certificate
 from services.hours.views.certificates.rendering import render_certificate
+from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -40,7 +37,7 @@ def _add_holder_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.CertificateBody())
     @routes.response(201, schemas.CertificatesMade())
-    def post_certificates(body: Plain) -> Plain:
+    def post_certificates(body: JsonDict) -> JsonDict:
         """Issue your certificates for a period, one per organisation."""
         activity_ids = body["activity_ids"]
         certificate_request = CertificateRequest(
@@ -57,7 +54,7 @@ def _add_holder_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(schemas.CertificatesArgs(), location="query")
     @routes.response(200, schemas.CertificatesAnswer())
-    def get_my_certificates(args: Plain) -> Plain:
+    def get_my_certificates(args: JsonDict) -> JsonDict:
         """List your certificates, newest first."""
         volunteer_id = current().volunteer_id
         return list_own_certificates(volunteer_id, args["cursor"], args["limit"], context=context)
@@ -81,7 +78,7 @@ def _add_verification_routes(routes: Blueprint, context: Context) -> None:
     @allow("public")
     @routes.arguments(schemas.CheckArgs(), location="query")
     @routes.response(200, schemas.CheckAnswer())
-    def get_check(args: Plain, number: str) -> Plain:
+    def get_check(args: JsonDict, number: str) -> JsonDict:
         """Verify a certificate by its number and code."""
         address = client_network()
         return check_certificate(number, args["code"], address=address, context=context)
@@ -89,7 +86,7 @@ def _add_verification_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/keys/<string:key_id>")
     @allow("public")
     @routes.response(200, schemas.KeyAnswer())
-    def get_key(key_id: str) -> Plain:
+    def get_key(key_id: str) -> JsonDict:
         """Get an organisation's current or retired public key."""
         return get_public_key(key_id, store=context.store)
 
@@ -108,12 +105,12 @@ def _add_office_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(schemas.RevokeBody())
     @routes.response(200, schemas.CertificateAnswer())
-    def post_revocation(body: Plain, number: str) -> Plain:
+    def post_revocation(body: JsonDict, number: str) -> JsonDict:
         """Revoke a certificate. Its hours are unaffected."""
         revoked = revoke_certificate(number, body["reason"], by=current(), context=context)
         return {**summarise_certificate(revoked, context.url), "code": "", "check_url": ""}
 
-    def load_issuer(organisation_id: str) -> Plain:
+    def load_issuer(organisation_id: str) -> JsonDict:
         organisation = context.store.copies.known_organisation(organisation_id)
         current().must_reach("coordinator", organisation["path"])
         issuer = context.store.certificates.issuers.nearest([organisation_id])
@@ -132,7 +129,7 @@ def _add_office_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(schemas.IssuerBody())
     @routes.response(200, schemas.IssuerAnswer())
     @if_match(load_issuer)
-    def put_issuer(body: Plain, organisation_id: str) -> Tagged:
+    def put_issuer(body: JsonDict, organisation_id: str) -> Tagged:
         """Set an organisation's signatories.
 
         Sub-organisations without their own signatories inherit them.

@@ -1,7 +1,5 @@
 """API routes to list, scan for and resolve anomalies (findings)."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.hours.cases.findings import FINDINGS
@@ -16,9 +14,8 @@ from services.hours.views.findings.findings import (
 )
 from shared.cases import schemas as steps
 from shared.cases import take
+from shared.json_types import JsonDict
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -29,7 +26,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(schemas.FindingArgs(), location="query")
     @routes.response(200, schemas.Findings())
-    def get_findings(args: Plain) -> Plain:
+    def get_findings(args: JsonDict) -> JsonDict:
         """List anomalies in your organisations, newest first."""
         query = FindingFilter((), args["kind"], args["status"])
         organisation_id, cursor, limit = args["organisation_id"], args["cursor"], args["limit"]
@@ -40,7 +37,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/<string:finding_id>")
     @allow("coordinator")
     @routes.response(200, schemas.FindingInFull())
-    def get_finding(finding_id: str) -> Plain:
+    def get_finding(finding_id: str) -> JsonDict:
         """Get an anomaly and the entries it is based on."""
         return read_finding(finding_id, by=current(), context=context)
 
@@ -49,14 +46,14 @@ def blueprint(context: Context) -> Blueprint:
 
 
 def _add_action_routes(routes: Blueprint, context: Context) -> None:
-    def settle(name: str, key: str, body: Plain) -> Plain:
+    def settle(name: str, key: str, body: JsonDict) -> JsonDict:
         finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
         return serialise_finding(finding, store=context.store)
 
     @routes.post("/look")
     @allow("administrator")
     @routes.response(202, schemas.Asked())
-    def post_look() -> Plain:
+    def post_look() -> JsonDict:
         """Request an anomaly scan. It starts within a minute."""
         return {"asked_at": request_scan(context=context)}
 
@@ -64,7 +61,7 @@ def _add_action_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("dismiss")]))
     @routes.response(200, schemas.Finding())
-    def post_dismissal(body: Plain, finding_id: str) -> Plain:
+    def post_dismissal(body: JsonDict, finding_id: str) -> JsonDict:
         """Dismiss an anomaly. It is raised again only if the evidence doubles."""
         return settle("dismiss", finding_id, body)
 
@@ -72,7 +69,7 @@ def _add_action_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(steps.taking(FINDINGS, [FINDINGS.step("freeze")]))
     @routes.response(200, schemas.Finding())
-    def post_freeze(body: Plain, finding_id: str) -> Plain:
+    def post_freeze(body: JsonDict, finding_id: str) -> JsonDict:
         """Freeze the wallets involved in an anomaly.
 
         You cannot freeze your own wallet. Only another coordinator can unfreeze them.

@@ -38,10 +38,13 @@ def _add_inbox_routes(routes: Pages, context: Context) -> None:
         query = views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
         page = views.list_messages(volunteer_id, query, store=context.store, language=language())
         return show(
-            "notifications/inbox.html", title=t("消息", "Messages"), inbox=page,
-            unread_only=args["unread"], first=not args["cursor"],
+            "notifications/inbox.html",
+            title=t("消息", "Messages"),
+            inbox=page,
+            unread_only=args["unread"],
+            first=not args["cursor"],
             unread=views.count_unread(volunteer_id, store=context.store)["unread"],
-        )  # fmt: skip
+        )
 
     @routes.get(f"{HERE}/<string:message_id>")
     @allow("volunteer")
@@ -51,9 +54,12 @@ def _add_inbox_routes(routes: Pages, context: Context) -> None:
             row, store=context.store, language=language()
         )
         return show(
-            "notifications/message.html", title=message["title"], message=message,
-            way=related_link(message["kind"], message["about"]), back=(HERE, t("消息", "Messages")),
-        )  # fmt: skip
+            "notifications/message.html",
+            title=message["title"],
+            message=message,
+            way=related_link(message["kind"], message["about"]),
+            back=(HERE, t("消息", "Messages")),
+        )
 
     @routes.post(f"{HERE}/read-all")
     @allow("volunteer", provisional=True)

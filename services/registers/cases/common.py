@@ -43,9 +43,15 @@ def reopen_step(
 ) -> Step:
     """Build the transition that reopens a finished or cancelled case."""
     return Step(
-        "reopen", "恢复", "Restore", to=to, since=since, mark="reopened", undo=True,
+        "reopen",
+        "恢复",
+        "Restore",
+        to=to,
+        since=since,
+        mark="reopened",
+        undo=True,
         **{**ORGANISER_STEP, **options},
-    )  # fmt: skip
+    )
 
 
 def cancel_step() -> Step:

@@ -36,9 +36,15 @@ def resolve_form(path: str, settings: Mapping[str, Document]) -> OfficeForm:
 def _field(row: Document) -> Field:
     choices = {choice: (choice, choice) for choice in row["choices"]}
     return Field(
-        name=row["name"], zh=row["name"], en=row["name"], kind=row["kind"], choices=choices,
-        needed=False, blank=None, most=1_000_000_000 if row["kind"] == "measure" else 500,
-    )  # fmt: skip
+        name=row["name"],
+        zh=row["name"],
+        en=row["name"],
+        kind=row["kind"],
+        choices=choices,
+        needed=False,
+        blank=None,
+        most=1_000_000_000 if row["kind"] == "measure" else 500,
+    )
 
 
 def add_field(

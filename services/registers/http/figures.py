@@ -2,7 +2,6 @@
 
 import re
 from datetime import date
-from typing import Any
 
 from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate
@@ -20,10 +19,10 @@ from services.registers.domain.refusals import PeriodTurned
 from services.registers.views.figures import FigureScope
 from services.registers.views.organisations import resolve_organisation
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Text
 
-Plain = dict[str, Any]
 _DATE_RANGE = validate.Range(date(1950, 1, 1), date(2199, 12, 31))
 AGGREGATES = ("rows", *(f"sum:{name}" for name in SUM_FIELDS), "different:who")
 
@@ -103,7 +102,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(FigureArgs(), location="query")
     @routes.response(200, FigureAnswer())
-    def figure(args: Plain) -> Plain:
+    def figure(args: JsonDict) -> JsonDict:
         """Get a figure and its underlying rows, newest first."""
         definition, scope = parse_figure_query(args, current(), context)
         return scope.page(definition, args["cursor"], args["limit"])
@@ -111,12 +110,16 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def parse_figure_query(args: Plain, by: Identity, context: Context) -> tuple[Figure, FigureScope]:
+def parse_figure_query(
+    args: JsonDict, by: Identity, context: Context
+) -> tuple[Figure, FigureScope]:
     """Return the figure and its scope. Raises PeriodTurned, NoOrganisation, OutOfScope."""
     if args["last"] < args["first"]:
         raise PeriodTurned(field="last")
     organisation = resolve_organisation(args["organisation_id"], by, context=context)
-    filters: Plain = {name: args[name] for name in ("what", "kind", "level", "ids") if name in args}
+    filters: JsonDict = {
+        name: args[name] for name in ("what", "kind", "level", "ids") if name in args
+    }
     period = Period(args["first"].isoformat(), args["last"].isoformat())
     if args["what"] in SCHEDULED_TYPES:
         period = period.until(context.today.isoformat())

@@ -1,7 +1,6 @@
 """API to edit, submit and withdraw a work report."""
 
 from collections.abc import Callable
-from typing import Any
 
 from flask import request
 from flask_smorest import Blueprint
@@ -14,12 +13,12 @@ from services.registers.operations.reports.submit_report import submit_report, w
 from services.registers.operations.reports.write_report import ReportRef
 from services.registers.views.breakdowns import build_breakdowns
 from services.registers.views.report import Report
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import Input, Prose, YesNo
 
-Plain = dict[str, Any]
 MAX_SENTENCE_LENGTH = 1_000
 _LANGUAGES = ("zh", "en")
 
@@ -42,7 +41,7 @@ class SentenceInput(Input):
     left = YesNo(load_default=False, metadata={"description": "Exclude it from the report."})
 
 
-def reword(report: Report, data: Plain, context: Context) -> None:
+def reword(report: Report, data: JsonDict, context: Context) -> None:
     """Apply an edit to one sentence. Raises NoSuchSentence, ReportSent."""
     name = data["name"] or None
     pieces = report.pieces(name, data["text"], rounded=data["rounded"])
@@ -72,7 +71,7 @@ def add_edit_routes(routes: Blueprint, context: Context) -> None:
         args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
         return load_report(year, args["half"], args["organisation_id"], context)
 
-    def after(year: str, args: Plain, change: Callable[[Report], None]) -> Tagged:
+    def after(year: str, args: JsonDict, change: Callable[[Report], None]) -> Tagged:
         report_args = (year, args["half"], args["organisation_id"], context)
         change(load_report(*report_args))
         report = load_report(*report_args)
@@ -84,7 +83,7 @@ def add_edit_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(SentenceInput())
     @routes.response(200, ReportAnswer())
     @if_match(lambda _: requested().record, key=lambda: requested().key)
-    def post_sentence(args: Plain, body: Plain, year: str) -> Tagged:
+    def post_sentence(args: JsonDict, body: JsonDict, year: str) -> Tagged:
         """Edit, exclude or add a sentence."""
         return after(year, args, lambda report: reword(report, body, context))
 
@@ -92,7 +91,7 @@ def add_edit_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_send(args: Plain, year: str) -> Tagged:
+    def post_send(args: JsonDict, year: str) -> Tagged:
         """Submit the report to parent organisations and freeze its content."""
         return after(year, args, lambda report: submit(report, context))
 
@@ -100,7 +99,7 @@ def add_edit_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(WhichArgs(), location="query")
     @routes.response(200, ReportAnswer())
-    def post_take_back(args: Plain, year: str) -> Tagged:
+    def post_take_back(args: JsonDict, year: str) -> Tagged:
         """Withdraw a submitted report so that it can be edited."""
         return after(year, args, lambda report: withdraw(report, context))
 

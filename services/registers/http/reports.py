@@ -1,7 +1,5 @@
 """API for the work report as JSON, Word or Excel (/api/v1/reports)."""
 
-from typing import Any
-
 from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
@@ -11,12 +9,12 @@ from services.registers.domain.refusals import NoSuchYear
 from services.registers.views.organisations import resolve_organisation
 from services.registers.views.papers import FILE_FORMATS
 from services.registers.views.report import Report
+from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.problems import language
 from shared.web.revisions import Tagged, etag
 from shared.web.schemas import Id, Input, Instant, QueryNumber
 
-Plain = dict[str, Any]
 _YEARS = range(2000, 2100)
 
 
@@ -75,7 +73,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(ReportArgs(), location="query")
     @sends(routes, *(kind.mime for kind in FILE_FORMATS.values()))
     @routes.response(200, ReportAnswer())
-    def get_report(args: Plain, year: str) -> Tagged | Response:
+    def get_report(args: JsonDict, year: str) -> Tagged | Response:
         """Get the annual or half-year work report as JSON, Word or Excel."""
         report = load_report(year, args["half"], args["organisation_id"], context)
         if args["format"] != "json":
@@ -107,7 +105,7 @@ def as_file(report: Report, kind: str) -> Response:
     return response
 
 
-def serialise_report(report: Report) -> Plain:
+def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
     names = [*FigureOfSentence().fields]
     sent = report.record["sent"]

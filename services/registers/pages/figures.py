@@ -50,12 +50,17 @@ def pages(context: Context) -> Pages:
         definition, scope = parse_figure_query(args, current(), context)
         page = scope.page(definition, args["cursor"], args["limit"])
         return show(
-            "registers/figure.html", title=str(ROW_TYPE_LABELS[args["what"]]), value=format_number(page["value"]),
-            first=args["first"], last=args["last"], organisation=scope.organisation["name"],
+            "registers/figure.html",
+            title=str(ROW_TYPE_LABELS[args["what"]]),
+            value=format_number(page["value"]),
+            first=args["first"],
+            last=args["last"],
+            organisation=scope.organisation["name"],
             items=[{**row, "href": _href(row)} for row in page["items"]],
             withheld=page["withheld"],
-            next_cursor=page["next_cursor"], back=("/desk/report", t("工作总结", "Work report")),
-        )  # fmt: skip
+            next_cursor=page["next_cursor"],
+            back=("/desk/report", t("工作总结", "Work report")),
+        )
 
     return routes
 

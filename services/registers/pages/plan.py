@@ -89,10 +89,14 @@ def _assign_page(context: Context, key: str) -> Response:
             agree(f"Assigned to {count} organisation[s].", count),
         )
     return show(
-        "registers/hand_down.html", title=t("下达工作", "Assign plan item"), form=form,
-        status=form.status, item=item, below=assignable_children(item, context),
+        "registers/hand_down.html",
+        title=t("下达工作", "Assign plan item"),
+        form=form,
+        status=form.status,
+        item=item,
+        below=assignable_children(item, context),
         back=(f"/desk/tasks/{key}", item["title"]),
-    )  # fmt: skip
+    )
 
 
 def _plan_page(context: Context, year: int) -> Response:
@@ -107,11 +111,17 @@ def _plan_page(context: Context, year: int) -> Response:
             agree(f"{count} item[s] copied.", count),
         )
     return show(
-        "registers/plan.html", title=t(f"{year}年工作计划", f"Work plan {year}"), year=year,
-        form=form, status=form.status, where=organisation_id, targets=TARGETS,
+        "registers/plan.html",
+        title=t(f"{year}年工作计划", f"Work plan {year}"),
+        year=year,
+        form=form,
+        status=form.status,
+        where=organisation_id,
+        targets=TARGETS,
         units=context.store.copies.choices(by.paths("organiser")),
-        chapters=_chapters(_plan_rows(context, year)), may_copy=by.reaches("coordinator", home["path"]),
-    )  # fmt: skip
+        chapters=_chapters(_plan_rows(context, year)),
+        may_copy=by.reaches("coordinator", home["path"]),
+    )
 
 
 def _plan_url(year: int, organisation_id: str) -> str:

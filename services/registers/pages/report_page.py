@@ -1,7 +1,6 @@
 """Render the work report page."""
 
 from calendar import month_name
-from typing import Any
 
 from flask import Response
 
@@ -19,11 +18,11 @@ from services.registers.views.papers.labels import (
     title_of,
 )
 from services.registers.views.report import Report
+from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, show, t
 from shared.web import current
 from shared.web.problems import language
 
-Plain = dict[str, Any]
 _YEARS = 8
 
 
@@ -64,7 +63,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     )
 
 
-def sentence_form(sentence: Plain, *, sent: bool = False) -> EditForm:
+def sentence_form(sentence: JsonDict, *, sent: bool = False) -> EditForm:
     return EditForm({"text": sentence["text"], "left": sentence["left"]}, "sentence", sent=sent)
 
 
@@ -72,7 +71,7 @@ def _month(number: str) -> str:
     return t(f"{number}月", month_name[int(number)])
 
 
-def _filter_options(report: Report, context: Context) -> Plain:
+def _filter_options(report: Report, context: Context) -> JsonDict:
     """Return the options of the organisation, year and period filters."""
     selected = {"organisation_id": report.organisation["_id"], "year": report.year}
     years = range(context.today.year, context.today.year - _YEARS, -1)
@@ -85,7 +84,7 @@ def _filter_options(report: Report, context: Context) -> Plain:
     }
 
 
-def _sentence_view(sentence: Plain, before: dict[str, Number], locale: str) -> Plain:
+def _sentence_view(sentence: JsonDict, before: dict[str, Number], locale: str) -> JsonDict:
     """Add each figure's drill-down link, source label and previous-year value to a sentence."""
     figures = {
         figure["name"]: {

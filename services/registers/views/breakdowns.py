@@ -5,12 +5,11 @@ Rows are in calendar or tree order and are deliberately not ranked.
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
-from typing import Any
 
 from services.registers.domain.figures import SCHEDULED_TYPES, Figure, Period, build_filter
 from services.registers.views.report import Report
+from shared.json_types import JsonDict
 
-Plain = dict[str, Any]
 COLUMNS = {
     "sessions": ("场次", "Sessions"),
     "guests": ("服务群众人次", "Guests"),
@@ -19,7 +18,7 @@ COLUMNS = {
 }
 
 
-def by_month(report: Report) -> list[Plain]:
+def by_month(report: Report) -> list[JsonDict]:
     """Return {name: "5", now, before} for each active month, with values keyed by COLUMNS.
 
     A submitted report returns its snapshot.
@@ -30,7 +29,7 @@ def by_month(report: Report) -> list[Plain]:
     return [{"name": name, **totals[name]} for name in sorted(totals, key=int)]
 
 
-def by_organisation(report: Report) -> list[Plain]:
+def by_organisation(report: Report) -> list[JsonDict]:
     """Return {name, now, before} for the organisation itself and for each child's subtree."""
     if (snapshot := _from_snapshot(report, "organisations")) is not None:
         return snapshot
@@ -46,19 +45,19 @@ def by_organisation(report: Report) -> list[Plain]:
     return [{"name": names[path], **totals[path]} for path in names if path in totals]
 
 
-def build_breakdowns(report: Report) -> dict[str, list[Plain]]:
+def build_breakdowns(report: Report) -> dict[str, list[JsonDict]]:
     """Return both breakdowns, for the snapshot of a submitted report."""
     return {"months": by_month(report), "organisations": by_organisation(report)}
 
 
-def _from_snapshot(report: Report, name: str) -> list[Plain] | None:
+def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
     """Return a stored breakdown, or None if not submitted or submitted by an older release."""
-    rows: list[Plain] | None = (report.record["sent"] or {}).get(name)
+    rows: list[JsonDict] | None = (report.record["sent"] or {}).get(name)
     return rows
 
 
-def _totals_by(report: Report, over: str, name_of: Callable[[str], str]) -> dict[str, Plain]:
-    totals: dict[str, Plain] = defaultdict(
+def _totals_by(report: Report, over: str, name_of: Callable[[str], str]) -> dict[str, JsonDict]:
+    totals: dict[str, JsonDict] = defaultdict(
         lambda: {"now": _zero_totals(), "before": _zero_totals()}
     )
     for when, period in (("now", report.scope.period), ("before", report.scope.period.year_before)):
@@ -68,18 +67,18 @@ def _totals_by(report: Report, over: str, name_of: Callable[[str], str]) -> dict
     return totals
 
 
-def _rows(report: Report, what: str, period: Period, over: str) -> Iterable[Plain]:
+def _rows(report: Report, what: str, period: Period, over: str) -> Iterable[JsonDict]:
     scheduled, today = what in SCHEDULED_TYPES, report.context.today.isoformat()
     period = period.until(today) if scheduled else period
     match = build_filter(Figure(of={"what": what}), period, report.organisation["path"], {})
     return report.context.store.lines.breakdown(match, over, summed=not scheduled)
 
 
-def _zero_totals() -> Plain:
+def _zero_totals() -> JsonDict:
     return dict.fromkeys(COLUMNS, 0)
 
 
-def _add(sums: Plain, what: str, row: Plain) -> None:
+def _add(sums: JsonDict, what: str, row: JsonDict) -> None:
     if what == "session":
         sums["sessions"] += row["rows"]
         sums["guests"] += row["people"]

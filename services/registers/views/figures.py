@@ -23,9 +23,9 @@ from services.registers.domain.refusals import OnlyTheDesk
 from services.registers.store.lines import only_readable
 from shared import paging
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 Name = TypeVar("Name")
 LinkedIds = Mapping[str, list[str]]
 """For each id, all ids whose rows count towards it."""
@@ -121,7 +121,7 @@ class FigureScope:
         today = self.context.today.isoformat()
         return self.context.store.lines.sums_by_key(filters, today, also=also)
 
-    def page(self, figure: Figure, cursor: str | None, limit: int) -> Plain:
+    def page(self, figure: Figure, cursor: str | None, limit: int) -> JsonDict:
         """Return the value and a page of the rows that the caller may read, newest first.
 
         Raises OnlyTheDesk, CursorInvalid.
@@ -163,7 +163,7 @@ class FigureScope:
         belongings = expand_linked_ids(figure, self.context)
         return build_filter(figure, self.period, self.organisation["path"], belongings)
 
-    def _serialise_rows(self, lines: list[Document]) -> list[Plain]:
+    def _serialise_rows(self, lines: list[Document]) -> list[JsonDict]:
         """Serialise fact rows, adding the organisation's name and any activity title."""
         units = self.context.store.copies.organisations(
             {organisation_id_of(line["path"]) for line in lines}
@@ -229,7 +229,7 @@ def figure_page_url(url: str) -> str:
     return url.replace("/api/v1/", "/desk/", 1)
 
 
-def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> Plain:
+def _activity(line: Mapping[str, Any], activities: Mapping[str, Document]) -> JsonDict:
     activity = activities.get(line["ids"][0]) if line["ids"] else None
     return {"activity_id": activity["_id"], "title": activity["title"]} if activity else {}
 

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any
 
 from services.registers.context import Context
 from services.registers.domain.figures import SCHEDULED_TYPES, Figure, period_of
@@ -18,9 +17,9 @@ from services.registers.domain.report.sentences import Sentence
 from services.registers.domain.report.wording import Number, Piece
 from services.registers.views.figures import FigureScope, figure_api_url
 from shared.auth import Identity
+from shared.json_types import JsonDict
 from shared.storage.mongo import Document
 
-Plain = dict[str, Any]
 _MIN_LINKED_VALUE = 10
 """Smaller numbers in an added sentence are not linked, as they could match by chance."""
 
@@ -79,7 +78,7 @@ class Report:
     def numbers(self) -> dict[str, Number]:
         return self._numbers(self.scope)
 
-    def live_sentences(self, language: str) -> list[Plain]:
+    def live_sentences(self, language: str) -> list[JsonDict]:
         """Render all sentences from live data: {name, text, pieces, reworded, left, figures}."""
         threshold, record = self.context.settings.fewest, self.record
         rendered = render_sentences(self.sentences, self.numbers, record, language, threshold)
@@ -92,7 +91,7 @@ class Report:
             for sentence in rendered
         ]
 
-    def said(self, language: str) -> list[Plain]:
+    def said(self, language: str) -> list[JsonDict]:
         """Return the sentences included in the report.
 
         For a submitted report these are the snapshot, with each figure's current value in ``now``.
@@ -108,7 +107,7 @@ class Report:
             for sentence in (self._redact(sentence, language) for sentence in snapshot)
         ]
 
-    def _redact(self, sentence: Plain, language: str) -> Plain:
+    def _redact(self, sentence: JsonDict, language: str) -> JsonDict:
         """Suppress the numbers in a submitted sentence that this caller may not see."""
         values = {figure["name"]: figure["value"] or 0 for figure in sentence["figures"]}
         hidden = {
@@ -191,7 +190,7 @@ class Report:
         values = {**scope.compute_many(rest), **self._until_today(scope).compute_many(scheduled)}
         return {name: Number(values[name], unit) for name, (_, unit) in self.figures.items()}
 
-    def _figures(self, sentence: Plain, language: str) -> list[Plain]:
+    def _figures(self, sentence: JsonDict, language: str) -> list[JsonDict]:
         names = [piece["figure"] for piece in sentence["pieces"] if piece["figure"] in self.figures]
         return [
             {
@@ -208,6 +207,6 @@ class Report:
         scheduled = figure.of["what"] in SCHEDULED_TYPES
         return figure_api_url(figure, self._until_today(self.scope) if scheduled else self.scope)
 
-    def _with_current_value(self, figure: Plain) -> Plain:
+    def _with_current_value(self, figure: JsonDict) -> JsonDict:
         now = self.numbers.get(figure["name"])
         return {**figure, "now": now.value if now else None}

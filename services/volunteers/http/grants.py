@@ -1,7 +1,5 @@
 """API routes for listing, granting and revoking roles."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -15,10 +13,9 @@ from services.volunteers.operations.organisations.grant_role import (
 from services.volunteers.operations.people.view_volunteer import authorise_access_audit
 from services.volunteers.views import accesses
 from services.volunteers.views import grants as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -34,7 +31,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
     @routes.response(200, GrantsAnswer())
-    def grants(args: Plain) -> Plain:
+    def grants(args: JsonDict) -> JsonDict:
         """List role holders in your scope or in one organisation."""
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
@@ -48,7 +45,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, UsesAnswer())
-    def uses(args: Plain, volunteer_id: str) -> Plain:
+    def uses(args: JsonDict, volunteer_id: str) -> JsonDict:
         """List data accessed by a role holder you manage, newest first."""
         actor = current()
         authorise_access_audit(volunteer_id, actor=actor, context=context)
@@ -62,7 +59,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
-    def grant(fields: Plain) -> Plain:
+    def grant(fields: JsonDict) -> JsonDict:
         """Grant a role. Coordinators can only appoint organisers."""
         person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
         return views.serialise_role_holder(person, [""])

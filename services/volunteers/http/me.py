@@ -1,7 +1,5 @@
 """API routes for the caller's own profile, consent, password and access log."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -15,12 +13,11 @@ from services.volunteers.operations.people.renew_consent import renew_consent
 from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.views import people as views
 from services.volunteers.views.accesses import list_by_subject as list_accesses
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -49,7 +46,7 @@ def _add_profile_routes(routes: Blueprint, context: Context) -> None:
     @if_match(
         lambda: context.store.people.get(current().volunteer_id), key=lambda: current().volunteer_id
     )
-    def change_me(fields: Plain) -> Tagged:
+    def change_me(fields: JsonDict) -> Tagged:
         """Update your profile."""
         actor = current()
         person = change_details(
@@ -61,7 +58,7 @@ def _add_profile_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, AccessesAnswer())
-    def accesses(args: Plain) -> Plain:
+    def accesses(args: JsonDict) -> JsonDict:
         """List who accessed your data, newest first."""
         return list_accesses(current().volunteer_id, context.store, **args)
 
@@ -71,7 +68,7 @@ def _add_consent_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(ConsentInput())
     @routes.response(200, VolunteerAnswer())
-    def agree(fields: Plain) -> Plain:
+    def agree(fields: JsonDict) -> JsonDict:
         """Accept the privacy notice version given by /volunteers/terms."""
         version = fields["consent_version"]
         person = renew_consent(version, actor=current(), context=context)
@@ -83,7 +80,7 @@ def _add_password_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", secret=True, provisional=True)
     @routes.arguments(PasswordInput())
     @routes.response(204)
-    def password(fields: Plain) -> None:
+    def password(fields: JsonDict) -> None:
         """Change your password and sign out of all devices."""
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)
@@ -92,7 +89,7 @@ def _add_password_routes(routes: Blueprint, context: Context) -> None:
     @allow("public", secret=True)
     @routes.arguments(CodeInput())
     @routes.response(204)
-    def password_by_code(fields: Plain) -> None:
+    def password_by_code(fields: JsonDict) -> None:
         """Set a password with a sign-in code from a coordinator."""
         use_sign_in_code(
             fields["number"],

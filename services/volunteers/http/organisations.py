@@ -1,7 +1,5 @@
 """API routes for the organisation tree."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -17,10 +15,9 @@ from services.volunteers.operations.organisations.add_organisation import (
 )
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.views import organisations as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -31,11 +28,11 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.arguments(OrganisationsArgs(), location="query")
     @routes.response(200, OrganisationsAnswer())
-    def organisations(args: Plain) -> Plain:
+    def organisations(args: JsonDict) -> JsonDict:
         """List organisations."""
         return views.list_organisations(views.OrganisationFilter(**args), context.store)
 
-    def load(organisation_id: str) -> Plain:
+    def load(organisation_id: str) -> JsonDict:
         return context.store.organisations.get(organisation_id)
 
     @routes.get("/<string:organisation_id>")
@@ -50,7 +47,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator")
     @routes.arguments(NewOrganisationInput())
     @routes.response(201, OrganisationAnswer())
-    def add(fields: Plain) -> Plain:
+    def add(fields: JsonDict) -> JsonDict:
         """Create an organisation under a parent in your scope."""
         new_organisation = NewOrganisation(**fields)
         return views.serialise_organisation(
@@ -62,7 +59,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(OrganisationInput())
     @routes.response(200, OrganisationAnswer())
     @if_match(load)
-    def change(fields: Plain, organisation_id: str) -> Tagged:
+    def change(fields: JsonDict, organisation_id: str) -> Tagged:
         """Rename, move, close or reopen an organisation."""
         node = change_organisation(organisation_id, fields, actor=current(), context=context)
         return views.serialise_organisation(node), etag(node)

@@ -1,7 +1,5 @@
 """API routes with which coordinators view and manage volunteers."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -21,10 +19,9 @@ from services.volunteers.operations.people.view_volunteer import (
     view_volunteer,
 )
 from services.volunteers.views import people as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -41,7 +38,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(VolunteersArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def volunteers(args: Plain) -> Plain:
+    def volunteers(args: JsonDict) -> JsonDict:
         """List volunteers in your scope. Access is logged."""
         actor = current()
         organisation_id = args.pop("organisation_id")
@@ -67,7 +64,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(AllFields())
     @routes.response(200, VolunteerAnswer())
     @if_match(lambda key: view_volunteer(key, actor=current(), context=context))
-    def change(fields: Plain, volunteer_id: str) -> Tagged:
+    def change(fields: JsonDict, volunteer_id: str) -> Tagged:
         """Update a volunteer's profile."""
         person = change_details(
             volunteer_id, fields, actor=current(), context=context, trust_recent_sign_in=True
@@ -77,7 +74,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/sign-in-code")
     @allow("coordinator", secret=True)
     @routes.response(201, CodeAnswer())
-    def sign_in_code(volunteer_id: str) -> Plain:
+    def sign_in_code(volunteer_id: str) -> JsonDict:
         """Issue a single-use code for setting a password. This is logged."""
         code, expires_at = issue_sign_in_code(volunteer_id, actor=current(), context=context)
         return {"code": code, "expires_at": expires_at}
@@ -85,14 +82,14 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     @routes.response(200, VolunteerAnswer())
-    def vouch(volunteer_id: str) -> Plain:
+    def vouch(volunteer_id: str) -> JsonDict:
         """Confirm in person that a password set by code is the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock())
 
 
 def _add_status_routes(routes: Blueprint, context: Context) -> None:
-    def step(volunteer_id: str, name: str, fields: Plain) -> Plain:
+    def step(volunteer_id: str, name: str, fields: JsonDict) -> JsonDict:
         person = change_status(
             volunteer_id, name, reason=fields["reason"], actor=current(), context=context
         )
@@ -102,7 +99,7 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(SuspensionInput())
     @routes.response(200, VolunteerAnswer())
-    def suspend(fields: Plain, volunteer_id: str) -> Plain:
+    def suspend(fields: JsonDict, volunteer_id: str) -> JsonDict:
         """Suspend a volunteer, giving a reason."""
         return step(volunteer_id, "suspended", fields)
 
@@ -110,7 +107,7 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
-    def leave(fields: Plain, volunteer_id: str) -> Plain:
+    def leave(fields: JsonDict, volunteer_id: str) -> JsonDict:
         """Mark yourself or a volunteer as having left. The record is retained."""
         return step(volunteer_id, "left", fields)
 
@@ -118,6 +115,6 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
-    def return_(fields: Plain, volunteer_id: str) -> Plain:
+    def return_(fields: JsonDict, volunteer_id: str) -> JsonDict:
         """Reinstate a suspended or former volunteer."""
         return step(volunteer_id, "returned", fields)

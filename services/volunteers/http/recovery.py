@@ -1,7 +1,5 @@
 """API routes for resetting a forgotten password."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -10,10 +8,9 @@ from services.volunteers.operations.accounts.recover_password import (
     recover_password,
     request_reset_code,
 )
+from shared.json_types import JsonDict
 from shared.web import allow
 from shared.web.caller import client_network
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -24,7 +21,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(AskForCodeInput())
     @routes.response(204)
-    def ask(fields: Plain) -> None:
+    def ask(fields: JsonDict) -> None:
         """Request a reset code by SMS or email.
 
         The response does not reveal whether the account exists.
@@ -35,7 +32,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(OwnCodeInput())
     @routes.response(204)
-    def recover(fields: Plain) -> None:
+    def recover(fields: JsonDict) -> None:
         """Reset your password with a code and sign out of all devices."""
         phone, code, new = fields["phone"], fields["code"], fields["new_password"]
         recover_password(phone, code, new, address=client_network(), context=context)

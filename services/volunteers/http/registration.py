@@ -1,7 +1,5 @@
 """API routes for self-registration and registration by a coordinator."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -14,9 +12,8 @@ from services.volunteers.operations.people.register_volunteer import (
     register_volunteer,
 )
 from services.volunteers.views import people as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -27,7 +24,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(RegistrationInput())
     @routes.response(201, RegisteredAnswer())
-    def register(fields: Plain) -> Plain:
+    def register(fields: JsonDict) -> JsonDict:
         """Register as a volunteer. Duplicate ID documents are rejected."""
         registration = Registration(**fields)
         person = register_volunteer(registration, context=context)
@@ -37,7 +34,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator", secret=True)
     @routes.arguments(Entry())
     @routes.response(201, RegisteredAnswer())
-    def enter(fields: Plain) -> Plain:
+    def enter(fields: JsonDict) -> JsonDict:
         """Register a volunteer on their behalf, with their consent."""
         registration = Registration(**fields)
         person = enter_volunteer(registration, actor=current(), context=context)
@@ -46,7 +43,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.get("/terms")
     @allow("public")
     @routes.response(200, TermsAnswer())
-    def terms() -> Plain:
+    def terms() -> JsonDict:
         """Get the privacy notice version, age limits and document types."""
         return {
             "consent_version": context.settings.consent_version,

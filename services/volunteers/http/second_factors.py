@@ -1,7 +1,5 @@
 """API routes for two-step verification (TOTP)."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -13,9 +11,8 @@ from services.volunteers.operations.accounts.set_second_factor import (
     start_second_factor_setup,
     turn_off_second_factor,
 )
+from shared.json_types import JsonDict
 from shared.web import allow, current
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -26,7 +23,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", secret=True)
     @routes.arguments(PasswordAgainInput())
     @routes.response(201, SecondFactorAnswer())
-    def offer(fields: Plain) -> Plain:
+    def offer(fields: JsonDict) -> JsonDict:
         """Generate an authenticator secret for two-step verification."""
         password = fields.get("password")
         secret, uri = start_second_factor_setup(password, actor=current(), context=context)
@@ -36,7 +33,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", secret=True)
     @routes.arguments(OneTimeCodeInput())
     @routes.response(204)
-    def confirm(fields: Plain) -> None:
+    def confirm(fields: JsonDict) -> None:
         """Turn on two-step verification by confirming a code."""
         set_second_factor(fields["one_time_code"], actor=current(), context=context)
 
@@ -44,7 +41,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("volunteer", secret=True)
     @routes.arguments(PasswordAgainInput())
     @routes.response(204)
-    def turn_off(fields: Plain) -> None:
+    def turn_off(fields: JsonDict) -> None:
         """Turn off two-step verification."""
         password = fields.get("password")
         turn_off_second_factor(password, actor=current(), context=context)

@@ -1,7 +1,6 @@
 """API routes for signing in, refreshing tokens and signing out."""
 
 from dataclasses import asdict
-from typing import Any
 
 from flask_smorest import Blueprint
 
@@ -16,10 +15,9 @@ from services.volunteers.operations.accounts.sign_out import (
     sign_out_everywhere,
 )
 from services.volunteers.views.sessions import list_sessions
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network, device
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -35,7 +33,7 @@ def _add_token_routes(routes: Blueprint, context: Context) -> None:
     @allow("public", secret=True)
     @routes.arguments(SignInInput())
     @routes.response(201, SignedAnswer())
-    def begin(fields: Plain) -> Plain:
+    def begin(fields: JsonDict) -> JsonDict:
         """Sign in with phone (or volunteer number) and password."""
         credentials = SignInRequest(**fields, address=client_network(), device=device())
         return asdict(sign_in(credentials, context=context))
@@ -44,7 +42,7 @@ def _add_token_routes(routes: Blueprint, context: Context) -> None:
     @allow("public", secret=True)
     @routes.arguments(RefreshInput())
     @routes.response(200, SignedAnswer())
-    def refresh(fields: Plain) -> Plain:
+    def refresh(fields: JsonDict) -> JsonDict:
         """Exchange a single-use refresh token for new tokens."""
         token = fields["refresh_token"]
         return asdict(refresh_session(token, context=context))
@@ -53,7 +51,7 @@ def _add_token_routes(routes: Blueprint, context: Context) -> None:
     @allow("public", secret=True)
     @routes.arguments(RefreshInput())
     @routes.response(204)
-    def end(fields: Plain) -> None:
+    def end(fields: JsonDict) -> None:
         """Sign out of the session that this refresh token belongs to."""
         sign_out(fields["refresh_token"], context=context)
 
@@ -62,7 +60,7 @@ def _add_device_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.response(200, SessionsAnswer())
-    def mine() -> Plain:
+    def mine() -> JsonDict:
         """List your sessions, most recently used first."""
         return {"items": list_sessions(current(), context.store, context.clock())}
 

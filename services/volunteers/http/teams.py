@@ -1,7 +1,5 @@
 """API routes for teams and their members."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
@@ -14,10 +12,9 @@ from services.volunteers.operations.organisations.manage_team import (
     create_team,
 )
 from services.volunteers.views import teams as views
+from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-
-Plain = dict[str, Any]
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -33,11 +30,11 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(TeamsArgs(), location="query")
     @routes.response(200, TeamsAnswer())
-    def teams(args: Plain) -> Plain:
+    def teams(args: JsonDict) -> JsonDict:
         """List the teams of an organisation and its sub-organisations."""
         return views.teams(context.store, **args)
 
-    def load(team_id: str) -> Plain:
+    def load(team_id: str) -> JsonDict:
         return context.store.teams.get(team_id)
 
     @routes.get("/<string:team_id>")
@@ -55,7 +52,7 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(NewTeamInput())
     @routes.response(201, TeamAnswer())
-    def found(fields: Plain) -> Plain:
+    def found(fields: JsonDict) -> JsonDict:
         """Create a team. Its leaders become members."""
         new_team = NewTeam(**fields)
         return views.serialise_team(create_team(new_team, actor=current(), context=context))
@@ -65,7 +62,7 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(TeamInput())
     @routes.response(200, TeamAnswer())
     @if_match(load)
-    def change(fields: Plain, team_id: str) -> Tagged:
+    def change(fields: JsonDict, team_id: str) -> Tagged:
         """Rename a team, change its leaders, or dissolve it."""
         team = change_team(team_id, fields, actor=current(), context=context)
         return views.serialise_team(team), etag(team)

@@ -14,12 +14,11 @@ from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.pages.me import to_form_values
 from services.volunteers.views import people
 from shared.contracts.volunteer_fields import FIELDS
+from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Text
-
-Plain = dict[str, Any]
 
 
 class PersonPage(AllFields):
@@ -97,7 +96,7 @@ def _add_document_route(routes: Pages, context: Context) -> None:
         )
 
 
-def _load_profile(volunteer_id: str, context: Context) -> Plain:
+def _load_profile(volunteer_id: str, context: Context) -> JsonDict:
     """Return the serialised profile and log the access."""
     person = view_volunteer(volunteer_id, actor=current(), context=context)
     return people.serialise_profile(person, context.settings, context.clock())

@@ -22,8 +22,6 @@ from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
-Plain = dict[str, Any]
-
 _DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
 
 

@@ -138,6 +138,10 @@ def _render_page(
 ) -> Response:
     back = None if next_url == "/" else quote_local_url(next_url)
     return show(
-        f"volunteers/{name}.html", title=title, form=form,
-        status=form.status, next=back, codes=codes,
-    )  # fmt: skip
+        f"volunteers/{name}.html",
+        title=title,
+        form=form,
+        status=form.status,
+        next=back,
+        codes=codes,
+    )

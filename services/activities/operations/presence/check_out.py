@@ -82,8 +82,13 @@ def closing(row: Document, interval: dict[str, Any], now: datetime, *marks: str)
 def serialise_interval(row: Document, interval: Any) -> dict[str, Any]:
     """Serialise a closed interval for the volunteer or organiser."""
     fields = (
-        "attendance_id", "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "void",
+        "attendance_id",
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "checked_out_by",
+        "void",
         "revision",
-    )  # fmt: skip
+    )
     ids = {"sign_up_id": row["_id"], "shift_id": row["shift_id"]}
     return ids | {field: interval[field] for field in fields}

@@ -89,8 +89,7 @@ def _add_decision_routes(routes: Routes, context: Context) -> None:
     @routes.response(200, schemas.BackEntry())
     def post_approval(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Approve a back-entry submitted by someone else and credit its hours."""
-        approved = approve_back_entry(
-            key, body["proof_sha256"], by=current(), context=context)  # fmt: skip
+        approved = approve_back_entry(key, body["proof_sha256"], by=current(), context=context)
         return serialise_submission(approved, store=context.store)
 
     @routes.post("/<string:key>/decline")

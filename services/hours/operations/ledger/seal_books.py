@@ -28,8 +28,11 @@ def seal_books(*, context: Context) -> list[Seal]:
             new_seals.append(seal)
             logger().info(
                 "ledger sealed",
-                chain=chain, day=seal["day"], block=seal["page"], seal=seal["seal"].hex(),
-            )  # fmt: skip
+                chain=chain,
+                day=seal["day"],
+                block=seal["page"],
+                seal=seal["seal"].hex(),
+            )
     return new_seals
 
 

@@ -44,11 +44,15 @@ def pages(desk: Desk) -> Pages:
             remaining = list_pending_approvals(by, None, 2, store=desk.store)["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
-            "hours/office/approval.html", title=t("审核超限时长", "Review extra hours"),
-            status=form.status, row=row, form=form, why_not=_denial_reason(row, desk),
+            "hours/office/approval.html",
+            title=t("审核超限时长", "Review extra hours"),
+            status=form.status,
+            row=row,
+            form=form,
+            why_not=_denial_reason(row, desk),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
             back=(HREF, t("超限时长", "Extra hours")),
-        )  # fmt: skip
+        )
 
     return routes
 
@@ -61,8 +65,7 @@ def href(row: Any) -> str:
 def _decide(form: Form, volunteer_id: str, day: date, desk: Desk) -> Any:
     body = form.load(LongDayBody())
     decision = Decision(body["decision"] == "approve", body["reason"], body["minutes_up_to"])
-    return decide_long_day(
-        volunteer_id, day, decision, by=current(), context=desk)  # fmt: skip
+    return decide_long_day(volunteer_id, day, decision, by=current(), context=desk)
 
 
 def _denial_reason(row: Any, desk: Desk) -> str | None:

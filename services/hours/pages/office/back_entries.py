@@ -50,10 +50,15 @@ def pages(desk: Desk) -> Pages:
         )
         states = [(state, str(STATES[state])) for state in _STATES]
         return show(
-            "hours/office/back_entries.html", title=t("补录", "Back-entries"),
-            form=Form(args), units=desk.units(by, "organiser"), state=args["state"],
-            states=states, words=STATES, **results,
-        )  # fmt: skip
+            "hours/office/back_entries.html",
+            title=t("补录", "Back-entries"),
+            form=Form(args),
+            units=desk.units(by, "organiser"),
+            state=args["state"],
+            states=states,
+            words=STATES,
+            **results,
+        )
 
     _add_detail_routes(routes, desk)
     add_proof_pages(routes, desk.store.back_entries, desk)
@@ -85,11 +90,17 @@ def _add_detail_routes(routes: Pages, desk: Desk) -> None:
             )["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
-            "hours/office/back_entry.html", title=t("补录详情", "Back-entry details"), entry=entry,
-            status=max(form.status for form in forms.values()), forms=forms, words=STATES,
-            why_not=_denial_reason(entry, desk), hers=entry["filed_by"] == by.volunteer_id,
-            back=(HREF, t("补录", "Back-entries")), upload=Form(name="proof"),
-        )  # fmt: skip
+            "hours/office/back_entry.html",
+            title=t("补录详情", "Back-entry details"),
+            entry=entry,
+            status=max(form.status for form in forms.values()),
+            forms=forms,
+            words=STATES,
+            why_not=_denial_reason(entry, desk),
+            hers=entry["filed_by"] == by.volunteer_id,
+            back=(HREF, t("补录", "Back-entries")),
+            upload=Form(name="proof"),
+        )
 
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")

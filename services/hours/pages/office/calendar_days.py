@@ -40,9 +40,13 @@ def pages(desk: Desk) -> Pages:
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
         calendar = calendar_for_year(selected_year, store=desk.store, language=language())
         return show(
-            "hours/office/calendar.html", title=t("工作日历", "Working days"), form=form,
-            status=form.status, may=current().has("administrator"), **calendar,
-        )  # fmt: skip
+            "hours/office/calendar.html",
+            title=t("工作日历", "Working days"),
+            form=form,
+            status=form.status,
+            may=current().has("administrator"),
+            **calendar,
+        )
 
     @routes.post("/forget")
     @allow("administrator")

@@ -43,10 +43,14 @@ def pages(desk: Desk) -> Pages:
         if _submit_forms(forms, desk):
             return done(f"{HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
         return show(
-            "hours/office/papers.html", title=t("服务证明", "Certificates"), forms=forms,
-            units=units, inherited=inherited_from, where=organisation_id,
+            "hours/office/papers.html",
+            title=t("服务证明", "Certificates"),
+            forms=forms,
+            units=units,
+            inherited=inherited_from,
+            where=organisation_id,
             status=max(form.status for form in forms.values()),
-        )  # fmt: skip
+        )
 
     return routes
 

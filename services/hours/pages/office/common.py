@@ -10,7 +10,6 @@ from flask import Response
 from services.hours.context import Context
 from shared.auth import Identity
 from shared.pages import Both, done
-from shared.pages.form_data import load_query as asked  # re-exported for the office pages
 from shared.people.directory import Directory
 from shared.refusal import Refusal
 from shared.web.problems import language

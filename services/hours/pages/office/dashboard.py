@@ -41,13 +41,18 @@ def pages(desk: Desk) -> Pages:
         args, duties = asked(YearArgs()), _load_deadlines(desk)
         organisation_id, year = args["organisation_id"], args["year"] or desk.today.year
         return show(
-            "hours/office/start.html", title=t("待办", "To do"),
-            waiting=_todo_rows(duties["items"], desk), late=duties["late"], year=year,
-            warning=duties["warning"], first_day=_setup_checklist(desk),
-            figures=_year_charts(organisation_id, year, cache, desk), years=year_choices(desk.today.year),
+            "hours/office/start.html",
+            title=t("待办", "To do"),
+            waiting=_todo_rows(duties["items"], desk),
+            late=duties["late"],
+            year=year,
+            warning=duties["warning"],
+            first_day=_setup_checklist(desk),
+            figures=_year_charts(organisation_id, year, cache, desk),
+            years=year_choices(desk.today.year),
             units=desk.units(current(), "organiser"),
             form=Form({"organisation_id": organisation_id, "year": year}),
-        )  # fmt: skip
+        )
 
     @routes.get("/office/hours")
     @allow("organiser")
@@ -55,9 +60,12 @@ def pages(desk: Desk) -> Pages:
         deadlines = _load_deadlines(desk)
         kinds = Counter(duty["kind"] for duty in deadlines["items"])
         return show(
-            "hours/office/duties.html", title=t("法定期限", "Deadlines"), words=DUTIES,
-            kinds=kinds, **deadlines,
-        )  # fmt: skip
+            "hours/office/duties.html",
+            title=t("法定期限", "Deadlines"),
+            words=DUTIES,
+            kinds=kinds,
+            **deadlines,
+        )
 
     @routes.get("/hours/parts/late")
     @allow("organiser")

@@ -37,11 +37,15 @@ def pages(desk: Desk) -> Pages:
             )
             return done(f"{HREF}/{key}", *message)
         return show(
-            "hours/office/line.html", title=t("更正时长", "Correct hours"), line=line,
-            form=form, status=form.status, back=_profile_link(line),
+            "hours/office/line.html",
+            title=t("更正时长", "Correct hours"),
+            line=line,
+            form=form,
+            status=form.status,
+            back=_profile_link(line),
             times=EditForm(times, sent=False),  # submitted to the activities service
             why_not=get_denial_message(lambda: authorise_reversal(journal, by, desk.store)),
-        )  # fmt: skip
+        )
 
     return routes
 
@@ -54,5 +58,4 @@ def _profile_link(line: dict[str, Any]) -> tuple[str, str]:
 
 def _reverse(form: Form, key: str, desk: Desk) -> Any:
     reason = form.load(ReverseBody())["reason"]
-    return reverse_journal(
-        key, reason, by=current(), context=desk)  # fmt: skip
+    return reverse_journal(key, reason, by=current(), context=desk)

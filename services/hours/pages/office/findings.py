@@ -37,11 +37,15 @@ def pages(desk: Desk) -> Pages:
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
         page = findings_in_scope(*list_args, by=by, store=desk.store)
         return show(
-            "hours/office/findings.html", title=t("异常线索", "Anomalies"),
-            form=Form({**args, "status": query.status}), units=desk.units(by, "coordinator"),
-            kinds=list(KINDS.items()), words=STATES,
-            states=[(state, STATES[state]) for state in _STATES], **page,
-        )  # fmt: skip
+            "hours/office/findings.html",
+            title=t("异常线索", "Anomalies"),
+            form=Form({**args, "status": query.status}),
+            units=desk.units(by, "coordinator"),
+            kinds=list(KINDS.items()),
+            words=STATES,
+            states=[(state, STATES[state]) for state in _STATES],
+            **page,
+        )
 
     @routes.post("/look")
     @allow("administrator")
@@ -68,10 +72,16 @@ def _add_detail_route(routes: Pages, desk: Desk) -> None:
             remaining = findings_in_scope(None, query, None, 2, by=by, store=desk.store)["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
-            "hours/office/finding.html", title=str(KINDS[finding["kind"]]), finding=finding,
-            status=max(form.status for form in forms.values()), forms=forms, people=people,
-            words=STATES, why_not=_denial_reason(finding, by), back=(HREF, t("异常线索", "Anomalies")),
-        )  # fmt: skip
+            "hours/office/finding.html",
+            title=str(KINDS[finding["kind"]]),
+            finding=finding,
+            status=max(form.status for form in forms.values()),
+            forms=forms,
+            people=people,
+            words=STATES,
+            why_not=_denial_reason(finding, by),
+            back=(HREF, t("异常线索", "Anomalies")),
+        )
 
 
 def href(row: Any) -> str:

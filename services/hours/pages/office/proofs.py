@@ -32,9 +32,13 @@ def add_proof_pages(routes: Pages, among: Submissions, desk: Desk) -> None:
         if form.attempt(lambda: _attach(key, among, desk)):
             return done(record_url, "证明已上传。", "Evidence uploaded.")
         return show(
-            "hours/office/proof.html", title=t("上传证明", "Upload evidence"), form=form,
-            status=form.status, action=request.path, back=(record_url, t("返回", "Back")),
-        )  # fmt: skip
+            "hours/office/proof.html",
+            title=t("上传证明", "Upload evidence"),
+            form=form,
+            status=form.status,
+            action=request.path,
+            back=(record_url, t("返回", "Back")),
+        )
 
 
 def _raise_size_limit() -> None:

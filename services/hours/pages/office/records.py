@@ -82,10 +82,14 @@ def _shared_pages(desk: Desk) -> Pages:
         ):
             return done(f"{HREF}/trainings", "已登记。", "Training recorded.")
         return show(
-            "hours/office/new_trainings.html", title=t("登记培训", "Record training"), form=form,
-            status=form.status, units=desk.units(current(), "organiser"), preview=preview,
+            "hours/office/new_trainings.html",
+            title=t("登记培训", "Record training"),
+            form=form,
+            status=form.status,
+            units=desk.units(current(), "organiser"),
+            preview=preview,
             back=(f"{HREF}/trainings", t("培训", "Training")),
-        )  # fmt: skip
+        )
 
     return routes
 

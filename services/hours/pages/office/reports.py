@@ -56,11 +56,15 @@ def pages(desk: Desk) -> Pages:
             organisation_wallets(organisation_id, by, store=desk.store) if organisation_id else None
         )
         return show(
-            "hours/office/reports.html", title=t("年度数据", "Annual statistics"), found=statistics,
-            below=subtotals, wallets=wallets, units=units,
+            "hours/office/reports.html",
+            title=t("年度数据", "Annual statistics"),
+            found=statistics,
+            below=subtotals,
+            wallets=wallets,
+            units=units,
             form=Form({"organisation_id": organisation_id, "year": year}),
             years=year_choices(desk.today.year),
-        )  # fmt: skip
+        )
 
     _add_export_route(routes, desk)
     return routes
@@ -81,9 +85,13 @@ def _add_export_route(routes: Pages, desk: Desk) -> None:
         if form.sent and form.attempt(lambda: _build_export(form, desk)):
             return download(*form.result)
         return show(
-            "hours/office/export.html", title=t("导出五类记录", "Export records"), form=form,
-            status=form.status, units=units, noted=_export_log(by, desk),
-        )  # fmt: skip
+            "hours/office/export.html",
+            title=t("导出五类记录", "Export records"),
+            form=form,
+            status=form.status,
+            units=units,
+            noted=_export_log(by, desk),
+        )
 
 
 def year_choices(current_year: int) -> list[tuple[int, str]]:
@@ -101,9 +109,13 @@ def _build_export(form: Form, desk: Desk) -> tuple[bytes, str]:
     )
     extension, write = _FORMATS[kind]
     export = Export(
-        organisation["path"], DateRange(first, last), store, desk.zone, language(),
+        organisation["path"],
+        DateRange(first, last),
+        store,
+        desk.zone,
+        language(),
         lambda rows: record_export_progress(key, rows, store=store),
-    )  # fmt: skip
+    )
     try:
         return write(export), f"records-{first}-{last}.{extension}"
     finally:

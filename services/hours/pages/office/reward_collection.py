@@ -42,9 +42,11 @@ def _add_collection_routes(routes: Pages, desk: Desk) -> None:
             find_reservations_by_code(code, by=current(), store=desk.store) if code else []
         )
         return show(
-            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code=code,
+            "hours/office/counter.html",
+            title=t("凭码领取", "Reward collection"),
+            code=code,
             found=reservations,
-        )  # fmt: skip
+        )
 
     @routes.post("/reservations/<string:key>/hand-over")
     @allow("organiser")
@@ -59,9 +61,13 @@ def _add_collection_routes(routes: Pages, desk: Desk) -> None:
             title = form.result["title"]
             return done(HREF, f"已领取：{title}。", f"Collected: {title}.")
         return show(
-            "hours/office/counter.html", title=t("凭码领取", "Reward collection"), code="",
-            found=[], status=form.status, form=form,
-        )  # fmt: skip
+            "hours/office/counter.html",
+            title=t("凭码领取", "Reward collection"),
+            code="",
+            found=[],
+            status=form.status,
+            form=form,
+        )
 
 
 def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
@@ -75,11 +81,15 @@ def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
             organisation_id, args["state"], by, *page, store=desk.store
         )
         return show(
-            "hours/office/reservations.html", title=t("兑换记录", "Reservations"), units=units,
-            form=Form({**args, "organisation_id": organisation_id}), words=STATES,
+            "hours/office/reservations.html",
+            title=t("兑换记录", "Reservations"),
+            units=units,
+            form=Form({**args, "organisation_id": organisation_id}),
+            words=STATES,
             states=[(state, str(STATES[state])) for state in _STATES],
-            back=(HREF, t("凭码领取", "Reward collection")), **reservations,
-        )  # fmt: skip
+            back=(HREF, t("凭码领取", "Reward collection")),
+            **reservations,
+        )
 
     @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
@@ -89,10 +99,14 @@ def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
             message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
             return done(f"{HREF}/reservations/{key}", *message)
         return show(
-            "hours/office/reservation.html", title=t("兑换详情", "Reservation details"), row=row,
-            form=form, status=form.status, words=STATES,
+            "hours/office/reservation.html",
+            title=t("兑换详情", "Reservation details"),
+            row=row,
+            form=form,
+            status=form.status,
+            words=STATES,
             back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
-        )  # fmt: skip
+        )
 
 
 def _cancel_reservation(form: Form, key: str, desk: Desk) -> Any:

@@ -41,14 +41,18 @@ def pages(desk: Desk) -> Pages:
             return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
         in_force = rules_in_force(row["organisation_id"], desk.today, store=desk.store)["items"]
         return show(
-            "hours/office/rules_row.html", title=t("规则变更详情", "Rule change"),
-            row=row, forms=forms, status=max(form.status for form in forms.values()),
-            words=RULES, shown=format_rule_value, now={rule["key"]: rule["value"] for rule in in_force},
-            why_not=_denial_reason(row, desk), open=_is_open(row, desk),
-            back=(
-                f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")
-            ),
-        )  # fmt: skip
+            "hours/office/rules_row.html",
+            title=t("规则变更详情", "Rule change"),
+            row=row,
+            forms=forms,
+            status=max(form.status for form in forms.values()),
+            words=RULES,
+            shown=format_rule_value,
+            now={rule["key"]: rule["value"] for rule in in_force},
+            why_not=_denial_reason(row, desk),
+            open=_is_open(row, desk),
+            back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
+        )
 
     return routes
 

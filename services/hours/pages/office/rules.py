@@ -54,11 +54,17 @@ def _add_read_routes(routes: Pages, desk: Desk) -> None:
             else {"items": []}
         )
         return show(
-            "hours/office/rules.html", title=t("计时规则", "Hour rules"),
-            form=Form({"organisation_id": organisation_id, "date": day.isoformat()}), units=units,
-            words=RULES, shown=format_rule_value, where=organisation_id, rules=in_force["items"],
-            history=_history(organisation_id, args, by, desk), today=desk.today.isoformat(),
-        )  # fmt: skip
+            "hours/office/rules.html",
+            title=t("计时规则", "Hour rules"),
+            form=Form({"organisation_id": organisation_id, "date": day.isoformat()}),
+            units=units,
+            words=RULES,
+            shown=format_rule_value,
+            where=organisation_id,
+            rules=in_force["items"],
+            history=_history(organisation_id, args, by, desk),
+            today=desk.today.isoformat(),
+        )
 
     @routes.get("/waiting")
     @allow("coordinator")
@@ -66,9 +72,13 @@ def _add_read_routes(routes: Pages, desk: Desk) -> None:
         items = rules_to_confirm(current(), desk.today, _MAX_PENDING, store=desk.store)
         title = t("待确认的新规则", "Rules to confirm")
         return show(
-            "hours/office/rules_waiting.html", title=title, items=items, words=RULES, shown=format_rule_value,
+            "hours/office/rules_waiting.html",
+            title=title,
+            items=items,
+            words=RULES,
+            shown=format_rule_value,
             back=(HREF, t("计时规则", "Hour rules")),
-        )  # fmt: skip
+        )
 
 
 def _add_change_route(routes: Pages, desk: Desk) -> None:
@@ -85,12 +95,18 @@ def _add_change_route(routes: Pages, desk: Desk) -> None:
             return done(f"{HREF}/rows/{form.result['_id']}", *message)
         units, selected_id, current_values = load_rule_form_options(form, desk)
         return show(
-            "hours/office/rules_change.html", title=t("修改规则", "Change rules"), form=form,
-            status=form.status, units=units, words=RULES, shown=format_rule_value,
-            now=current_values, tomorrow=_tomorrow(desk.today),
+            "hours/office/rules_change.html",
+            title=t("修改规则", "Change rules"),
+            form=form,
+            status=form.status,
+            units=units,
+            words=RULES,
+            shown=format_rule_value,
+            now=current_values,
+            tomorrow=_tomorrow(desk.today),
             keys=chosen_keys(tuple(RULES)),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
-        )  # fmt: skip
+        )
 
 
 def load_rule_form_options(
@@ -114,8 +130,7 @@ def chosen_keys(all_keys: tuple[str, ...]) -> list[str]:
 def _submit_change(form: Form, desk: Desk) -> Any:
     body = form.load(When())
     values = parse_rule_form(request.form, RULES)
-    return set_rules(
-        body["organisation_id"], body["first"], values, by=current(), context=desk)  # fmt: skip
+    return set_rules(body["organisation_id"], body["first"], values, by=current(), context=desk)
 
 
 def _history(

@@ -59,9 +59,15 @@ class Findings:
         """Insert new findings and update open ones that have more evidence."""
         writes = [UpdateOne({"_id": row["_id"]}, {"$setOnInsert": row}, upsert=True) for row in new]
         fields = (
-            "organisation_id", "organisation_path", "people", "recorders", "evidence", "size",
-            "latest", "facts",
-        )  # fmt: skip
+            "organisation_id",
+            "organisation_path",
+            "people",
+            "recorders",
+            "evidence",
+            "size",
+            "latest",
+            "facts",
+        )
         writes += [
             UpdateOne(
                 {"_id": row["_id"], "status": "open"},

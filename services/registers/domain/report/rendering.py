@@ -6,8 +6,8 @@ from typing import Any
 from services.registers.domain.figures import Figure
 from services.registers.domain.report.sentences import Sentence, compose_sentence
 from services.registers.domain.report.wording import Number, Piece, piece_text
+from shared.json_types import JsonDict
 
-Plain = dict[str, Any]
 UNITS = {
     "场": "sessions", "期": "courses", "人": "people", "人次": "times", "小时": "hours",
     "元": "yuan", "份": "pieces", "个": "in all", "支": "teams", "次": "times", "%": "%",
@@ -22,7 +22,7 @@ def render_sentences(
     record: Mapping[str, Any],
     language: str,
     threshold: int,
-) -> list[Plain]:
+) -> list[JsonDict]:
     """Render each non-empty sentence as {name, text, pieces[{text, figure}], reworded}.
 
     ``numbers`` is keyed by ``<sentence>.<clause>``. The report's stored edits override the
@@ -92,6 +92,6 @@ def _qualify_names(name: str, pieces: Sequence[Piece]) -> list[Piece]:
 
 def _render_piece(
     piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
-) -> Plain:
+) -> JsonDict:
     figure = None if isinstance(piece, str) else piece["figure"]
     return {"text": piece_text(piece, numbers, language, threshold), "figure": figure}

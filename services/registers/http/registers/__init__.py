@@ -14,12 +14,12 @@ from services.registers.http.registers.register import Register, Row
 from services.registers.views.figures import FigureScope
 from services.registers.views.organisations import resolve_organisation
 from shared.cases.refusals import NoSuchCase
+from shared.json_types import JsonDict
 from shared.pages import t
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, QueryNumber
 
-Plain = dict[str, Any]
 REGISTERS: dict[str, Register] = {
     "activities": ACTIVITIES,
     "courses": COURSES,
@@ -63,7 +63,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(RegisterArgs(), location="query")
     @routes.response(200, RegisterAnswer())
-    def get_register(args: Plain, name: str) -> Plain:
+    def get_register(args: JsonDict, name: str) -> JsonDict:
         """Get a register for an organisation and those under it.
 
         ``name`` is activities, courses, teams, places, projects or honours. Returns the latest

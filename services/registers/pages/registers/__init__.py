@@ -41,9 +41,11 @@ def pages(context: Context) -> Pages:
     def listed() -> Response:
         layouts = _layouts(context, selected_organisation(context))
         return show(
-            "registers/registers.html", title=t("台账", "Registers"), own=layouts,
+            "registers/registers.html",
+            title=t("台账", "Registers"),
+            own=layouts,
             registers=[(name, t(*definition.title)) for name, definition in REGISTERS.items()],
-        )  # fmt: skip
+        )
 
     @routes.get("/<string:name>")
     @allow("organiser")
@@ -96,12 +98,16 @@ def _register_page(context: Context, name: str) -> Response:
         _source_note(definition, heads),
     )
     return table_response(
-        table, f"{name}-{year}", Back(HREF, t("台账", "Registers")), "registers/register.html",
-        register=name, layouts=[(layout["_id"], layout["name"]) for layout in layouts],
+        table,
+        f"{name}-{year}",
+        Back(HREF, t("台账", "Registers")),
+        "registers/register.html",
+        register=name,
+        layouts=[(layout["_id"], layout["name"]) for layout in layouts],
         units=context.store.copies.choices(current().paths("organiser")),
         form=Form({**args, "year": year, "organisation_id": home["_id"]}),
         about=_notice(heads, rows),
-    )  # fmt: skip
+    )
 
 
 def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
@@ -156,7 +162,10 @@ def _layout_page(context: Context, name: str) -> Response:
         url = f"{HREF}/{name}?organisation_id={home['_id']}&layout={form.result['_id']}"
         return done(url, "已保存。", "Layout saved.")
     return show(
-        "registers/columns.html", title=t("自定义表头", "Custom columns"), form=form,
-        status=form.status, columns=[(head["column"], head["head"]) for head in _default_headings(definition)],
+        "registers/columns.html",
+        title=t("自定义表头", "Custom columns"),
+        form=form,
+        status=form.status,
+        columns=[(head["column"], head["head"]) for head in _default_headings(definition)],
         back=(f"{HREF}/{name}", t(*definition.title)),
-    )  # fmt: skip
+    )

@@ -4,14 +4,11 @@ Birth date and sex default to those in the ID number, and the area of residence 
 organisation's area.
 """
 
-from typing import Any
-
 from services.volunteers.domain import documents
 from services.volunteers.domain.organisations import AreaMissing, split_path
 from services.volunteers.store import Store
+from shared.json_types import JsonDict
 from shared.refusal import Invalid
-
-Plain = dict[str, Any]
 
 
 class BirthDateNeeded(Invalid):
@@ -28,7 +25,7 @@ class SexNeeded(Invalid):
     en = "Select the gender. It is not part of this type of ID number."
 
 
-def complete_registration(form_data: Plain, *, store: Store) -> Plain:
+def complete_registration(form_data: JsonDict, *, store: Store) -> JsonDict:
     """Return the form data with birth date, sex and area of residence filled in.
 
     Raises ID document errors, BirthDateNeeded, SexNeeded, AreaMissing.
