@@ -18,7 +18,7 @@ from shared.messaging import topology
 from shared.messaging.connection import connection_to
 
 TIMEOUT_SECONDS = 120
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 
 def declare(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:

@@ -17,7 +17,7 @@ from rich.progress import (
 )
 
 Item = TypeVar("Item")
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 
 class Phases:

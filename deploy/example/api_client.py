@@ -16,7 +16,7 @@ from shared.ids import id_from
 from shared.json_types import JsonDict
 
 Item = TypeVar("Item")
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 THREADS = 8
 _NEVER = datetime.min.replace(tzinfo=UTC)

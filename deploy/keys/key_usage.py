@@ -34,7 +34,7 @@ class KeyUsage:
         """Count the records that do not use the newest key yet."""
         return self.total - self.under.get(max(keys), 0)
 
-    def __add__(self, other: "Used") -> "Used":
+    def __add__(self, other: "KeyUsage") -> "KeyUsage":
         return KeyUsage(self.total + other.total, Counter(self.under) + Counter(other.under))
 
 

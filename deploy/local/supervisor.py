@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from deploy.local.processes import Process
 
-ProcessT = TypeVar("Kept", bound=Process)
+ProcessT = TypeVar("ProcessT", bound=Process)
 _POLL_SECONDS = 0.5
 _STEADY_SECONDS = 20.0
 _BACK_OFF_SECONDS = (0.1, 0.3, 1.0, 2.0, 5.0)

@@ -6,7 +6,7 @@ from itertools import islice
 from typing import NamedTuple, ParamSpec
 
 MAX_FINDINGS = 20
-_Params = ParamSpec("_Given")
+_Params = ParamSpec("_Params")
 
 
 class Finding(NamedTuple):

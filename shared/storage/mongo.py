@@ -16,7 +16,7 @@ from shared.settings import Settings
 
 Document = dict[str, Any]
 Db = Database[Document]
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 RETRY_TIMEOUT_SECONDS = 8.0
 # TransactionExceededLifetimeLimitSeconds and TransactionTooLargeForCache: a retry would fail too.

@@ -93,7 +93,9 @@ def send(page: Page, scene: Scene, activity: Plain, person: Person, way: Way) ->
     expect(page.locator("[data-count]")).to_contain_text("1")
     assert looking.layout(page) == []
     page.context.set_offline(False)
-    expect(page.locator("[data-count]")).to_have_text(way.say("全部已发送。", "All are sent."))
+    expect(page.locator("[data-count]")).to_have_text(
+        way.say("全部已发送。", "All records have been sent.")
+    )
     path = f"rosters?shift_id={activity['shifts'][0]['shift_id']}"
     present = [row for row in scene.get(path, scene.organiser)["items"] if row["present"]]
     assert [row["volunteer_id"] for row in present] == [person.volunteer_id]

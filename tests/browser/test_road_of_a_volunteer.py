@@ -13,26 +13,26 @@ from tests.browser.ways import EVERY, Way
 WORDS = {
     "zh": {
         "sign up": "报名",
-        "signed up": "已录取",
-        "shifts": "我的班次",
+        "Signed up": "已录取",
+        "shifts": "我的报名",
         "in": "签到",
         "out": "签退",
         "digits": "输入现场屏幕上的6位数字",
-        "hours": "我的时间",
+        "hours": "我的时长",
         "in now": "您已签到",
         "out now": "您已签退",
         "minutes": "^5[0-4]分钟$",
     },
     "en": {
         "sign up": "Sign up",
-        "signed up": "You have a place",
+        "Signed up": "You have a place",
         "shifts": "My shifts",
         "in": "Check in",
         "out": "Check out",
-        "digits": "Type the six digits on the screen",
+        "digits": "Enter the six-digit code on the screen",
         "hours": "My hours",
         "in now": "You are checked in",
-        "out now": "You are out",
+        "out now": "You've checked out",
         "minutes": "^5[0-4] min$",
     },
 }
@@ -76,7 +76,7 @@ def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
     page.get_by_role("button", name=re.compile(f"^{words['sign up']}")).click()
     expect(page.locator("h1")).to_have_text(title)
     expect(page).to_have_url(re.compile("/my/shifts/"))
-    expect(page.locator("main .badge").first).to_have_text(words["signed up"])
+    expect(page.locator("main .badge").first).to_have_text(words["Signed up"])
 
 
 def check_out_by_digits(page: Page, digits: str, words: dict[str, str]) -> None:

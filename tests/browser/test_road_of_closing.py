@@ -27,7 +27,7 @@ def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way)
         _add_photos(page, way)
         page.locator("#f-summary").fill("清理垃圾三十袋。")
         if not way.script:  # with one it goes along with closing
-            page.get_by_role("button", name=way.say("保存总结", "Save the summary")).click()
+            page.get_by_role("button", name=way.say("保存总结", "Save summary")).click()
             expect(page.get_by_role("status").first).to_be_visible()
         page.get_by_role("button", name=way.say("结项", "Close it"), exact=True).click()
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
@@ -42,7 +42,7 @@ def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way)
 def _let_go(page: Page, way: Way) -> None:
     waiting = page.locator("#still-in label.pick")
     expect(waiting).to_have_count(1)
-    page.get_by_role("button", name=way.say("现在给勾选的人签退", "Check out those ticked")).click()
+    page.get_by_role("button", name=way.say("为所选人员签退", "Check out those ticked")).click()
     expect(waiting).to_have_count(0)
 
 

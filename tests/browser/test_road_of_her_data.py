@@ -63,7 +63,7 @@ def secrets(page: Page, phone: str, again: str) -> None:
 
 def enlarge(page: Page, way: Way) -> None:
     """By the link on top of each page; every page of the road has it then, and fits."""
-    page.get_by_role("link", name=way.say("长辈版", "Large type"), exact=True).click()
+    page.get_by_role("link", name=way.say("长辈版", "Large text"), exact=True).click()
     for path in _ROAD:
         page.goto(path)
         expect(page.locator("html")).to_have_class(re.compile(r"\blarge\b"))

@@ -140,9 +140,7 @@ def test_a_dead_letter_is_told_in_words_and_set_aside(
     with visits.by(way, "administrator") as page:
         enter(page, "/office/health")
         letter = page.locator("section[aria-labelledby=hours] li", has_text=letters[way])
-        expect(letter).to_contain_text(
-            way.say("内容与约定不符", "not what was agreed between the services")
-        )
+        expect(letter).to_contain_text(way.say("消息格式不符", "invalid message format"))
         letter.locator(".ask-once summary").click()
         send(letter.locator(".ask-once form"))
         said(page)

@@ -37,7 +37,7 @@ def test_a_coordinator_takes_the_plan_as_word(visits: Visits, way: Way) -> None:
         item = page.locator("main li", has_text="家教巡回报告")
         expect(item.locator("progress").first).to_be_visible()
         assert looking.layout(page) == []
-        page.get_by_role("link", name=way.say("工作计划表", "As a table")).click()
+        page.get_by_role("link", name=way.say("工作计划表", "View as table")).click()
         paper = Document(BytesIO(downloaded(page, page.get_by_role("link", name="Word"))))
         cells = [cell.text for cell in paper.tables[0].rows[1].cells]
         assert "家教巡回报告" in cells
@@ -67,5 +67,5 @@ def test_what_was_unticked_stays_so_when_a_field_is_added(visits: Visits, way: W
         page.locator("#own button[type=submit]").click()
         expect(page.locator("main")).to_contain_text("联系人")
         expect(page.locator("#fields [value=purpose]")).not_to_be_checked()
-        page.get_by_role("button", name=way.say("不再询问", "Ask no more")).click()
+        page.get_by_role("button", name=way.say("移除", "Remove")).click()
         expect(page.locator("main")).not_to_contain_text("联系人")

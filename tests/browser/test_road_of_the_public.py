@@ -67,7 +67,7 @@ def test_a_certificate_is_checked_by_what_is_printed_on_it(
         page.locator("nav a[href='/certificates/']").click()
         typed(page, number, f"{code[:-1]}{'B' if code.endswith('A') else 'A'}")
         expect(page.locator("main .alert-danger")).to_contain_text(
-            way.say("查无此证明", "No such certificate")
+            way.say("查无此证明", "Certificate not found")
         )
         assert holder.name not in page.content()
         assert looking.layout(page) == []

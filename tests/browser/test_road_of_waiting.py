@@ -123,7 +123,7 @@ def give_back(page: Page, shift_page: str, way: Way) -> None:
     page.goto("/")
     page.get_by_role("navigation").locator("a[href='/my/shifts']").first.click()
     page.locator(f"main h2 a[href='{urlsplit(shift_page).path}']").click()
-    page.locator("summary", has_text=way.say("退出报名", "Give it back")).click()
+    page.locator("summary", has_text=way.say("取消报名", "Give it back")).click()
     page.get_by_role("button", name=way.say("确定退出", "Yes, give it back")).click()
     expect(page.get_by_role("status")).to_be_visible()
     expect(page.locator("main .badge").first).to_have_text(way.say("已退出", "Given back"))

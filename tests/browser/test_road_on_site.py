@@ -84,7 +84,7 @@ def test_the_roll_and_who_comes_without_a_sign_up(visits: Visits, scene: Scene, 
         expect(page.locator(line)).to_contain_text(way.say("已签退", "out"))
         look_for(page, guest.number, way)
         page.locator("#people a[href*='/walk-in?q=']").click()
-        name = way.say("登记并签到", "Enter and check in")
+        name = way.say("登记并签到", "Add and check in")
         page.get_by_role("button", name=name).click()
         seen_well(page)
         page.get_by_role("button", name=way.say("超员登记并签到", "Enter beyond")).click()

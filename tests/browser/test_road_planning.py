@@ -41,7 +41,7 @@ def test_one_sheet_then_the_last_one_again_each_week(
         expect(page.locator("ul.roles > li")).to_have_count(4)
         seen_well(page)
         _again(page, way, title)
-        page.get_by_role("link", name=way.say("看公开页面", "See the public page")).click()
+        page.get_by_role("link", name=way.say("查看公开页面", "View public page")).click()
         expect(page.locator("h1")).to_have_text(title)
         expect(page.locator("main")).to_contain_text("物资")
     mine = scene.get(f"activities?q={title}&limit=50", scene.people["volunteer"])["items"]
@@ -52,7 +52,7 @@ def _fill(page: Page, way: Way, title: str) -> None:
     texts = {
         way.say("活动名称", "Title"): title,
         way.say("类别", "Kind"): "环境保护",
-        way.say("活动内容", "What volunteers do"): "清理河道垃圾",
+        way.say("活动内容", "Description"): "清理河道垃圾",
         way.say("地点", "Address"): "北河码头",
         way.say("风险提示", "Risks"): "无特殊风险",
     }
@@ -88,7 +88,7 @@ def _again(page: Page, way: Way, title: str) -> None:
     publish(page, way)
     expect(page.locator("#f-times")).to_have_value("2")
     expect(page.locator("#f-publish")).to_be_checked()
-    page.get_by_role("button", name=way.say("全部排好", "Make them")).click()
+    page.get_by_role("button", name=way.say("确认创建", "Add dates")).click()
     expect(page.locator("main ul.rows > li")).to_have_count(2)
     seen_well(page)
     page.locator("main ul.rows a").last.click()
@@ -115,9 +115,9 @@ def test_applicants_are_chosen_and_written_to(visits: Visits, scene: Scene, way:
         page.locator("label.pick", has_text=other.name).click()
         page.locator("summary").filter(has=page.get_by_text(way.say("不录取", "Decline"))).click()
         page.locator("#f-reason").fill("名额已满")
-        page.get_by_role("button", name=way.say("是我的决定", "It is my decision")).click()
+        page.get_by_role("button", name=way.say("确认不录取", "Decline selected")).click()
         expect(page.get_by_role("status").first).to_contain_text(way.say("已回绝", "declined"))
-        page.get_by_role("link", name=way.say("发消息", "Write to them")).click()
+        page.get_by_role("link", name=way.say("发消息", "Send message")).click()
         page.locator("#f-text").fill(text)
         page.get_by_role("button", name=way.say("发送", "Send")).click()
         said = way.say("消息已发给1人", "Sent to one person")
@@ -131,7 +131,7 @@ def test_applicants_are_chosen_and_written_to(visits: Visits, scene: Scene, way:
 
 
 def _accept(page: Page, way: Way) -> None:
-    name = way.say("录取勾选的人", "Accept those ticked")
+    name = way.say("录取所选人员", "Accept selected")
     page.get_by_role("button", name=name).click()
 
 

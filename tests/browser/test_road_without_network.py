@@ -20,7 +20,7 @@ _ZONE = ZoneInfo("Asia/Shanghai")
 def test_taps_and_codes_without_network_arrive_once(visits: Visits, scene: Scene, way: Way) -> None:
     """One is tapped in, one shows her code, a guest hers, a number nobody has is typed; the page is
     closed in between and the first answer lost. What cannot count is shown, and asked again."""
-    title, here, guest = f"断网点名 {way}", scene.newcomer(), scene.newcomer()
+    title, here, guest = f"离线点名 {way}", scene.newcomer(), scene.newcomer()
     tapped, coded = scene.newcomer(), scene.newcomer()
     activity, rows, _ = held(scene, title, tapped, coded, here)
     shift_id = activity["shifts"][0]["shift_id"]
@@ -74,12 +74,12 @@ def _look_at_conflicts(page: Page, way: Way, here: Person) -> None:
     expect(found.filter(has_text=here.name)).to_have_count(1)
     wrong = found.filter(has_text="KH00000000")
     expect(wrong.locator(".wrong")).not_to_be_empty()
-    again = way.say("再发一次", "Send again")
+    again = way.say("重新发送", "Retry")
     with page.expect_response("**/sync"):
         wrong.get_by_role("button", name=again).click()
     expect(wrong.get_by_role("button", name=again)).to_be_visible()
     for left in (1, 0):
-        found.first.get_by_role("button", name=way.say("知道了", "All right")).click()
+        found.first.get_by_role("button", name=way.say("知道了", "Dismiss")).click()
         expect(found).to_have_count(left)
 
 

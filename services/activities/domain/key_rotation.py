@@ -5,7 +5,7 @@ from typing import TypeVar
 
 from shared.refusal import Refusal
 
-T = TypeVar("Found")
+T = TypeVar("T")
 
 
 def read_with_any_key(keys: Sequence[bytes], read: Callable[[bytes], T]) -> T:

@@ -7,8 +7,8 @@ from typing import ParamSpec, TypeVar
 from shared.refusal import Changed
 
 _MAX_RETRIES = 5
-P = ParamSpec("Asked")
-T = TypeVar("Found")
+P = ParamSpec("P")
+T = TypeVar("T")
 
 
 def again(command: Callable[P, T]) -> Callable[P, T]:

@@ -36,7 +36,7 @@ from shared.clock import Clock, system_clock
 from shared.storage.format import migrate
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 _LOCK_COUNT = 64
 OUTBOXES = (

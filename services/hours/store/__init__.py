@@ -41,7 +41,7 @@ from shared.settings import Keys as MasterKeys
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 OUTBOXES = (
     journals.COLLECTION,

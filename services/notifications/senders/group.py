@@ -28,7 +28,7 @@ class WeComSender:
         self._group = group
 
     @contextmanager
-    def line(self) -> Iterator["Robot"]:
+    def line(self) -> Iterator["WeComSender"]:
         """Yield the sender itself; there is no connection to open."""
         yield self
 

@@ -75,7 +75,7 @@ class SmsSender:
         self._sms = sms
 
     @contextmanager
-    def line(self) -> Iterator["Texting"]:
+    def line(self) -> Iterator["SmsSender"]:
         """Yield the sender itself; there is no connection to open."""
         yield self
 

@@ -27,7 +27,7 @@ from services.volunteers.store.token_revocations import TokenRevocations
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
 
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 OUTBOXES = (people.COLLECTION, organisations.COLLECTION, teams.COLLECTION, site.COLLECTION)
 

@@ -14,7 +14,7 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import marking
 
-Result = TypeVar("Found")
+Result = TypeVar("Result")
 
 _MAX_RETRIES = 8
 WITHOUT_OUTBOX = {"outbox": 0}

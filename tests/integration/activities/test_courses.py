@@ -249,7 +249,7 @@ def test_one_decision_holds_for_the_course(office: Office) -> None:
     for her in (one, other):
         assert office.sign_up(ids(made)[0], her).json["status"] == "applied"
     office.publish_events()
-    assert words(browser(office, one).get("/my/courses")).count("等待录取") == 3
+    assert words(browser(office, one).get("/my/courses")).count("待审核") == 3
     accept(office, ids(made, 1)[0], one)
     once = organiser(office).get(f"/organise/{made['activity_id']}")
     assert len(deciding(once).fields["people"]) == 1, "a learner is listed once"

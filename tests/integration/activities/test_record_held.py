@@ -48,7 +48,7 @@ def test_what_is_refused(office: Office) -> None:
 def test_the_form_asks_for_little(office: Office) -> None:
     """When is filled in; what is wrong stands beside its field."""
     office.case(TASK, "task")
-    form = organiser(office).get("/organise").click("记一场已办的活动").forms[0]
+    form = organiser(office).get("/organise").click("活动补录").forms[0]
     form["title"], form["kind"], form["organisation_id"] = "普法讲座", "宣讲", COUNTY
     form["guests"] = "很多"
     wrong = form.submit(status=422)

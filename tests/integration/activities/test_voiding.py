@@ -182,7 +182,7 @@ def test_the_pages_notice_a_duplicate_and_void_it(office):
     form["guests"] = "40"
     assert "还有一场同名活动" in form.submit().follow().text
     page.forms[0]["separate"] = True
-    page = page.forms[0].submit().follow().click("看报名名单")
+    page = page.forms[0].submit().follow().click("查看报名名单")
     for link, status in (("作废活动", "已作废"), ("恢复活动", "已结项")):
         form = page.click(link).forms["void"]
         form["reason"] = "记重了"

@@ -162,7 +162,7 @@ def test_it_goes_and_what_somebody_added_stays(folder: Path) -> None:
             assert not client.kindhours_activities.activities.find_one()
         assert not offers_tour(json.loads((folder / "run.json").read_text())["url"])
         run.send_signal(signal.SIGINT)
-    assert "there is no example here" in said(folder, "example", "remove")
+    assert "this installation has no example data" in said(folder, "example", "remove")
 
 
 def test_an_installation_with_data_is_left_as_it_is(tmp_path: Path) -> None:

@@ -53,7 +53,7 @@ def test_a_wrong_row_keeps_everything_out_and_the_sheet_says_why(
         (4, "数量", "13", "It is spoiled."),
         (5, "数量", "many", "This cannot be read; expected is a whole number, 0 or more."),
         (6, "", "", "This is the same record as row 2."),
-        (7, "", "", "There are more cells than the header has."),
+        (7, "", "", "This row has more cells than the header."),
     ]
     assert job["ignored"] == ["note"]
     assert fruit.rows.count_documents({}) == 0

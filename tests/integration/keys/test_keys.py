@@ -104,7 +104,7 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
     early = run("rotate", key)
     assert (early.exit_code, "lie under an older key" in early.output) == (1, True)
     assert "records sealed anew" in run("renew").output
-    assert "done: rotate takes the old one away" in run().output
+    assert "done: rotate removes the old key" in run().output
     assert "the change is done" in run("rotate", key).output
     assert parse_keys(secrets()[setting]).keys() == {2}
     assert run().exit_code == 0

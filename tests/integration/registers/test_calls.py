@@ -206,7 +206,7 @@ def test_its_page_lists_who_applied(
     text = page.html.text
     assert "春风社工中心 · 申请40000元 · 自筹20%，符合优先条件 · 已申报" in text
     assert "0 / 100000" in text
-    form = page.click("登记一份申报").forms[0]
+    form = page.click("新增申报").forms[0]
     assert (form["call_id"].value, form["organisation_id"].value) == (call, TOWN)
     for name, value in {"title": "第二个", "starts": "2026-04-01", "ends": "2026-10-01"}.items():
         form[name] = value
@@ -227,7 +227,7 @@ def test_its_page_lists_who_applied(
     assert page.request.path.startswith("/desk/projects/")
     assert "40000 / 100000" in mine.get(f"/desk/calls/{call}").text
     clock.now = datetime(2026, 3, 6, 4, tzinfo=UTC)
-    assert "登记一份申报" not in mine.get(f"/desk/calls/{call}").text
+    assert "新增申报" not in mine.get(f"/desk/calls/{call}").text
 
 
 def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> None:

@@ -200,9 +200,9 @@ def test_its_pages(app: Flask, visitor: Any, path: str) -> None:
         form[name] = value if isinstance(value, bool) else str(value)
     page = form.submit().follow()
     assert FILED[path][0]["title"] in page.html.select_one("dl").text
-    form = page.click("Change it").forms[0]
+    form = page.click("Edit").forms[0]
     assert form["title"].value == FILED[path][0]["title"]
     form["title"] = "新名称"
     page = form.submit().follow()
-    assert "It is changed." in page.text
+    assert "Changes saved." in page.text
     assert "新名称" in page.html.select_one("dl").text

@@ -177,7 +177,7 @@ def test_what_only_the_village_asks_comes_after_filing(
     page = form.submit().follow()
     assert page.request.path.endswith("/change")
     assert "面积" in page.text
-    assert "上级单位增加" not in hers.get("/desk/places/asked").text
+    assert "上级组织添加" not in hers.get("/desk/places/asked").text
 
 
 def test_last_years_items_keep_what_can_still_be_said(ask: Ask, above: Any) -> None:

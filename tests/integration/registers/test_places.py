@@ -51,7 +51,7 @@ def test_it_says_what_was_held_there_whoever_held_it(
     mine = visitor(app, HER, [("organiser", PATH)], language="en")
     facts = [one.text for one in mine.get(f"/desk/places/{key}").html.select("dl")[1].select("dd")]
     assert facts[:2] == ["1", "120"]
-    assert "Arranged until" in mine.get(f"/desk/places/{key}").text
+    assert "Scheduled until" in mine.get(f"/desk/places/{key}").text
     [row] = ask("GET", "registers/places").json["items"]
     assert (row["sessions"], row["people"]) == (1, 120)
 

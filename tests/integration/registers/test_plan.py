@@ -160,15 +160,15 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     page = mine.get(f"/desk/plan/2027?organisation_id={TOWN}").forms[1].submit().follow()
     assert "1 item is copied." in page.text
     assert TASK["title"] in page.text
-    form = mine.get(f"/desk/tasks/{item}").click("Hand it down").forms[0]
+    form = mine.get(f"/desk/tasks/{item}").click("Assign item").forms[0]
     assert "Please choose" in form.submit(status=422).text
     form["organisation_ids"] = [VILLAGE]
     done = form.submit().follow()
     assert "Handed down to 1 organisation." in done.text
     assert "sessions held: 0 / 40, people reached: 0 / 10000" in done.text
-    assert "青禾村" not in done.click("Hand it down").text
+    assert "青禾村" not in done.click("Assign item").text
     plan = mine.get(f"/desk/plan/2026?organisation_id={TOWN}")
-    table = plan.click("As a table")
+    table = plan.click("View as table")
     paper = Document(io.BytesIO(table.click("Word").body))
     cells = [cell.text for cell in paper.tables[0].rows[1].cells]
     assert cells[1:3] == [TASK["title"], "sessions held: 40, people reached: 10000"]

@@ -84,7 +84,7 @@ def test_what_may_be_spent(ask: Ask, project: str, wrong: Any, grants: Any, stat
 def test_it_is_recorded_from_the_project(app: Flask, visitor: Any, project: str) -> None:
     """Two fields, the project being chosen."""
     mine = visitor(app, HER, [("organiser", PATH)])
-    form = mine.get(f"/desk/projects/{project}").click("记一笔支出").forms[0]
+    form = mine.get(f"/desk/projects/{project}").click("登记支出").forms[0]
     assert form["project_id"].value == project
     form["reason"], form["yuan"], form["day"] = "车费", "80", "2026-03-06"
     assert "已登记" in form.submit().follow().text
@@ -123,7 +123,7 @@ def test_money_by_the_lines_of_the_budget(
         ["其他", "1,000", "580", "420"],
         ["合计", "6,000", "930", "5,070"],
     ]
-    form = page.click("记一笔支出").forms[0]
+    form = page.click("登记支出").forms[0]
     assert [value for value, _, _ in form["budget_line"].options] == ["", "场地", "交通"]
 
 

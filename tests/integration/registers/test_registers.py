@@ -74,7 +74,7 @@ def test_an_office_has_its_own_headings(app: Flask, visitor: Any) -> None:
     """What is not known stays empty and is named."""
     mine = visitor(app, HER, ORGANISER)
     heads = ["序号", "活动时间", "活动主题", "主持人", "参加人数"]
-    form = mine.get("/desk/registers/activities").click("用自己的表头").forms[0]
+    form = mine.get("/desk/registers/activities").click("自定义表头").forms[0]
     form["name"] = "县里的表"
     form["file"] = Upload("表.xlsx", write_xlsx(heads, [["1", "", "", "", ""]], "表"))
     page = form.submit().follow()

@@ -93,14 +93,14 @@ def test_a_sentence_is_left_out_and_put_in_again(her: Any, texts: Texts) -> None
     assert HELD not in texts()
     page = her.get(PAGE)
     assert HELD in page.text
-    back = next(form for form in page.forms.values() if form.html.button.text == "写进去")
+    back = next(form for form in page.forms.values() if form.html.button.text == "列入总结")
     back.submit()
     assert texts()[0] == HELD
 
 
 def test_one_of_her_own_follows_the_records_too(her: Any, deliver: Deliver, texts: Texts) -> None:
     def add(text: str) -> None:
-        form = next(form for form in her.get(PAGE).forms.values() if "加上" in form.html.text)
+        form = next(form for form in her.get(PAGE).forms.values() if "添加" in form.html.text)
         form["text"] = text
         form.submit().follow()
 

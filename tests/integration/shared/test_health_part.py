@@ -79,11 +79,11 @@ def test_each_state_has_its_words(coordinator: Any, database: Db) -> None:
     see(database, held=[HANDLER])
     page = coordinator.get(HERE)
     assert "有一项处理正在等待" in page.text
-    assert "等待中" in page.text
+    assert "重试中" in page.text
     see(database, stopped=[HANDLER])
     page = coordinator.get(HERE)
     assert "自动停下" in page.text
-    assert "已停下" in page.text
+    assert "已停止" in page.text
     see(database, broker=False)
     assert "消息通道暂时不通" in coordinator.get(HERE).text
     long_ago = system_clock() - timedelta(minutes=5)
@@ -95,7 +95,7 @@ def test_a_dead_letter_is_told_in_words(administrator: Any, database: Db) -> Non
     see(database, queue={"dead": 1, "letters": [LETTER]}, relayed_at=system_clock())
     page = administrator.get(HERE)
     assert "给志愿者发消息：1 条处理不了" in page.text
-    assert "内容与约定不符" in page.text
+    assert "消息格式不符" in page.text
     assert "11月21日 周六 09:00" in page.text
     assert "&lt;b&gt;" in page.text
     assert "最近一次发出消息" in page.text

@@ -189,7 +189,7 @@ def test_a_session_that_is_over_is_renewed_on_the_way(
 def test_errors_are_pages(app: Flask, visitor: Any) -> None:
     for path in ("/gone", "/nowhere"):
         page = visitor(app).get(path, status=404)
-        assert page.html.find("h1").text == "没有找到"
+        assert page.html.find("h1").text == "未找到相关内容"
     assert (
         visitor(app).get("/api/v1/nowhere", status=404).content_type == "application/problem+json"
     )

@@ -80,7 +80,7 @@ def earn_for_another(world: World) -> None:
     post(store, build_earning({**credit, "volunteer_id": PEOPLE[1]}, 120, START))
 
 
-TWICE = "does not bear the name of its credit: it may have earned twice"
+TWICE = "has an ID that does not match its credit: it may have earned twice"
 DAY_1, DAY_2 = "currency:0:2026-11-21", "currency:0:2026-11-22"
 
 
@@ -109,7 +109,7 @@ DAY_1, DAY_2 = "currency:0:2026-11-21", "currency:0:2026-11-22"
         (remove("seals", DAY_1), {"chained"},
          f"seal {DAY_2} does not follow the one before: one is missing, or was changed"),
         (change("seals", DAY_2, signature=bytes(64)), {"chained"},
-         f"seal {DAY_2} has a false signature"),
+         f"seal {DAY_2} has an invalid signature"),
         (change("seals", DAY_2, key_id=None), {"chained"}, f"seal {DAY_2} is not signed"),
         (change("seals", DAY_2, key_id="f" * 16), {"chained"},
          f"seal {DAY_2} is signed with a key nobody has: {'f' * 16}"),

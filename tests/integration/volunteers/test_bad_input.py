@@ -119,7 +119,7 @@ def test_paths(town_hall: House) -> None:
         ("email", "nobody", "电子邮箱地址无效。", "Not a valid email address."),
         ("skills", "急救", "应为列表。", "Not a valid list."),
         ("organisation_id", "$ne", "编号无效，应为 24 位十六进制。", "Not a valid id."),
-        ("status", "left", "没有这个字段，请去掉。", "Unknown field."),
+        ("status", "left", "不支持该字段，请删除。", "Unknown field."),
         ("identity.number", 110105194912310021, "应为文字。", "Not a valid string."),
         ("phone", [1], "应为文字。", "Not a valid string."),
     ],

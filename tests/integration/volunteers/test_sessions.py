@@ -45,8 +45,8 @@ def test_the_page_has_the_button_and_names_the_tries(house: House) -> None:
     signing_in(house, phone_of(house, "volunteer"), "wrong password")
     browser, _ = signing_in(house, phone_of(house, "volunteer"))
     page = browser.get("/me/sessions")
-    assert "就是这里" in page.text
-    assert "没有成功" in page.text
+    assert "当前设备" in page.text
+    assert "失败" in page.text
     out = form_to(page, "/me/sessions/end").submit()
     assert out.headers["Location"] == "/sign-in"
     assert browser.get("/me").status_int == 303

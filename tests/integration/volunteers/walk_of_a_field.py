@@ -11,7 +11,7 @@ from tests.integration.volunteers.pages.walking import browser_of, form_with
 def test_she_says_it_and_takes_it_back(house: House) -> None:
     browser = browser_of(house, "volunteer")
     house.store.people.collection.update_many({}, {"$unset": {"dialect": ""}})
-    for typed, shown in (("吴语", "吴语"), ("", "没有填写")):
+    for typed, shown in (("吴语", "吴语"), ("", "未填写")):
         form = form_with(browser.get("/me/contact"), "dialect")
         form["dialect"] = typed
         assert shown in form.submit().follow()

@@ -13,10 +13,11 @@ from services.hours.operations.rules.decide_long_day import (
     decide_long_day,
     must_not_have_approved,
 )
-from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
 from services.hours.views.office.details import read_long_day
 from services.hours.views.rules.long_days import list_pending_approvals
 from shared.pages import Both, Form, Pages, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
 
@@ -30,7 +31,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def waiting() -> Response:
-        page = list_pending_approvals(current(), **asked(CursorArgs()), store=desk.store)
+        page = list_pending_approvals(current(), **load_query(CursorArgs()), store=desk.store)
         title = t("超限时长", "Extra hours")
         return show("hours/office/approvals.html", title=title, **page)
 

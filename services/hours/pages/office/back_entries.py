@@ -10,7 +10,7 @@ from services.hours.http.late.schemas import ApproveBody, DeclineBody
 from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.decline_back_entry import decline_back_entry
 from services.hours.operations.late.withdraw_submission import withdraw_submission
-from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
 from services.hours.views.late.submissions import (
@@ -19,6 +19,7 @@ from services.hours.views.late.submissions import (
     read_submission,
 )
 from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id
 
@@ -41,7 +42,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), asked(Shown())
+        by, args = current(), load_query(Shown())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
         query, page = _build_query(args), (args["cursor"], args["limit"])

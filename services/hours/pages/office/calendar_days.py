@@ -7,9 +7,10 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.http.calendar import DayArgs, DayBody, require_root_administrator
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.views.notice.calendar import calendar_for_year
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber
@@ -34,7 +35,7 @@ def pages(desk: Desk) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def year() -> Response:
-        selected_year = asked(YearArgs())["year"] or desk.today.year
+        selected_year = load_query(YearArgs())["year"] or desk.today.year
         form = Form({"day": desk.today, "working": "no"})
         if form.sent and form.attempt(lambda: _save_exception(form, desk)):
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")

@@ -11,7 +11,7 @@ from services.hours.http.late.schemas import CheckBody, DecideBody
 from services.hours.operations.late.check_correction import check_correction
 from services.hours.operations.late.decide_correction import decide_correction
 from services.hours.pages.office.back_entries import ALL
-from services.hours.pages.office.common import Desk, asked, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
 from services.hours.views.late.submissions import (
@@ -21,6 +21,7 @@ from services.hours.views.late.submissions import (
 )
 from services.hours.views.office.details import entry_for_correction
 from shared.pages import Both, Form, Pages, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
@@ -41,7 +42,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), asked(Shown())
+        by, args = current(), load_query(Shown())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
         query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])

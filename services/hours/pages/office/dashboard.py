@@ -9,13 +9,14 @@ from flask import Response
 from services.hours.cases.pending import count_pending_decisions
 from services.hours.pages.cache import TtlCache
 from services.hours.pages.office.charts import build_charts
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.labels import DUTIES, HREFS, WAITING
 from services.hours.pages.office.reports import YearArgs, year_choices
 from services.hours.views.notice.duties import list_deadlines
 from services.hours.views.office.figures import annual_totals, paths_in_scope, totals_by_kind
 from services.hours.views.office.lists import with_organisations
 from shared.pages import Form, Pages, fragment, show, t
+from shared.pages.form_data import load_query
 from shared.pages.rendering import empty_fragment
 from shared.web import allow, current
 from shared.web.problems import language
@@ -38,7 +39,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("/office")
     @allow("organiser")
     def start() -> Response:
-        args, duties = asked(YearArgs()), _load_deadlines(desk)
+        args, duties = load_query(YearArgs()), _load_deadlines(desk)
         organisation_id, year = args["organisation_id"], args["year"] or desk.today.year
         return show(
             "hours/office/start.html",

@@ -9,7 +9,7 @@ from services.hours.cases.findings import FINDINGS
 from services.hours.domain.findings.refusals import ConcernedHerself
 from services.hours.http.findings_schemas import FindingArgs
 from services.hours.operations.findings.request_scan import request_scan
-from services.hours.pages.office.common import Desk, asked, redirect_to_next
+from services.hours.pages.office.common import Desk, redirect_to_next
 from services.hours.pages.office.labels import FINDINGS as KINDS
 from services.hours.pages.office.labels import STATES
 from services.hours.store.findings.rows import FindingFilter
@@ -18,6 +18,7 @@ from shared.auth import Identity
 from shared.cases import take
 from shared.cases.schemas import taking
 from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -32,7 +33,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def listed() -> Response:
-        by, args = current(), asked(FindingArgs())
+        by, args = current(), load_query(FindingArgs())
         query = FindingFilter((), args["kind"], args["status"] or "open")
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
         page = findings_in_scope(*list_args, by=by, store=desk.store)

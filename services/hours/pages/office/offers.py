@@ -7,12 +7,13 @@ from flask import Response, request
 from services.hours.http.rewards.shop_schemas import OfferBody, OfferChanges
 from services.hours.operations.rewards.change_offer import change_offer
 from services.hours.operations.rewards.create_offer import create_offer
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.reward_collection import HREF as SHOP
 from services.hours.pages.office.rules import Where
 from services.hours.views.office.shop import read_offer
 from services.hours.views.rewards.shop import list_organisation_offers
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -35,7 +36,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), asked(Where())
+        by, args = current(), load_query(Where())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         page = list_organisation_offers(
             organisation_id, by, args["cursor"], args["limit"], store=desk.store

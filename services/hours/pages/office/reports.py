@@ -9,7 +9,7 @@ from services.hours.domain.periods import Period
 from services.hours.http.rewards.export_schemas import ExportArgs
 from services.hours.operations.rewards.export_progress import record_export_progress
 from services.hours.operations.rewards.log_export import log_export
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.downloads import download
 from services.hours.views.ledger.wallet import organisation_wallets
 from services.hours.views.office.lists import with_organisations, with_people
@@ -19,6 +19,7 @@ from services.hours.views.totals import totals_by_organisation
 from shared.auth import Identity
 from shared.ids import new_id
 from shared.pages import Form, Pages, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, QueryNumber
@@ -40,7 +41,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("organiser")
     def year() -> Response:
-        by, args = current(), asked(YearArgs())
+        by, args = current(), load_query(YearArgs())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         year = args["year"] or desk.today.year
         statistics = (

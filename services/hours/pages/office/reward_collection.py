@@ -8,11 +8,12 @@ from marshmallow import fields, validate
 from services.hours.http.rewards.shop_schemas import GiveBackBody, HandOverBody
 from services.hours.operations.rewards.hand_over import hand_over
 from services.hours.operations.rewards.refund_reservation import refund_reservation
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.labels import STATES
 from services.hours.views.office.shop import find_reservations_by_code, read_reservation
 from services.hours.views.rewards.shop import list_organisation_reservations
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id
 
@@ -74,7 +75,7 @@ def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("/reservations")
     @allow("organiser")
     def reserved() -> Response:
-        by, args = current(), asked(Shown())
+        by, args = current(), load_query(Shown())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         page = (args["cursor"], args["limit"])
         reservations = list_organisation_reservations(

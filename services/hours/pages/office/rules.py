@@ -7,13 +7,14 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.rule_forms import parse_rule_form
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.views.office.lists import rules_to_confirm, with_people
 from services.hours.views.rules.rules_in_force import rules_history, rules_in_force
 from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input
 
@@ -45,7 +46,7 @@ def _add_read_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("")
     @allow("organiser")
     def rules() -> Response:
-        by, args = current(), asked(Where())
+        by, args = current(), load_query(Where())
         units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
         day = args["date"] or desk.today
         in_force = (

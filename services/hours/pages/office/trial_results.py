@@ -12,7 +12,7 @@ from services.hours.operations.rules.apply_rules import (
     apply_rules,
     authorise_apply,
 )
-from services.hours.pages.office.common import Desk, asked, get_denial_message
+from services.hours.pages.office.common import Desk, get_denial_message
 from services.hours.pages.office.downloads import download
 from services.hours.pages.office.labels import TRIALS
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
@@ -25,6 +25,7 @@ from services.hours.views.rules.trials import (
     read_simulation,
 )
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import CursorArgs
@@ -47,7 +48,7 @@ def pages(desk: Desk) -> Pages:
                 "Applying the rules. Hours are being recalculated.",
             )
             return done(f"{HREF}/{key}", *message)
-        lines = list_simulation_results(key, **asked(CursorArgs()), by=by, store=desk.store)
+        lines = list_simulation_results(key, **load_query(CursorArgs()), by=by, store=desk.store)
         running = trial["state"] in (COUNTING, APPLYING)
         with_names = with_people([_with_sums(trial)], "by", "applied_by", store=desk.store)
         response = show(

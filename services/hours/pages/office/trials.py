@@ -7,7 +7,7 @@ from marshmallow import fields
 
 from services.hours.domain.rules.trials import COUNTING_RULES as KEYS
 from services.hours.operations.rules.simulate_rules import simulate_rules
-from services.hours.pages.office.common import Desk, asked
+from services.hours.pages.office.common import Desk
 from services.hours.pages.office.labels import TRIALS
 from services.hours.pages.office.rule_forms import parse_rule_form
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
@@ -16,6 +16,7 @@ from services.hours.pages.office.rules import When, Where, chosen_keys, load_rul
 from services.hours.views.office.lists import with_people
 from services.hours.views.rules.trials import list_simulations
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.form_data import load_query
 from shared.web import allow, current
 
 HREF = f"{ALL_RULES}/trials"
@@ -33,7 +34,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def listed() -> Response:
-        by, args = current(), asked(Where())
+        by, args = current(), load_query(Where())
         units, organisation_id = desk.choice(by, "coordinator", args["organisation_id"])
         page = (args["cursor"], args["limit"])
         trials = list_simulations(organisation_id, *page, by=by, store=desk.store)

@@ -63,7 +63,7 @@ def test_who_was_not_there_has_no_time_until_it_is_put_right(site: Site) -> None
     form = form_of(opened(site))
     form["reason"] = "认错人了"
     page = form.submit("void", value="on").follow()
-    assert "不算" in words(page)
+    assert "已作废" in words(page)
     form = form_of(page)
     form["reason"] = "是她"
     assert "30分钟" in words(form.submit().follow())

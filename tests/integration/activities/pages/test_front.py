@@ -52,7 +52,7 @@ def test_news_are_written_shown_and_taken_back(office: Office) -> None:
     sent = reader(office).get(shown["src"])
     assert Image.open(io.BytesIO(sent.body)).size == (960, 480)
     listed = chief(office).get("/office/front")
-    assert "已收回" in words(form_to(listed, "/back").submit().follow())
+    assert "已撤回" in words(form_to(listed, "/back").submit().follow())
     assert "溪边干净了" not in words(reader(office).get("/"))
     reader(office).get(page.request.path, status=404)
     form_to(chief(office).get("/office/front"), "/again").submit()
@@ -62,7 +62,7 @@ def test_news_are_written_shown_and_taken_back(office: Office) -> None:
 def test_news_wait_for_their_time(office: Office) -> None:
     write(office, shown_from="2026-11-30T08:00")
     assert "溪边干净了" not in words(reader(office).get("/news"))
-    assert "到时显示" in words(chief(office).get("/office/front"))
+    assert "定时发布" in words(chief(office).get("/office/front"))
     office.clock.advance(days=30)
     assert "溪边干净了" in words(reader(office).get("/news"))
 

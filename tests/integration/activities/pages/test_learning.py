@@ -95,7 +95,7 @@ def test_no_hours_are_promised_for_learning(school: Course) -> None:
     school.attend(0)
     out = words(her.get(f"/c/attendances/{id_from(ids(school.made)[0], school.her)}"))
     assert "学习不计服务时长" in out
-    assert "我的时间" not in out
+    assert "我的时长" not in out
     office.clock.now = office.at(days=2)
     absent = her.get(f"/my/shifts/{id_from(ids(school.made, 1)[0], school.her)}")
     assert "由她在出勤簿上补记" in words(absent)

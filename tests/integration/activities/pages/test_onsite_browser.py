@@ -78,7 +78,7 @@ def test_taps_survive_the_outage_and_a_closed_page(
     site = Site(office, people=4)
     address = server.address(f"/onsite/{site.shift_id}/kept")
     page = open_(context, address)
-    page.get_by_role("button", name="保存名单到本机").click()
+    page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 4 人")).to_be_visible()
     expect(page.get_by_text("断网后也能打开")).to_be_visible()
     server.stop()
@@ -117,7 +117,7 @@ def test_a_scanned_code_is_known_without_network(
 ) -> None:
     site = Site(office, people=2)
     page = open_(context, server.address(f"/onsite/{site.shift_id}/kept"))
-    page.get_by_role("button", name="保存名单到本机").click()
+    page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 2 人")).to_be_visible()
     today = office.clock.now.astimezone(office.own.zone).date()
     code = personal_codes(office.own).generate(site.people[1], today)

@@ -110,14 +110,14 @@ def test_an_export_has_the_same_rows_and_is_noted(office: Office, browser: Any) 
     assert book.body.startswith(b"PK")
     forms = [look["form"] for look in office.store.database["looks"].find()]
     assert sorted(forms) == ["csv", "page", "xlsx"]
-    noted = words(page.click("查看记录"))
+    noted = words(page.click("访问记录"))
     assert "导出 XLSX" in noted
-    assert "在页面上看" in noted
+    assert "在线查看" in noted
 
 
 def test_an_export_that_is_too_long_says_what_to_do(browser: Any, office: Office) -> None:
     page = browser.get("/office/rosters/export.xml?status=accepted", status=422)
-    assert "没有导出" in page.text
+    assert "导出失败" in page.text
 
 
 def test_a_view_is_saved_opened_replaced_and_deleted(office: Office, browser: Any) -> None:

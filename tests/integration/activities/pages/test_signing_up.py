@@ -22,7 +22,7 @@ def test_three_taps_from_the_front_page_to_a_place(office: Office, language: str
     assert received.status_code == 303
     mine = received.follow()
     assert {"zh": "报名成功", "en": "the place is yours"}[language] in words(mine)
-    assert {"zh": "已录取", "en": "You have a place"}[language] in words(mine)
+    assert {"zh": "已录取", "en": "Accepted"}[language] in words(mine)
     [row] = office.rows()
     assert mine.request.path == f"/my/shifts/{row['_id']}"
     assert row["status"] == "accepted"
@@ -68,7 +68,7 @@ def test_where_the_organiser_chooses_people_apply(office: Office) -> None:
     page = reader(office, office.volunteer()).get(f"/activities/{activity['activity_id']}")
     assert "由负责人确认人选" in words(page)
     mine = form_to(page, "/sign-up").submit().follow()
-    assert "等待负责人确认" in words(mine)
+    assert "待审核" in words(mine)
 
 
 def test_a_refusal_stands_on_the_activity_s_page(office: Office) -> None:
@@ -128,7 +128,7 @@ def test_who_was_there_without_a_check_in_is_led_to_the_correction(office: Offic
     listed = browser.get("/my/shifts?past=1")
     assert listed.html.find("a", href=road).get_text() == "到场了？申请更正"
     english = reader(office, office.rows()[0]["volunteer_id"], language="en")
-    assert "You were there?" in words(english.get(mine.request.path))
+    assert "Did you attend?" in words(english.get(mine.request.path))
 
 
 def test_a_sign_up_is_its_owner_s_alone(office: Office) -> None:

@@ -41,12 +41,12 @@ def test_the_whole_road_from_the_shift_to_the_hours(counter: Counter) -> None:
     page = file(counter)
     assert "Please attach the proof" in told(page)
     page = prove(page)
-    assert told(page) == "The proof is attached."
+    assert told(page) == "Evidence uploaded."
     assert not page.html.select("input[name=proof_sha256]"), "she filed it herself"
     assert "another coordinator approves it" in page.text
     browser = counter.open()
     page = browser.get("/office/back-entries").click(href=page.request.path)
-    proof = page.click("Download the proof")
+    proof = page.click("Download evidence")
     assert (proof.body, proof.headers["X-Content-Type-Options"]) == (PDF, "nosniff")
     assert proof.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
     page = sent(form_of(page, "proof_sha256"))
@@ -80,7 +80,7 @@ def test_what_is_wrong_stands_beside_its_field(counter: Counter) -> None:
     page = sent(form_of(page, "shift_id"), number="Vaaa", check_out_at="2026-05-03T08:00")
     assert page.html.select_one("#e-check_out_at")
     page = sent(form_of(page, "shift_id"), check_out_at="")
-    assert page.html.select_one("#e-check_out_at").text == "Please fill this in."
+    assert page.html.select_one("#e-check_out_at").text == "Fill in this field."
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(counter: 
     page = counter.open().get(mine.request.path)
     assert "cannot be approved" in page.text
     page = sent(next(one for one in mine.forms.values() if one.action.endswith("/withdraw")))
-    assert told(page) == "Withdrawn."
+    assert told(page) == "Back-entry withdrawn."
     waiting = counter.open().get("/office/back-entries")
     assert "No back-entry waits for you" in waiting.text
     withdrawn = counter.open().get("/office/back-entries", {"state": "withdrawn"})

@@ -39,8 +39,10 @@ def test_one_checks_and_another_decides(counter: Counter) -> None:
     assert told(page) == "Done. Nothing else waits."
     assert counter.bank.minutes(HER) == 120, "from ten, not from nine"
     settled = counter.open().get(path)
-    assert "Accepted" in settled.text
-    assert settled.click("The back-entry it became").request.path.startswith("/office/back-entries")
+    assert "Approved" in settled.text
+    assert settled.click("View the resulting back-entry").request.path.startswith(
+        "/office/back-entries"
+    )
 
 
 def test_what_stands_is_shown_with_its_explanation(counter: Counter) -> None:

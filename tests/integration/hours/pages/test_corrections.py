@@ -37,7 +37,7 @@ def test_she_asks_with_a_proof_and_sees_each_step(desk: Desk) -> None:
     form["file"] = ("名单.png", PNG, "image/png")
     page = form.submit().follow()
     assert "申请已提交" in page.text
-    assert "待核实" in page.text
+    assert "待核查" in page.text
     assert "九点就到了" in page.text
     proof = page.click("下载证明")
     assert (proof.content_type, proof.body) == ("image/png", PNG)
@@ -120,6 +120,6 @@ def test_where_nothing_stands_she_names_the_shift(desk: Desk) -> None:
 def test_her_long_days_say_what_waits(desk: Desk) -> None:
     assert "没有超过上限的日子" in desk.open().get("/hours/long-days").text
     desk.serve("08:00", "18:00", shift=("08:00", "18:00"))
-    page = desk.open().get("/hours").click("超过每日上限的日子")
+    page = desk.open().get("/hours").click("超限时长")
     assert "计入 8小时 · 未计入 2小时" in " ".join(page.html.select_one("ul.stack").text.split())
-    assert "待批准" in page.text
+    assert "待审核" in page.text

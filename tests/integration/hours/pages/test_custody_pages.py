@@ -46,8 +46,8 @@ def test_nobody_answers_her_own_transfer(counter: Counter) -> None:
 
 
 def test_an_administrator_names_a_successor(counter: Counter) -> None:
-    assert "Record one" not in counter.open().get(SUCCESSIONS).text
-    page = counter.open(SECOND, ABOVE).get(SUCCESSIONS).click("Record one")
+    assert "Add record" not in counter.open().get(SUCCESSIONS).text
+    page = counter.open(SECOND, ABOVE).get(SUCCESSIONS).click("Add record")
     form = form_of(page, "reason")
     page = sent(form, from_organisation_id=TOWN, to_organisation_id=TOWN, reason="合并")
     assert page.status_int in (409, 422)
@@ -65,7 +65,7 @@ def test_a_volunteer_requests_the_return_of_a_record(counter: Counter) -> None:
     file(TRANSFERS, way, by=Identity(HER, "Vaaa"), context=counter.bank.context)
     counter.bank.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
     page = sent(form_of(counter.open(HER).get("/hours/transfer"), "to_organisation_id"))
-    assert "Request its return" not in page.text
+    assert "Request transfer back" not in page.text
     assert counter.bank.database["custody"].find_one({"status": "asked"})["to_id"] == TOWN
 
 
@@ -118,7 +118,7 @@ def test_an_administrator_of_all_says_whether_a_day_is_worked(counter: Counter) 
     assert told(page) == "Saved."
     assert "县政府停工通知" in page.text
     page = sent(next(f for f in page.forms.values() if f.action.endswith("/forget")))
-    assert told(page) == "As announced again."
+    assert told(page) == "Default restored."
     assert "县政府停工通知" not in page.text
     assert "has no schedule for 2035" in counter.open().get(f"{path}?year=2035").text
 

@@ -77,7 +77,10 @@ def test_frozen_by_one_and_freed_by_another(counter: Counter, finding: str) -> N
     assert "You cannot decide this one" in mine.text
     assert not mine.html.select("textarea")
     page = counter.open(SECOND).get(href)
-    assert told(sent(form_of(page, "reason"), reason="已核实")) == "Done; the record is kept."
+    assert (
+        told(sent(form_of(page, "reason"), reason="已核实"))
+        == "Status updated. The record has been kept."
+    )
     assert frozen(counter) == []
 
 
@@ -89,7 +92,7 @@ def test_whom_it_concerns_cannot_settle_it(counter: Counter, finding: str) -> No
 
 
 def test_a_wallet_is_frozen_by_number(counter: Counter) -> None:
-    page = counter.open().get("/office/hours/freezes").click("Record one")
+    page = counter.open().get("/office/hours/freezes").click("Add record")
     page = sent(form_of(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
     assert "Nobody has this name or number" in page.html.select_one("#e-volunteer_id").text
     page = sent(form_of(page, "volunteer_id"), volunteer_id="Vaaa")
@@ -104,4 +107,4 @@ def test_an_administrator_asks_for_a_look(counter: Counter) -> None:
     page = counter.open(SECOND, ABOVE).get("/office/findings")
     form = next(one for one in page.forms.values() if one.action.endswith("/look"))
     assert "within a minute" in told(sent(form))
-    assert "Look now" not in counter.open().get("/office/findings").text
+    assert "Scan now" not in counter.open().get("/office/findings").text

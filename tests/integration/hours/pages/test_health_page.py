@@ -7,7 +7,7 @@ from tests.integration.hours.matrix import HER
 
 
 def test_it_puts_all_together(desk: Any) -> None:
-    for language, title in (("zh", "系统是否正常"), ("en", "Is everything working?")):
+    for language, title in (("zh", "系统状态"), ("en", "System status")):
         page = desk.open(grants=[("coordinator", "/a/")], language=language)
         page = page.get(f"/office/health?lang={language}")
         assert title in page.html.h1.text

@@ -21,7 +21,7 @@ def test_a_back_entry_is_taken_back(counter: Counter) -> None:
     page = sent(form_of(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="重复登记")
-    assert told(page) == "It is taken back; she is told why."
+    assert told(page) == "Entry reversed. The volunteer will be notified of the reason."
     assert "重复登记" in page.html.select_one(".alert-warning").text
     assert not page.html.select("textarea")
     assert counter.bank.minutes(HER) == 0

@@ -40,7 +40,7 @@ def test_what_was_typed_stays_beside_what_is_wrong_with_it(long_day: Any) -> Non
     assert "Approve between 481 and 600 minutes" in page.html.select_one("#e-minutes_up_to").text
     assert form_of(page, "reason")["reason"].value == "防汛值守"
     page = sent(form_of(page, "reason"), minutes_up_to="", reason="")
-    assert page.html.select_one("#e-reason").text == "Please fill this in."
+    assert page.html.select_one("#e-reason").text == "Fill in this field."
 
 
 def test_stored_markup_is_text(long_day: Any) -> None:
@@ -69,5 +69,5 @@ def test_forms_of_whom_it_concerns_are_refused(counter: Counter, long_day: Any) 
 @pytest.mark.parametrize("path", [f"/office/approvals/{HER}/2026-05-09", "/office/approvals/x/y"])
 def test_a_day_without_anything_over_is_not_there(counter: Counter, path: str) -> None:
     page = counter.open().get(path, status=404)
-    assert "Nothing of that person's day is over its limit." in page.html.select_one("main").text
+    assert "This volunteer has no extra hours on that day." in page.html.select_one("main").text
     assert not page.html.select("main form")

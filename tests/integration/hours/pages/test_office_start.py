@@ -73,8 +73,8 @@ def test_the_pictures_add_up_to_the_totals(counter: Counter) -> None:
     }
     assert pictures["Hours by month"] == ["3 h 28 min", "1 h"]
     assert pictures["Attendances by month"] == ["2", "1"]
-    assert sorted(pictures["Attendances by kind of activity"]) == ["1", "2"]
-    assert sorted(pictures["Hours by kind of activity"]) == ["1 h", "3 h 28 min"]
+    assert sorted(pictures["Attendances by activity type"]) == ["1", "2"]
+    assert sorted(pictures["Hours by activity type"]) == ["1 h", "3 h 28 min"]
     elsewhere = counter.open().get("/office", {"year": "2025", "organisation_id": TOWN})
     assert "No hours in this year yet" in elsewhere.text
     assert not elsewhere.html.select("table.bars")
@@ -114,7 +114,7 @@ def test_what_takes_long_to_count_is_kept_for_five_minutes(counter: Counter) -> 
     def kinds() -> list[str]:
         page = counter.open().get("/office?year=2026")
         pictures = {one.caption.text: one for one in page.html.select("table.bars")}
-        return [one.text for one in pictures["Attendances by kind of activity"].select(".figure")]
+        return [one.text for one in pictures["Attendances by activity type"].select(".figure")]
 
     counter.serve()
     assert kinds() == ["1"]

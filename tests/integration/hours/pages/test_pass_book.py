@@ -53,7 +53,7 @@ def test_a_line_says_every_step_it_took(desk: Desk) -> None:
     steps = [one.strong.text for one in page.html.select("ol.stack li")]
     assert steps == ["+2小时28分", "-2小时28分", "+58分钟"]
     assert "签退时间有误" in page.text
-    assert "核对用的编号" in page.text
+    assert "核查编号" in page.text
     assert "扫码" in page.text
     assert page.click("申请更正").request.path == "/my/corrections/new"
 
@@ -115,6 +115,6 @@ def test_the_book_in_english(desk: Desk) -> None:
     line = desk.serve()
     page = desk.open(language="en").get("/hours", headers={"Accept-Language": "en"})
     assert "97 h 32 min more until star 1" in page.text
-    assert "Each time" in page.text
+    assert "Statement" in page.text
     text = desk.open(language="en").get(f"/hours/{line}", headers={"Accept-Language": "en"}).text
-    assert "How it came about" in text
+    assert "How these hours were calculated" in text

@@ -30,7 +30,7 @@ def test_an_honour_is_recorded_shown_and_revoked(counter: Counter) -> None:
     page = sent(form_of(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="重复登记")
-    assert told(page) == "Done; the record is kept."
+    assert told(page) == "Status updated. The record has been kept."
     assert "重复登记" in page.text
     assert not page.html.select("textarea")
 
@@ -87,11 +87,11 @@ def test_an_evaluation_says_who_said_so(counter: Counter) -> None:
     page = sent(form_of(page, "score"), score="5")
     assert told(page) == "It is recorded."
     facts = page.html.select_one("dl").text
-    assert all(said in facts for said in ("By those served", "李奶奶", "很耐心", "敬老院陪伴"))
+    assert all(said in facts for said in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
 
 
 def test_nobody_revokes_her_own(counter: Counter) -> None:
     honour(counter)
-    page = counter.open(HER).get(f"{RECORDS}/honours").click("Open")
+    page = counter.open(HER).get(f"{RECORDS}/honours").click("View")
     assert "You cannot decide this one" in page.text
     counter.open().get("/office/records/fame/x", status=404)

@@ -30,10 +30,10 @@ def change(counter: Counter, **values: str) -> Any:
 
 def test_each_rule_is_explained_with_where_it_comes_from(counter: Counter) -> None:
     page = counter.open(FILER, ORGANISERS).get("/office/rules")
-    assert "Counts before the shift" in page.text
+    assert "Time allowed before a shift" in page.text
     assert "15 min" in page.text
-    assert page.text.count("The usual value") == 19
-    assert "Set rules" not in page.text
+    assert page.text.count("Default") == 19
+    assert "Change rules" not in page.text
     chinese = counter.open(language="zh").get("/office/rules")
     assert "提前到场做准备的人" in chinese.text
 
@@ -65,7 +65,7 @@ def test_a_row_is_taken_back_before_its_day(counter: Counter) -> None:
     page = change(counter, grace_before="30")
     form = next(f for f in page.forms.values() if f["form"].value == "take_back")
     page = sent(form)
-    assert told(page) == "Taken back."
+    assert told(page) == "Rule change withdrawn."
     assert "it will not hold" in page.text
     assert "taken back" in counter.open().get(f"/office/rules?organisation_id={COUNTY}").text
 

@@ -72,7 +72,7 @@ def test_an_offer_is_made_changed_and_counted(town: Town) -> None:
     assert page.html.select_one("#e-minutes")
     assert form_of(page, "stock")["title"].value == "毛巾"
     page = sent(form_of(page, "stock"), minutes="30")
-    assert told(page) == "It is on offer."
+    assert told(page) == "Reward added."
     page = sent(form_of(page, "more"), minutes="45", more="2")
     assert told(page) == "Saved."
     assert [one.text for one in page.html.select(".figures dd")] == ["5", "45 min"]
@@ -85,11 +85,11 @@ def test_an_offer_is_made_changed_and_counted(town: Town) -> None:
 def test_given_back_with_a_reason(town: Town) -> None:
     key, _ = town.code()
     before = town.wallet()
-    page = town.open().get("/office/shop/reservations?state=reserved").click("Open")
+    page = town.open().get("/office/shop/reservations?state=reserved").click("View")
     assert not page.html.select("textarea"), "an organiser does not take back"
     page = town.open(grants=COORDINATOR).get(f"/office/shop/reservations/{key}")
     page = sent(form_of(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="质量问题")
-    assert "Given back" in told(page)
+    assert "Refunded" in told(page)
     assert town.wallet() == before + 60

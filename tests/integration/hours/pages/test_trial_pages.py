@@ -56,7 +56,7 @@ def test_a_second_person_applies_it(counter: Counter) -> None:
     page = sent(form_of(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="按新办法重新计算")
-    assert told(page) == "It is being applied: all hours are counted anew."
+    assert told(page) == "Applying the rules. Hours are being recalculated."
     assert page.headers["Refresh"] == "3"
     counter.bank.clock.now += PROPAGATION_DELAY
     work(counter)

@@ -96,4 +96,4 @@ def test_a_leader_donates_what_her_team_was_given(desk: Desk) -> None:
 def test_the_wallet_in_english(desk: Desk) -> None:
     fill(desk.bank, **{f"volunteer__{HER}": 100})
     page = desk.open(language="en").get("/hours/currency?lang=en")
-    assert "Earned by service" in page.text
+    assert "Earned" in page.text

@@ -104,7 +104,10 @@ def test_after_ten_working_days_an_evaluation_is_marked_as_late(shop: Shop) -> N
 def test_what_cannot_be_evaluated(shop: Shop) -> None:
     evaluating(shop, at("11:00"))
     soon = shop.ask("POST", "evaluations", PRAISE, by=shop.organiser)
-    assert (soon.status_code, soon.json["detail"]) == (409, "The activity is not over yet.")
+    assert (soon.status_code, soon.json["detail"]) == (
+        409,
+        "You can add an evaluation after the activity has ended.",
+    )
     shop.bank.clock.now = at("12:00")
     absent = {**PRAISE, "volunteer_id": OTHER}
     assert shop.ask("POST", "evaluations", absent, by=shop.organiser).status_code == 409

@@ -31,7 +31,7 @@ def test_it_is_reserved_paid_and_handed_over(shop: Shop) -> None:
     wrong = shop.ask("POST", road, {"code": "000000"}, by=shop.organiser)
     assert (wrong.status_code, wrong.json["detail"]) == (
         409,
-        "This is not the code of this reservation.",
+        "The collection code is incorrect.",
     )
     done = shop.ask("POST", road, {"code": code.lower()}, by=shop.organiser)
     assert (done.status_code, done.json["status"]) == (200, "handed_over")

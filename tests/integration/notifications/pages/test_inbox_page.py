@@ -117,7 +117,7 @@ def test_the_page_speaks_the_readers_language(browser: Any, told: Any) -> None:
     told(1)
     page = browser.get("/messages?lang=en")
     assert "credited" in titles(page)[0]
-    assert "Open my hours" in page.click("credited").text
+    assert "View my hours" in page.click("credited").text
 
 
 def test_a_message_about_a_shift_leads_to_it(browser: Any, tell: Any, clock: Any) -> None:

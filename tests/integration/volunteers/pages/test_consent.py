@@ -66,12 +66,12 @@ def test_without_the_tick_nothing_is_agreed_and_the_field_says_so(
     assert page.status_int == 422
     assert errors(page) == {"consent_version": "请阅读并勾选同意。"}
     assert len(house.who("volunteer")["consents"]) == 1
-    assert "请看一看，再决定是否同意" in browser.get("/me").text
+    assert "查看并确认" in browser.get("/me").text
 
 
 def test_who_does_not_agree_is_shown_the_way_out(house: House, later: Flask) -> None:
     browser, there = signed_in(later, house.who("volunteer")["phone"])
-    page = browser.get(there).click("不同意，看看怎样退出")
+    page = browser.get(there).click("了解如何退出")
     form_with(page, "reason").submit()
     assert house.who("volunteer")["status"] == "left"
     assert len(house.who("volunteer")["consents"]) == 1

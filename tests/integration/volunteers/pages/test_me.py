@@ -29,7 +29,7 @@ def test_contact_and_skills_are_changed(house: House) -> None:
     form["email"], form["wants_email"] = "wang@example.org", True
     form["password"] = PASSWORD
     page = form.submit().follow()
-    assert "Your record was changed." in page.text
+    assert "Your profile has been updated." in page.text
     person = house.who("volunteer")
     assert (person["phone"], person["skills"]) == ("+8613812340009", ["急救", "手语"])
     assert (person["email"], person["wants_email"]) == ("wang@example.org", True)
@@ -77,7 +77,7 @@ def test_the_password_is_changed_and_i_stay_signed_in_here(house: House) -> None
     form["old_password"], form["new_password"] = "wrong one", NEW
     form["password_again"] = NEW
     wrong = form.submit(expect_errors=True)
-    assert errors(wrong) == {"old_password": "原密码不对。"}
+    assert errors(wrong) == {"old_password": "当前密码不正确。"}
     form = wrong.forms[0]
     form["old_password"], form["new_password"], form["password_again"] = PASSWORD, NEW, NEW
     assert "密码已更改" in form.submit().follow().text

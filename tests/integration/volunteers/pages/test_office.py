@@ -19,7 +19,7 @@ def team_of(house: House, browser: Any) -> str:
 
 def test_a_team_is_founded_and_filled(house: House) -> None:
     browser = browser_of(house, "coordinator")
-    assert "成立第一支队伍" in browser.get("/office/teams").text
+    assert "新建第一支服务队" in browser.get("/office/teams").text
     address = team_of(house, browser)
     form = form_with(browser.get(address), "who")
     form["who"] = "小芳"
@@ -27,7 +27,7 @@ def test_a_team_is_founded_and_filled(house: House) -> None:
     page = form_with(page, "volunteer_id").submit().follow()
     assert "王小芳" in page.text
     page = form_to(page, f"{address}/leaders").submit().follow()
-    assert "不再任队长" in page.text
+    assert "取消队长" in page.text
     team = house.store.teams.get(address.rsplit("/", 1)[1])
     assert team["leader_ids"] == [house.who("volunteer")["_id"]]
     page = form_to(page, f"{address}/leaders").submit().follow()
@@ -90,7 +90,7 @@ def test_a_team_name_that_is_taken_stands_beside_the_field(house: House) -> None
     form["name"], form["organisation_id"] = "法律援助队", house.org("东一镇")
     wrong = form.submit(expect_errors=True)
     assert wrong.status_int == 409
-    assert errors(wrong) == {"name": "该组织已有同名队伍。"}
+    assert errors(wrong) == {"name": "该组织已有同名服务队。"}
 
 
 def test_the_tree_is_walked_and_grows(house: House) -> None:
@@ -143,7 +143,7 @@ def test_an_organisation_is_found_by_its_name(town_hall: House) -> None:
     browser = browser_of(town_hall, "coordinator")
     page = browser.get("/office/organisations", {"q": "东一"})
     assert "试点市 › 东区 › 东一镇 › 东一村" in page.text
-    assert "没有找到" in browser.get("/office/organisations", {"q": "西一"}).text
+    assert "未找到相关内容" in browser.get("/office/organisations", {"q": "西一"}).text
 
 
 def test_a_role_is_given_and_taken_back(house: House) -> None:
@@ -171,7 +171,7 @@ def test_a_role_is_given_and_taken_back(house: House) -> None:
     ("as_", "role", "whom", "says"),
     [
         ("coordinator", "organiser", "coordinator", "不能给自己授予角色"),
-        ("administrator", "administrator", "nobody", "没有找到"),
+        ("administrator", "administrator", "nobody", "未找到相关内容"),
     ],
 )
 def test_what_is_refused_is_said(

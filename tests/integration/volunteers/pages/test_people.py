@@ -20,7 +20,7 @@ def test_the_office_is_closed_to_volunteers(town_hall: House, address: str) -> N
 
 def test_nobody_is_listed_before_somebody_asks(town_hall: House) -> None:
     page = browser_of(town_hall, "coordinator").get("/office/people")
-    assert "各单位的志愿者" in page.text
+    assert "各组织志愿者人数" in page.text
     assert "王小芳" not in page.text
 
 

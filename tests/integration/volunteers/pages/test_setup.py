@@ -52,7 +52,7 @@ def test_identity_number_and_area_code_are_added_later(house, link):
     assert (person["identity"]["kind"], person["residence_code"]) == ("unverified", None)
     for label, field, value in (
         ("Add the area code", "code", "330481"),
-        ("Add my identity number", "identity.number", IDENTITY),
+        ("Add ID number", "identity.number", IDENTITY),
     ):
         form = form_with(browser.get("/volunteers/parts/office").click(label), field)
         form[field] = value
