@@ -82,7 +82,7 @@ def keep_roster(page: Page, activity: Plain, way: Way) -> None:
     page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}")
     page.locator("main a[href$='/kept']").first.click()
     page.locator("[data-do=prepare]").click()
-    kept = way.say("断网后也能打开", "opens without network too")
+    kept = way.say("本页可离线打开", "is available offline")
     expect(page.locator("[data-page]")).to_contain_text(kept)
     page.context.set_offline(True)
 
@@ -130,12 +130,12 @@ def test_a_phone_that_gives_no_camera_takes_a_picture(
     with visits.by(here, "organiser") as page:
         keep_roster(page, activity, here)
         page.locator("[data-do=scan]").click()
-        told = here.say("相机打不开", "The camera cannot be opened")
+        told = here.say("相机打不开", "The camera is unavailable")
         expect(page.locator("[data-scanned]")).to_contain_text(told)
         field = page.locator("#kept-photo")
         nothing = pictured(page.locator("h1"))
         field.set_input_files({"name": "h.jpg", "mimeType": "image/jpeg", "buffer": nothing})
-        told = here.say("没有看到个人码", "No code was seen")
+        told = here.say("未识别到个人码", "No code was found")
         expect(page.locator("[data-scanned]")).to_contain_text(told)
         field.set_input_files({"name": "c.jpg", "mimeType": "image/jpeg", "buffer": code})
         send(page, scene, activity, person, here)

@@ -61,7 +61,7 @@ def _register(her: Effort, scene: Scene) -> None:
     her.type("[name=password_again]", PASSWORD)
     her.press("[name=consent_version]")
     her.press("main form button[type=submit]:not([tabindex])")
-    expect(her.page.get_by_role("status")).to_contain_text("登记成功")
+    expect(her.page.get_by_role("status")).to_contain_text("注册成功")
 
 
 def test_an_organiser_plans_eight_weeks_with_two_roles(visits: Visits) -> None:
@@ -85,7 +85,7 @@ def test_an_organiser_plans_eight_weeks_with_two_roles(visits: Visits) -> None:
         she.choose("#f-weeks", label="连续 8 周")
         she.press(page.get_by_role("button", name="发布", exact=True))
         she.press(page.get_by_role("button", name="确认创建"))
-        expect(page.get_by_role("status").first).to_contain_text("已排好：7次")
+        expect(page.get_by_role("status").first).to_contain_text("已创建：7次")
         expect(page.locator("main ul.rows .badge-success")).to_have_count(7)
     assert she.sum == (5, 9)
 
@@ -97,7 +97,7 @@ def test_a_coordinator_sees_who_served_last_month_in_two_presses(visits: Visits)
         she.press(page.locator(".ways a.part", has_text="人员"))
         town = page.locator("main tr", has_text="青禾镇妇联")
         she.press(town.get_by_role("link", name="上月参加服务"))
-        expect(page.locator("main")).to_contain_text("青禾镇妇联 · 来过")
+        expect(page.locator("main")).to_contain_text("青禾镇妇联 · 已到场")
     assert she.sum == (2, 0)
 
 
@@ -117,7 +117,7 @@ def test_a_coordinator_corrects_an_hour(visits: Visits, scene: Scene) -> None:
         she.type("#f-check_out_at", f"{came[:11]}{int(came[11:13]) + 1:02d}{came[13:16]}")
         she.type("#f-reason", "她提前走了")
         she.press(page.get_by_role("button", name="更正", exact=True))
-        expect(page.get_by_role("status")).to_contain_text("已改正")
+        expect(page.get_by_role("status")).to_contain_text("已更正")
     assert she.sum == (4, 3)
 
 
@@ -133,7 +133,7 @@ def test_a_coordinator_changes_the_leader_of_a_team(visits: Visits, scene: Scene
         she.find("换队长")
         she.press(page.locator("main").get_by_role("link", name=body["name"]))
         she.press(page.get_by_role("button", name=f"设为队长: {new.name}"))
-        she.press(page.get_by_role("button", name=f"不再任队长: {old.name}"))
+        she.press(page.get_by_role("button", name=f"取消队长: {old.name}"))
         expect(page.locator("main tbody tr", has_text="队长").locator(".badge")).to_have_count(1)
     assert she.sum == (4, 1)
 

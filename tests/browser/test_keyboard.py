@@ -44,9 +44,7 @@ def test_from_sign_in_to_a_place_and_in_by_digits(visits: Visits, scene: Scene, 
         leave_by(page, "main a", title)
         past_the_navigation(page)
         leave_by(page, "main form button")
-        expect(page.locator("main .badge").first).to_have_text(
-            way.say("已录取", "You have a place")
-        )
+        expect(page.locator("main .badge").first).to_have_text(way.say("已录取", "Accepted"))
         leave_by(page, ".top a[href='/c']")
         past_the_navigation(page)
         write(page, "#f-digits", scene.code(activity["shifts"][0]["shift_id"])["digits"])
@@ -56,7 +54,9 @@ def test_from_sign_in_to_a_place_and_in_by_digits(visits: Visits, scene: Scene, 
         past_the_navigation(page)
         enter(page, ".ask-once > summary")
         leave_by(page, ".ask-once button")
-        expect(page.locator("main .badge").first).to_have_text(way.say("已退出", "Given back"))
+        expect(page.locator("main .badge").first).to_have_text(
+            way.say("已取消报名", "Sign-up cancelled")
+        )
 
 
 def test_on_site_with_and_without_network(visits: Visits, scene: Scene, way: Way) -> None:
@@ -189,7 +189,7 @@ def test_an_office_decides_and_takes_records_out(visits: Visits, scene: Scene) -
         expect(page.locator("#f-verdict-2")).to_be_checked()
         write(page, "#f-reason", "It is too far away.")
         leave_by(page, "main form button[type=submit]")
-        expect(page.get_by_role("status")).to_contain_text("Decided")
+        expect(page.get_by_role("status")).to_contain_text("Decision saved")
         page.goto(f"/office/transfers/{made['transfer_id']}")
         expect(page.locator("main")).to_contain_text("It is too far away.")
         page.goto("/office/reports/export")

@@ -13,7 +13,7 @@ from tests.browser.ways import EVERY, Way
 WORDS = {
     "zh": {
         "sign up": "报名",
-        "Signed up": "已录取",
+        "signed up": "已录取",
         "shifts": "我的报名",
         "in": "签到",
         "out": "签退",
@@ -25,7 +25,7 @@ WORDS = {
     },
     "en": {
         "sign up": "Sign up",
-        "Signed up": "You have a place",
+        "signed up": "Accepted",
         "shifts": "My shifts",
         "in": "Check in",
         "out": "Check out",
@@ -76,7 +76,7 @@ def sign_up(page: Page, title: str, words: dict[str, str]) -> None:
     page.get_by_role("button", name=re.compile(f"^{words['sign up']}")).click()
     expect(page.locator("h1")).to_have_text(title)
     expect(page).to_have_url(re.compile("/my/shifts/"))
-    expect(page.locator("main .badge").first).to_have_text(words["Signed up"])
+    expect(page.locator("main .badge").first).to_have_text(words["signed up"])
 
 
 def check_out_by_digits(page: Page, digits: str, words: dict[str, str]) -> None:

@@ -29,7 +29,7 @@ def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way)
         if not way.script:  # with one it goes along with closing
             page.get_by_role("button", name=way.say("保存总结", "Save summary")).click()
             expect(page.get_by_role("status").first).to_be_visible()
-        page.get_by_role("button", name=way.say("结项", "Close it"), exact=True).click()
+        page.get_by_role("button", name=way.say("结项", "Close activity"), exact=True).click()
         expect(page.locator("main")).to_contain_text("清理垃圾三十袋。")
         expect(page.locator("main img")).to_have_count(3)
         seen_well(page)
@@ -42,7 +42,7 @@ def test_the_evening_closes_the_activity(visits: Visits, scene: Scene, way: Way)
 def _let_go(page: Page, way: Way) -> None:
     waiting = page.locator("#still-in label.pick")
     expect(waiting).to_have_count(1)
-    page.get_by_role("button", name=way.say("为所选人员签退", "Check out those ticked")).click()
+    page.get_by_role("button", name=way.say("为所选人员签退", "Check out selected")).click()
     expect(waiting).to_have_count(0)
 
 
@@ -57,7 +57,7 @@ def _add_photos(page: Page, way: Way) -> None:
     expect(told).to_contain_text("letter.png")
     seen_well(page)
     if way.script:
-        expect(told).to_contain_text(way.say("其余已添加：2 张", "The others are added: 2"))
+        expect(told).to_contain_text(way.say("其余已添加：2 张", "Other photos added: 2"))
         page.reload()
     expect(page.locator(".photos img")).to_have_count(3)
 

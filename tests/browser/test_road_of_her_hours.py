@@ -49,7 +49,7 @@ def look_at_the_book(page: Page, scene: Scene, way: Way) -> None:
     assert widest > 20
     goal = page.locator("main progress").first
     expect(goal).to_be_visible()
-    expect(page.locator("main").get_by_text(way.say("再服务", "more until star"))).to_be_visible()
+    expect(page.locator("main").get_by_text(way.say("再服务", "more for a"))).to_be_visible()
     assert looking.layout(page) == []
     page.locator("main a[href='/stars']").first.click()
     expect(page.locator("main table tbody tr")).to_have_count(5)

@@ -129,12 +129,12 @@ def test_a_dead_letter_is_told_in_words_and_set_aside(
     with visits.by(way, "coordinator") as page:
         enter(page, "/office/health")
         hours = page.locator("section[aria-labelledby=hours]")
-        expect(hours).to_contain_text(
-            way.say("有消息处理不了，需要有人决定", "could not be taken and wait for a decision")
-        )
+        expect(hours).to_contain_text(way.say("部分消息处理失败", "Some messages failed"))
         for name in ("volunteers", "activities", "notifications"):
             well = page.locator(f"section[aria-labelledby={name}]")
-            expect(well).to_contain_text(way.say("消息都已送到", "Everything is delivered"))
+            expect(well).to_contain_text(
+                way.say("消息均已送达", "All messages have been delivered")
+            )
         assert hours.locator("form").count() == 0
         assert looking.layout(page) == []
     with visits.by(way, "administrator") as page:

@@ -38,13 +38,13 @@ def test_who_waits_moves_up_and_may_give_it_back(visits: Visits, scene: Scene, w
         page.get_by_role("button", name=way.say("排队候补", "Join the waitlist")).click()
         badge = page.locator("main .badge").first
         expect(badge).to_have_text(way.say("候补中", "On the waitlist"))
-        expect(page.locator("main")).to_contain_text(way.say("第 1 位", "number 1 in"))
+        expect(page.locator("main")).to_contain_text(way.say("第 1 位", "number 1 on"))
         assert looking.layout(page) == []
         shift_page = page.url
         feed = subscribe(page)
         assert event(feed, activity)["STATUS"] == "TENTATIVE"
         scene.post(f"sign-ups/{taken['sign_up_id']}/withdraw", None, scene.people["helper"])
-        until(page, shift_page, way.say("已录取", "You have a place"))
+        until(page, shift_page, way.say("已录取", "Accepted"))
         assert event(feed, activity)["STATUS"] == "CONFIRMED"
         read_about(page, activity, way)
         before = event(feed, activity)
@@ -106,7 +106,7 @@ def moved_by(scene: Scene, activity: Plain, delta: timedelta) -> datetime:
 
 def read_about(page: Page, activity: Plain, way: Way) -> None:
     """The message is new, is counted, leads to her shift, and is read then."""
-    moved_up = way.say("候补成功：", "You moved up: ")
+    moved_up = way.say("候补成功：", "Accepted from the waitlist: ")
     until(page, "/messages", f"{moved_up}{activity['title']}")
     assert looking.layout(page) == []
     page.goto("/messages?unread=true")
@@ -123,7 +123,9 @@ def give_back(page: Page, shift_page: str, way: Way) -> None:
     page.goto("/")
     page.get_by_role("navigation").locator("a[href='/my/shifts']").first.click()
     page.locator(f"main h2 a[href='{urlsplit(shift_page).path}']").click()
-    page.locator("summary", has_text=way.say("取消报名", "Give it back")).click()
-    page.get_by_role("button", name=way.say("确定退出", "Yes, give it back")).click()
+    page.locator("summary", has_text=way.say("取消报名", "Cancel sign-up")).click()
+    page.get_by_role("button", name=way.say("确认取消", "Yes, cancel sign-up")).click()
     expect(page.get_by_role("status")).to_be_visible()
-    expect(page.locator("main .badge").first).to_have_text(way.say("已退出", "Given back"))
+    expect(page.locator("main .badge").first).to_have_text(
+        way.say("已取消报名", "Sign-up cancelled")
+    )

@@ -74,20 +74,20 @@ def test_the_roll_and_who_comes_without_a_sign_up(visits: Visits, scene: Scene, 
         expect(page.locator(".person")).to_have_count(2)
         look_for(page, "".join(lazy_pinyin(one.name)), way)
         expect(page.locator(".person")).to_have_count(1)
-        there = way.say("在场", "there")
+        there = way.say("在场", "On site")
         for label, badge in (("in", True), ("undo", False), ("in", True)):
             tap(page, line, label, way)
             badges = page.locator(line).get_by_text(there, exact=True)
             expect(badges).to_have_count(int(badge))
         seen_well(page)
         tap(page, line, "out", way)
-        expect(page.locator(line)).to_contain_text(way.say("已签退", "out"))
+        expect(page.locator(line)).to_contain_text(way.say("已签退", "Checked out"))
         look_for(page, guest.number, way)
         page.locator("#people a[href*='/walk-in?q=']").click()
         name = way.say("登记并签到", "Add and check in")
         page.get_by_role("button", name=name).click()
         seen_well(page)
-        page.get_by_role("button", name=way.say("超员登记并签到", "Enter beyond")).click()
+        page.get_by_role("button", name=way.say("超员登记并签到", "Check in over capacity")).click()
         expect(page.get_by_role("status").first).to_contain_text(guest.name)
         page.locator(".way-back a").click()
         look_for(page, guest.number, way)
@@ -107,7 +107,7 @@ def look_for(page: Page, text: str, way: Way) -> None:
 def tap(page: Page, line: str, action: str, way: Way) -> None:
     """The button of her line; each is as large as a thumb."""
     words = {
-        "in": way.say("签到", "In"), "out": way.say("签退", "Out"), "undo": way.say("撤销", "Undo"),
+        "in": way.say("签到", "Check in"), "out": way.say("签退", "Check out"), "undo": way.say("撤销", "Undo"),
     }  # fmt: skip
     button = page.locator(line).get_by_role("button", name=re.compile(f"^{words[action]}:"))
     box = button.bounding_box()

@@ -51,7 +51,7 @@ def test_one_sheet_then_the_last_one_again_each_week(
 def _fill(page: Page, way: Way, title: str) -> None:
     texts = {
         way.say("活动名称", "Title"): title,
-        way.say("类别", "Kind"): "环境保护",
+        way.say("类别", "Category"): "环境保护",
         way.say("活动内容", "Description"): "清理河道垃圾",
         way.say("地点", "Address"): "北河码头",
         way.say("风险提示", "Risks"): "无特殊风险",
@@ -107,7 +107,9 @@ def test_applicants_are_chosen_and_written_to(visits: Visits, scene: Scene, way:
         open_desk(page)
         entry(page, title).locator("a[href*='status=applied']").click()
         _accept(page, way)
-        expect(page.locator("main")).to_contain_text(way.say("请先勾选人员", "Tick somebody first"))
+        expect(page.locator("main")).to_contain_text(
+            way.say("请先勾选人员", "Select at least one person")
+        )
         seen_well(page)
         page.locator("label.pick", has_text=chosen.name).click()
         _accept(page, way)
@@ -116,7 +118,7 @@ def test_applicants_are_chosen_and_written_to(visits: Visits, scene: Scene, way:
         page.locator("summary").filter(has=page.get_by_text(way.say("不录取", "Decline"))).click()
         page.locator("#f-reason").fill("名额已满")
         page.get_by_role("button", name=way.say("确认不录取", "Decline selected")).click()
-        expect(page.get_by_role("status").first).to_contain_text(way.say("已回绝", "declined"))
+        expect(page.get_by_role("status").first).to_contain_text(way.say("未录取", "declined"))
         page.get_by_role("link", name=way.say("发消息", "Send message")).click()
         page.locator("#f-text").fill(text)
         page.get_by_role("button", name=way.say("发送", "Send")).click()

@@ -42,7 +42,7 @@ def test_taps_and_codes_without_network_arrive_once(visits: Visits, scene: Scene
         page.context.set_offline(False)
         expect(page.locator("[data-trouble]")).to_be_visible()
         page.locator("[data-do=send]").click()
-        expect(count).to_contain_text(way.say("全部已发送", "All are sent"))
+        expect(count).to_contain_text(way.say("全部已发送", "All records have been sent"))
         _look_at_conflicts(page, way, here)
         seen_well(page)
     _each_counted_once(scene, shift_id, {one.volunteer_id for one in (tapped, coded, here, guest)})
@@ -74,7 +74,7 @@ def _look_at_conflicts(page: Page, way: Way, here: Person) -> None:
     expect(found.filter(has_text=here.name)).to_have_count(1)
     wrong = found.filter(has_text="KH00000000")
     expect(wrong.locator(".wrong")).not_to_be_empty()
-    again = way.say("重新发送", "Retry")
+    again = way.say("重新发送", "Send again")
     with page.expect_response("**/sync"):
         wrong.get_by_role("button", name=again).click()
     expect(wrong.get_by_role("button", name=again)).to_be_visible()
