@@ -153,7 +153,7 @@ def test_its_pages_file_show_and_decide(app: Flask, visitor: Any) -> None:
     for name, value in {**typed, "keeper_id": "V404"}.items():
         form[name] = value
     page = form.submit(status=422)
-    assert "Nobody has this name or number: V404" in page.html.select_one("#e-keeper_id").text
+    assert "No one was found for “V404”" in page.html.select_one("#e-keeper_id").text
     form = page.forms[0]
     form["keeper_id"] = "v8"
     page = form.submit().follow()
@@ -162,13 +162,13 @@ def test_its_pages_file_show_and_decide(app: Flask, visitor: Any) -> None:
         assert said in facts
     assert not page.html.select("main form"), "there is no step for an organiser"
     own = visitor(app, HER, [COORDINATOR], language="en").get(page.request.path)
-    assert "You cannot decide this one" in own.text
+    assert "You cannot make this decision" in own.text
     other = visitor(app, OTHER, [COORDINATOR], language="en")
-    page = other.get("/office/loans").click("Decide")
+    page = other.get("/office/loans").click("Review")
     form = page.forms[0]
     form["verdict"] = "declined"
     form = form.submit(status=422).forms[0]
     form["reason"] = "没有了"
     done = form.submit().follow()
-    assert "Decided. Nothing else waits." in done.text
+    assert "Decision saved. There are no more pending items." in done.text
     assert "没有了" in other.get(f"{page.request.path}").text

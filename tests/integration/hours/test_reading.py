@@ -77,13 +77,15 @@ def test_the_statement_explains_itself_in_the_readers_language(
         ("credit", 148),
         ("credit", 120),
     ]
-    assert lines[1]["explanation"] == "09:02–11:47 of the shift 09:00–11:30, 148 minutes count"
+    assert (
+        lines[1]["explanation"] == "Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited"
+    )
     assert lines[0]["reverses"] == lines[1]["journal_id"]
     chinese = api.get(
         "/api/v1/hours/me/statement",
         headers={**bearer(VOLUNTEER, language="en"), "Accept-Language": "zh-CN"},
     )
-    assert chinese.get_json()["items"][1]["explanation"].startswith("09:00–11:30 的班次")
+    assert chinese.get_json()["items"][1]["explanation"].startswith("09:00–11:30 的场次")
     assert chinese.get_json()["items"][0]["check_in_at"].endswith("+00:00")
     assert "outbox" not in chinese.get_data(as_text=True)
 

@@ -40,15 +40,15 @@ def test_a_reversal_takes_the_minutes_back_with_its_reason(bank: Bank, reverse: 
     assert answer.status_code == 201
     line = answer.get_json()
     assert (line["kind"], line["minutes"], line["reason"]) == ("reversal", -148, "不在现场")
-    assert line["explanation"] == "148 minutes taken back: 不在现场"
+    assert line["explanation"] == "148 minutes reversed: 不在现场"
     assert bank.minutes(VOLUNTEER) == 0
     assert bank.database["journals"].find_one({"kind": "credit"}) == before
     [event] = bank.events("hours_corrected")
     assert (event["data"]["minutes_before"], event["data"]["minutes"]) == (148, 0)
     assert event["data"]["reason"] == "不在现场"
     assert event["data"]["explanation"] == {
-        "zh": "撤销 148 分钟：不在现场",
-        "en": "148 minutes taken back: 不在现场",
+        "zh": "冲销 148 分钟：不在现场",
+        "en": "148 minutes reversed: 不在现场",
     }
     [account] = bank.database["accounts"].find({"_id": f"volunteer:{VOLUNTEER}"})
     assert account["attendances"] == 0

@@ -55,9 +55,9 @@ def test_an_approved_back_entry_counts_and_says_who_vouches_for_it(office: Offic
     [event] = office.bank.events("hours_credited")
     assert event["data"]["minutes"] == 90
     assert event["data"]["explanation"] == {
-        "zh": "09:00–12:00 的班次，补录 09:30–11:00，计 90 分钟；由 V111111 补录，V222222 批准",
-        "en": "09:30–11:00 of the shift 09:00–12:00, 90 minutes count; "
-        "entered afterwards by V111111, approved by V222222",
+        "zh": "09:00–12:00 的场次，补录 09:30–11:00，计 90 分钟；由 V111111 补录，V222222 批准",
+        "en": "Attended 09:30–11:00 (shift 09:00–12:00), 90 minutes credited; "
+        "back-entered by V111111, approved by V222222",
     }
     office.bank.recount()
 

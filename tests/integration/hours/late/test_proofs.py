@@ -80,7 +80,7 @@ def test_a_file_of_another_kind_than_it_says(
     answer = office.prove(key, data, name, said)
     assert (answer.status_code, answer.json["type"]) == (422, "/problems/proof-kind-wrong")
     assert answer.json["errors"][0]["field"] == "file"
-    assert "PDF, JPEG or PNG" in answer.json["detail"]
+    assert "PDF, JPEG, PNG, HEIC or WebP" in answer.json["detail"]
     assert stored(office) == (0, 0, 0)
     assert office.ask("GET", f"back-entries/{key}", by=office.filer).json["proof"] is None
 

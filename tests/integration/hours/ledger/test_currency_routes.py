@@ -136,7 +136,7 @@ def test_a_wallet_takes_up_to_its_cap(send: Send, bank: Bank) -> None:
     fill(bank, **{f"volunteer__{OTHER}": 90_000 - 20})
     refused = send("POST", "/transfers", number=NUMBERS[OTHER], minutes=21, language="en")
     assert refused.status_code == 409
-    assert "takes 20 more minutes at most" in refused.get_json()["detail"]
+    assert "can receive up to 20 min" in refused.get_json()["detail"]
     assert send("POST", "/transfers", number=NUMBERS[OTHER], minutes=20).status_code == 201
 
 
@@ -189,21 +189,22 @@ def test_a_statement_tells_each_move_in_both_languages(send: Send, bank: Bank) -
         for language in ("zh", "en")
     }
     assert told["zh"] == {
-        "earn": "2026-05-03 “敬老院陪伴”公示期满，得 148 分钟",
+        "earn": "2026-05-03 “敬老院陪伴”公示期满，获得 148 分钟",
         "cap": "2026-05-03 “敬老院陪伴”所得超过上限，48 分钟捐入“湖镇”公益池",
-        "earn_reversal": "2026-05-03 “敬老院陪伴”的计时被撤销，扣回 148 分钟：不在现场",
-        "redeem": "兑换用去 60 分钟：洗衣液",
+        "earn_reversal": "2026-05-03 “敬老院陪伴”的时长已冲销，扣回 148 分钟：不在现场",
+        "redeem": "兑换支出 60 分钟：洗衣液",
         "give_back": "兑换取消，退回 60 分钟",
         "expire": "2025-05 以前所得的 1 分钟已过期",
     }
     assert told["en"] == {
-        "earn": "148 minutes earned on 2026-05-03 by “敬老院陪伴”: its public notice is over",
-        "cap": "over the cap: 48 minutes of “敬老院陪伴” on 2026-05-03, given to the pool of 湖镇",
-        "earn_reversal": "148 minutes taken back: “敬老院陪伴” on 2026-05-03 counts no more"
+        "earn": "148 minutes earned for “敬老院陪伴” on 2026-05-03, after public notice",
+        "cap": "48 minutes from “敬老院陪伴” on 2026-05-03 exceeded the wallet limit "
+        "and went to the donation pool of 湖镇",
+        "earn_reversal": "148 minutes deducted: the hours for “敬老院陪伴” on 2026-05-03 were reversed"
         ": 不在现场",
-        "redeem": "60 minutes spent in the shop: 洗衣液",
-        "give_back": "60 minutes given back by the shop",
-        "expire": "expired: 1 minute that came in before 2025-05",
+        "redeem": "60 minutes spent on a reward: 洗衣液",
+        "give_back": "60 minutes refunded for a cancelled reservation",
+        "expire": "1 minute received before 2025-05 expired",
     }
 
 

@@ -39,18 +39,18 @@ def test_the_whole_road_from_the_shift_to_the_hours(counter: Counter) -> None:
     form = form_of(page, "shift_id")
     assert form["check_in_at"].value == "2026-05-03T09:00", "the shift's own times at first"
     page = file(counter)
-    assert "Please attach the proof" in told(page)
+    assert "Upload evidence so that someone else" in told(page)
     page = prove(page)
     assert told(page) == "Evidence uploaded."
     assert not page.html.select("input[name=proof_sha256]"), "she filed it herself"
-    assert "another coordinator approves it" in page.text
+    assert "another coordinator must approve it" in page.text
     browser = counter.open()
     page = browser.get("/office/back-entries").click(href=page.request.path)
     proof = page.click("Download evidence")
     assert (proof.body, proof.headers["X-Content-Type-Options"]) == (PDF, "nosniff")
     assert proof.headers["Content-Security-Policy"] == "default-src 'none'; sandbox"
     page = sent(form_of(page, "proof_sha256"))
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There is nothing else to review."
     assert counter.bank.minutes(HER) == 90
 
 
@@ -67,7 +67,7 @@ def test_another_proof_than_was_looked_at_is_not_approved(counter: Counter) -> N
     prove(mine, "list.png", PNG, "image/png")
     page = sent(form_of(page, "proof_sha256"))
     assert page.status_int == 412
-    assert "Somebody changed this meanwhile" in page.text
+    assert "Someone else has changed this record" in page.text
     assert counter.bank.minutes(HER) == 0
 
 
@@ -106,7 +106,7 @@ def test_declined_with_a_reason(counter: Counter) -> None:
     page = sent(form_of(counter.open().get(path), "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="名单上没有她的名字")
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There is nothing else to review."
     assert "名单上没有她的名字" in counter.open().get(path).text
     assert counter.bank.minutes(HER) == 0
 
@@ -117,18 +117,18 @@ def test_whoever_filed_it_and_whose_it_is_cannot_decide(counter: Counter) -> Non
         page = counter.open(who).get(path)
         assert not page.html.select("input[name=proof_sha256]")
     page = counter.open(HER).get(path)
-    assert "You cannot decide this one" in page.text
+    assert "You cannot make this decision" in page.text
     page = counter.open(APPROVER, ORGANISERS).get(path)
-    assert "You cannot decide this one" in page.text, "an organiser does not approve"
+    assert "You cannot make this decision" in page.text, "an organiser does not approve"
 
 
 def test_without_a_proof_nobody_can_approve_and_the_filer_may_withdraw(counter: Counter) -> None:
     mine = file(counter)
     page = counter.open().get(mine.request.path)
-    assert "cannot be approved" in page.text
+    assert "cannot approve this back-entry" in page.text
     page = sent(next(one for one in mine.forms.values() if one.action.endswith("/withdraw")))
     assert told(page) == "Back-entry withdrawn."
     waiting = counter.open().get("/office/back-entries")
-    assert "No back-entry waits for you" in waiting.text
+    assert "No back-entries to approve" in waiting.text
     withdrawn = counter.open().get("/office/back-entries", {"state": "withdrawn"})
     assert len(withdrawn.html.select("ul.rows > li")) == 1

@@ -57,7 +57,7 @@ def test_honours_trainings_and_evaluations_stand_on_one_page(honoured: Desk) -> 
 
 def test_a_record_goes_to_another_organisation_and_can_be_taken_back(desk: Desk) -> None:
     empty = desk.open().get("/hours/transfer")
-    assert "没有可以转移的" in empty.text
+    assert "暂无可转移的" in empty.text
     desk.serve()
     find = desk.open().get("/hours/transfer").forms[0]
     find["q"] = "没有"

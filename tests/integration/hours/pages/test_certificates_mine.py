@@ -31,7 +31,7 @@ def signed(desk: Desk, api: Any, bearer: Any) -> Desk:
 def test_none_was_made_yet(desk: Desk) -> None:
     page = desk.open().get("/my/certificates")
     assert "您还没有开具过证明" in page.text
-    assert "没有可以开具证明的服务" in page.click("开具新的证明").text
+    assert "没有可开具证明的服务" in page.click("开具新的证明").text
 
 
 def test_she_makes_one_downloads_it_and_anybody_checks_it(signed: Desk) -> None:

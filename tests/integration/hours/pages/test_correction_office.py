@@ -24,19 +24,19 @@ def asked(counter: Counter, **about: Any) -> str:
 def test_one_checks_and_another_decides(counter: Counter) -> None:
     path = asked(counter)
     page = counter.open(CHECKER, ORGANISERS).get("/office/corrections").click(href=path)
-    assert "Nothing stands at this shift" in page.text
-    assert "Her whole record" not in page.text, "an organiser may not open it"
+    assert "No hours are recorded for this shift" in page.text
+    assert "View volunteer profile" not in page.text, "an organiser may not open it"
     page = sent(form_of(page, "finding"), finding="名单上有她的签名")
-    assert told(page) == "Done. Nothing else waits."
+    assert told(page) == "Saved. There is nothing else to review."
     page = counter.open(CHECKER).get(path)
-    assert "You cannot decide this one" in page.text, "she checked it"
+    assert "You cannot make this decision" in page.text, "she checked it"
     page = counter.open().get("/office/corrections").click(href=path)
     assert "名单上有她的签名" in page.text
-    assert "Her whole record" in page.text
+    assert "View volunteer profile" in page.text
     page = sent(
         form_of(page, "decision"), decision="accept", check_in_at="2026-05-03T10:00", reason="属实"
     )
-    assert told(page) == "Done. Nothing else waits."
+    assert told(page) == "Saved. There is nothing else to review."
     assert counter.bank.minutes(HER) == 120, "from ten, not from nine"
     settled = counter.open().get(path)
     assert "Approved" in settled.text
@@ -47,7 +47,7 @@ def test_one_checks_and_another_decides(counter: Counter) -> None:
 
 def test_what_stands_is_shown_with_its_explanation(counter: Counter) -> None:
     page = counter.open().get(asked(counter, journal_id=attended(counter), text=SCRIPT))
-    assert "60 minutes count" in page.text
+    assert "60 minutes credited" in page.text
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
 
@@ -72,6 +72,6 @@ def test_times_that_cannot_be_stay_to_be_mended(counter: Counter) -> None:
 def test_nobody_settles_her_own(counter: Counter) -> None:
     path = asked(counter)
     page = counter.open(HER).get(path)
-    assert "You cannot decide this one" in page.text
+    assert "You cannot make this decision" in page.text
     check(counter, path.rpartition("/")[2])
     assert not counter.open(HER).get(path).html.select("textarea")

@@ -118,7 +118,7 @@ def test_where_nothing_stands_she_names_the_shift(desk: Desk) -> None:
 
 
 def test_her_long_days_say_what_waits(desk: Desk) -> None:
-    assert "没有超过上限的日子" in desk.open().get("/hours/long-days").text
+    assert "暂无超限时长" in desk.open().get("/hours/long-days").text
     desk.serve("08:00", "18:00", shift=("08:00", "18:00"))
     page = desk.open().get("/hours").click("超限时长")
     assert "计入 8小时 · 未计入 2小时" in " ".join(page.html.select_one("ul.stack").text.split())

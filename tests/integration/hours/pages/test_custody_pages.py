@@ -34,14 +34,14 @@ def test_a_transfer_is_answered(counter: Counter) -> None:
     page = sent(form_of(page, "verdict"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "verdict"), verdict="accepted", reason="欢迎")
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There are no more pending items."
     assert counter.bank.store.cases.custodian(HER, ELSEWHERE) == TOWN
 
 
 def test_nobody_answers_her_own_transfer(counter: Counter) -> None:
     path = transfer(counter)
     page = counter.open(HER).get(path)
-    assert "You cannot decide this one" in page.text
+    assert "You cannot make this decision" in page.text
     assert not page.html.select("textarea")
 
 
@@ -53,7 +53,7 @@ def test_an_administrator_names_a_successor(counter: Counter) -> None:
     assert page.status_int in (409, 422)
     assert page.html.select_one("#e-to_organisation_id")
     page = sent(form_of(page, "reason"), to_organisation_id=COUNTY)
-    assert told(page) == "It is recorded."
+    assert told(page) == "Record saved."
     assert "合并" in page.html.select_one("dl").text
     sent(form_of(page, "reason"), reason="选错了")
     assert counter.bank.store.cases.successors() == {}
@@ -77,14 +77,14 @@ def test_a_star_is_granted_on_application(counter: Counter, fresh_rules: None) -
     )
     counter.serve()
     assert counter.ask("POST", "stars/applications", by=counter.her).status_code == 201
-    page = counter.open().get("/office/hours/stars").click("Decide")
+    page = counter.open().get("/office/hours/stars").click("Review")
     assert "2 h 28 min" in page.text
     page = sent(form_of(page, "verdict"), verdict="declined")
     assert page.html.select_one("#e-reason"), "declined only with a reason"
     own = counter.open(HER).get(page.request.path)
-    assert "cannot decide about your own" in own.text
+    assert "cannot review your own" in own.text
     page = sent(form_of(page, "verdict"), verdict="granted")
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There are no more pending items."
     assert counter.bank.store.cases.granted_star(HER) == 1
 
 

@@ -35,7 +35,7 @@ def frozen(counter: Counter) -> list[Any]:
 
 def test_it_is_told_in_words_with_its_evidence(counter: Counter, finding: str) -> None:
     page = counter.open().get("/office/findings").click(href=finding)
-    assert "minutes in the night" in page.text
+    assert "minutes recorded at night" in page.text
     assert page.html.select_one(f"a[href='/office/people/{HER}']")
     assert page.html.select_one(f"a[href='/office/people/{FILER}']")
     assert "敬老院陪伴" in page.text
@@ -54,7 +54,7 @@ def test_dismissed_with_a_reason(counter: Counter, finding: str) -> None:
     form = next(one for one in page.forms.values() if one["form"].value == "dismiss")
     assert form["reason"].id == "f-reason", "the one that is wrong"
     page = sent(form, reason="夜间值守，有签到表")
-    assert told(page) == "Settled. Nothing else waits."
+    assert told(page) == "Decision saved. There is nothing else to review."
     settled = counter.open().get("/office/findings", {"status": "dismissed"}).click(href=finding)
     assert "夜间值守，有签到表" in settled.text
     assert frozen(counter) == []
@@ -70,11 +70,11 @@ def test_frozen_by_one_and_freed_by_another(counter: Counter, finding: str) -> N
     form = form_of(page, "volunteer_ids")
     assert form["reason"].value == "正在核实"
     form["volunteer_ids"] = True
-    assert told(sent(form)) == "Settled. Nothing else waits."
+    assert told(sent(form)) == "Decision saved. There is nothing else to review."
     assert [one["volunteer_id"] for one in frozen(counter)] == [HER]
     href = f"/office/hours/freezes/{HER}"
     mine = counter.open().get("/office/hours/freezes").click(href=href)
-    assert "You cannot decide this one" in mine.text
+    assert "You cannot make this decision" in mine.text
     assert not mine.html.select("textarea")
     page = counter.open(SECOND).get(href)
     assert (
@@ -87,16 +87,16 @@ def test_frozen_by_one_and_freed_by_another(counter: Counter, finding: str) -> N
 def test_whom_it_concerns_cannot_settle_it(counter: Counter, finding: str) -> None:
     for who in (HER, FILER):
         page = counter.open(who).get(finding)
-        assert "You cannot decide this one" in page.text
+        assert "You cannot make this decision" in page.text
         assert not page.html.select("textarea")
 
 
 def test_a_wallet_is_frozen_by_number(counter: Counter) -> None:
     page = counter.open().get("/office/hours/freezes").click("Add record")
     page = sent(form_of(page, "volunteer_id"), volunteer_id="V000", reason="正在核实")
-    assert "Nobody has this name or number" in page.html.select_one("#e-volunteer_id").text
+    assert "No one was found for" in page.html.select_one("#e-volunteer_id").text
     page = sent(form_of(page, "volunteer_id"), volunteer_id="Vaaa")
-    assert told(page) == "It is recorded."
+    assert told(page) == "Record saved."
     new = counter.open().get("/office/hours/freezes/new?volunteer_id=Vaaa")
     again = sent(form_of(new, "volunteer_id"), reason="再次")
     assert again.status_int == 409

@@ -21,7 +21,7 @@ def test_it_puts_all_together(desk: Any) -> None:
 
 def test_the_banks_own_piece_names_its_work(desk: Any) -> None:
     browser = desk.open(grants=[("coordinator", "/a/")])
-    assert "后台程序没有动静" in browser.get("/hours/parts/health").text
+    assert "后台程序无响应" in browser.get("/hours/parts/health").text
 
 
 def test_only_coordinators_see_it(desk: Any) -> None:

@@ -8,7 +8,7 @@ def test_it_is_explained_and_the_right_time_is_typed(counter: Counter) -> None:
     """Activities takes it (tests/integration/activities/pages/test_correcting.py)."""
     key = counter.serve()
     page = counter.open().get(f"/office/hours/lines/{key}")
-    assert "148 minutes count" in page.text
+    assert "148 minutes credited" in page.text
     form = form_of(page, "check_in_at", "check_out_at", "reason", "void")
     assert form.action == f"/organise/attendances/{key.rpartition('-')[0]}"
     assert [form[name].value[-5:] for name in ("check_in_at", "check_out_at")] == ["09:02", "11:47"]
@@ -30,6 +30,6 @@ def test_a_back_entry_is_taken_back(counter: Counter) -> None:
 def test_nobody_takes_back_her_own(counter: Counter) -> None:
     path = f"/office/hours/lines/{counter.serve()}"
     page = counter.open(HER).get(path)
-    assert "cannot decide about your own hours" in page.text
+    assert "cannot manage your own hours" in page.text
     assert not page.html.select("textarea")
     counter.open().get("/office/hours/lines/x", status=404)

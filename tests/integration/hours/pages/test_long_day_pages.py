@@ -27,17 +27,20 @@ def test_what_is_approved_counts_and_the_next_one_is_offered(
     assert "2 h" in long_day.text
     page = sent(form_of(long_day, "decision"), minutes_up_to="540", reason="防汛值守")
     assert counter.bank.minutes(HER) == 540 + 480
-    assert told(page) == "Decided. Here is the next one."
+    assert told(page) == "Decision saved. The next item is shown below."
     assert page.request.path.endswith("2026-05-04")
     page = sent(form_of(page, "decision"), decision="decline", reason="没有必要")
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There is nothing else to review."
     assert counter.bank.minutes(HER) == 540 + 480
 
 
 def test_what_was_typed_stays_beside_what_is_wrong_with_it(long_day: Any) -> None:
     page = sent(form_of(long_day, "decision"), minutes_up_to="900", reason="防汛值守")
     assert page.status_int == 422
-    assert "Approve between 481 and 600 minutes" in page.html.select_one("#e-minutes_up_to").text
+    assert (
+        "Enter a daily total between 481 and 600 minutes"
+        in page.html.select_one("#e-minutes_up_to").text
+    )
     assert form_of(page, "reason")["reason"].value == "防汛值守"
     page = sent(form_of(page, "reason"), minutes_up_to="", reason="")
     assert page.html.select_one("#e-reason").text == "Fill in this field."
@@ -50,7 +53,7 @@ def test_stored_markup_is_text(long_day: Any) -> None:
 
 def test_whom_it_concerns_is_told_beforehand_that_she_cannot_decide(counter: Counter) -> None:
     counter.serve("08:00", "18:00", shift=("08:00", "18:00"), recorded_by=FILER)
-    for who, why in ((HER, "your own"), (FILER, "You recorded this attendance yourself")):
+    for who, why in ((HER, "your own"), (FILER, "You recorded this attendance.")):
         page = counter.open(who).get(DAY)
         assert not page.html.select("textarea")
         assert why in page.html.select_one("[role=note]").text

@@ -6,7 +6,7 @@ from tests.integration.hours.pages.conftest import Desk
 
 def test_nothing_is_in_notice(desk: Desk) -> None:
     page = desk.open().get("/notice")
-    assert "现在没有公示中的时长" in page.text
+    assert "暂无公示中的时长" in page.text
     assert "您没有提出过异议" in page.click("我提出的异议").text
 
 

@@ -19,10 +19,10 @@ def test_an_upheld_one_reverses_the_hours(counter: Counter, objection: str) -> N
     browser = counter.open()
     page = browser.get("/office/objections").click(href=objection)
     assert "当天没有看到她" in page.text
-    assert "148 minutes count" in page.text
+    assert "148 minutes credited" in page.text
     assert "赵干事" not in page.text, "who objects is not shown"
     page = sent(form_of(page, "verdict"), verdict="upheld", reason="照片里没有她")
-    assert told(page) == "Decided. Nothing else waits."
+    assert told(page) == "Decision saved. There are no more pending items."
     assert counter.bank.minutes(HER) == 0
     settled = browser.get(objection)
     assert "Upheld" in settled.text
@@ -40,5 +40,5 @@ def test_a_reason_is_asked_for_and_the_choice_stays(counter: Counter, objection:
 @pytest.mark.parametrize("who", [HER, CHECKER, FILER])
 def test_nobody_concerned_decides(counter: Counter, objection: str, who: str) -> None:
     page = counter.open(who).get(objection)
-    assert "You cannot decide this one" in page.text
+    assert "You cannot make this decision" in page.text
     assert not page.html.select("textarea")

@@ -11,7 +11,7 @@ from tests.unit.hours.attendances import at
 
 def test_where_nothing_waits_it_says_so(counter: Counter) -> None:
     page = counter.open().get("/office")
-    assert "Nothing waits for you" in page.text
+    assert "You have no tasks" in page.text
     assert '<!--# include virtual="/activities/parts/office" -->' in page.text
     assert '<!--# include virtual="/volunteers/parts/office" -->' in page.text
     assert '<!--# include virtual="/registers/parts/office" -->' in page.text
@@ -76,7 +76,7 @@ def test_the_pictures_add_up_to_the_totals(counter: Counter) -> None:
     assert sorted(pictures["Attendances by activity type"]) == ["1", "2"]
     assert sorted(pictures["Hours by activity type"]) == ["1 h", "3 h 28 min"]
     elsewhere = counter.open().get("/office", {"year": "2025", "organisation_id": TOWN})
-    assert "No hours in this year yet" in elsewhere.text
+    assert "No hours for this year yet" in elsewhere.text
     assert not elsewhere.html.select("table.bars")
     narrowed = counter.open().get("/office", {"organisation_id": COUNTY})
     assert narrowed.html.select_one(f"option[value='{COUNTY}']").has_attr("selected")

@@ -114,7 +114,7 @@ def test_what_people_wrote_is_text(desk: Desk) -> None:
 def test_the_book_in_english(desk: Desk) -> None:
     line = desk.serve()
     page = desk.open(language="en").get("/hours", headers={"Accept-Language": "en"})
-    assert "97 h 32 min more until star 1" in page.text
+    assert "97 h 32 min more for a 1-star rating" in page.text
     assert "Statement" in page.text
     text = desk.open(language="en").get(f"/hours/{line}", headers={"Accept-Language": "en"}).text
     assert "How these hours were calculated" in text

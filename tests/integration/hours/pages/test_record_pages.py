@@ -24,7 +24,7 @@ def honour(counter: Counter, **values: str) -> Any:
 
 def test_an_honour_is_recorded_shown_and_revoked(counter: Counter) -> None:
     page = honour(counter, title=SCRIPT)
-    assert told(page) == "It is recorded."
+    assert told(page) == "Record saved."
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
     page = sent(form_of(page, "reason"), reason="")
@@ -44,19 +44,17 @@ def test_what_is_wrong_stands_beside_its_field(counter: Counter) -> None:
     mine = counter.open(HER).get(f"{RECORDS}/honours/new")
     page = sent(form_of(mine, "title"), volunteer_id="Vaaa", title="优秀", date="2026-05-01")
     assert page.status_int == 403
-    assert "about yourself" in page.html.select_one("#e-volunteer_id").text
+    assert "your own records" in page.html.select_one("#e-volunteer_id").text
 
 
 def test_a_training_of_many_is_recorded_at_once(counter: Counter) -> None:
     page = counter.open(FILER, ORGANISERS).get(f"{RECORDS}/new/trainings")
     typed = {"title": "急救培训", "content": "心肺复苏", "minutes": "180", "date": "2026-05-01"}
     page = sent(form_of(page, "numbers"), **typed, numbers="Vaaa\nV999\n")
-    assert (
-        "Person 2: Nobody has this name or number: V999" in page.html.select_one("#e-numbers").text
-    )
+    assert "Person 2: No one was found for “V999”" in page.html.select_one("#e-numbers").text
     assert form_of(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = sent(form_of(page, "numbers"), numbers="Vaaa\nV333")
-    assert told(page) == "It is recorded."
+    assert told(page) == "Record saved."
     assert len(page.html.select("ul.rows > li")) == 2
 
 
@@ -71,7 +69,7 @@ def test_participants_pasted_by_name_are_previewed(counter: Counter) -> None:
     page = sent(form_of(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
     assert "Nothing is saved yet" in page.text
     assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
-    assert told(sent(form_of(page, "numbers"))) == "It is recorded."
+    assert told(sent(form_of(page, "numbers"))) == "Record saved."
 
 
 def test_an_evaluation_says_who_said_so(counter: Counter) -> None:
@@ -85,7 +83,7 @@ def test_an_evaluation_says_who_said_so(counter: Counter) -> None:
     page = sent(form_of(page, "score"), said_by="李奶奶", score="6")
     assert page.html.select_one("#e-score")
     page = sent(form_of(page, "score"), score="5")
-    assert told(page) == "It is recorded."
+    assert told(page) == "Record saved."
     facts = page.html.select_one("dl").text
     assert all(said in facts for said in ("By a beneficiary", "李奶奶", "很耐心", "敬老院陪伴"))
 
@@ -93,5 +91,5 @@ def test_an_evaluation_says_who_said_so(counter: Counter) -> None:
 def test_nobody_revokes_her_own(counter: Counter) -> None:
     honour(counter)
     page = counter.open(HER).get(f"{RECORDS}/honours").click("View")
-    assert "You cannot decide this one" in page.text
+    assert "You cannot make this decision" in page.text
     counter.open().get("/office/records/fame/x", status=404)

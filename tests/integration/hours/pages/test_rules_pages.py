@@ -35,13 +35,13 @@ def test_each_rule_is_explained_with_where_it_comes_from(counter: Counter) -> No
     assert page.text.count("Default") == 19
     assert "Change rules" not in page.text
     chinese = counter.open(language="zh").get("/office/rules")
-    assert "提前到场做准备的人" in chinese.text
+    assert "提前到场准备的" in chinese.text
 
 
 def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(counter: Counter) -> None:
     page = change(counter, grace_before="30", stars="50, 150", notice_days="5", cap_minutes="1000")
-    assert "Another coordinator confirms it" in told(page)
-    assert "two different persons" in page.html.select_one("[role=note]").text
+    assert "Another coordinator must confirm it" in told(page)
+    assert "A second person must approve it" in page.html.select_one("[role=note]").text
     path = page.request.path
     assert "Confirm" not in [one.text for one in page.html.select("main button")]
     assert "/office/rules/waiting" not in counter.open().get("/office").text
@@ -49,7 +49,7 @@ def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(counter
     assert "/office/rules/waiting" in other.get("/office").text
     page = other.get("/office/rules/waiting").click(href=path)
     page = sent(next(f for f in page.forms.values() if f["form"].value == "confirm"))
-    assert told(page) == "Confirmed. Nothing else waits."
+    assert told(page) == "Rule change confirmed. There is nothing else to review."
     [row] = counter.bank.database["rules"].find()
     assert row["values"] == {
         "grace_before": 30, "stars": [3000, 9000], "notice_days": 5, "cap_minutes": 60000
@@ -66,7 +66,7 @@ def test_a_row_is_taken_back_before_its_day(counter: Counter) -> None:
     form = next(f for f in page.forms.values() if f["form"].value == "take_back")
     page = sent(form)
     assert told(page) == "Rule change withdrawn."
-    assert "it will not hold" in page.text
+    assert "will not take effect" in page.text
     assert "taken back" in counter.open().get(f"/office/rules?organisation_id={COUNTY}").text
 
 

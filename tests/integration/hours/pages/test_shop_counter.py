@@ -41,23 +41,29 @@ def test_goods_are_handed_over_by_their_code(town: Town) -> None:
     assert "洗衣液" in page.text
     assert "V000001" in page.text
     page = sent(form_of(page, "code", "csrf"))
-    assert told(page) == "Handed over: 洗衣液."
+    assert told(page) == "Collected: 洗衣液."
     assert town.bank.store.reservations.get(key)["status"] == "handed_over"
-    assert "Nothing waits under this code" in town.open().get("/office/shop", {"code": code}).text
+    assert (
+        "No uncollected reward matches this code"
+        in town.open().get("/office/shop", {"code": code}).text
+    )
 
 
 def test_a_wrong_code_and_ones_own_are_refused(town: Town) -> None:
     key, code = town.code()
-    assert "Nothing waits under this code" in town.open().get("/office/shop?code=ZZZZZZ").text
+    assert (
+        "No uncollected reward matches this code"
+        in town.open().get("/office/shop?code=ZZZZZZ").text
+    )
     page = town.open(HER).get("/office/shop", {"code": code})
     page = sent(form_of(page, "code", "csrf"))
     assert page.status_int == 403
-    assert "cannot do this for yourself" in page.text
+    assert "cannot process your own reservation" in page.text
     browser = town.open()
     form = form_of(browser.get("/office/shop", {"code": code}), "code", "csrf")
     page = sent(form, code="ZZZZZZ")
     assert page.status_int == 409
-    assert "not the code" in page.text
+    assert "code is incorrect" in page.text
     assert town.bank.store.reservations.get(key)["status"] == "reserved"
     elsewhere = town.open(OTHER, [("organiser", f"/{'e' * 24}/")])
     assert "Nothing waits" in elsewhere.get("/office/shop", {"code": code}).text

@@ -50,7 +50,7 @@ def test_a_second_person_applies_it(counter: Counter) -> None:
     path = begin(counter, **{"values.grace_before": "0"}).request.path
     work(counter)
     mine = counter.open().get(path)
-    assert "two different persons" in mine.html.select_one("[role=note]").text
+    assert "A second person must approve it" in mine.html.select_one("[role=note]").text
     assert not mine.html.select("main textarea")
     page = counter.open(SECOND).get(path)
     page = sent(form_of(page, "reason"), reason="")
@@ -71,7 +71,7 @@ def test_who_would_gain_does_not_apply_it(counter: Counter) -> None:
     path = begin(counter, **{"values.grace_after": "20"}).request.path
     work(counter)
     page = counter.open(SECOND).get(path)
-    assert "Your own hours would grow" in page.text
+    assert "would increase your own hours" in page.text
     assert not page.html.select("main textarea")
 
 

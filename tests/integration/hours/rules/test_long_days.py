@@ -83,7 +83,7 @@ def test_more_waits_for_the_parent_organisation(desk: Desk) -> None:
 def test_over_twelve_hours_need_the_level_above_too(desk: Desk) -> None:
     desk.serve("06:00", "20:00")
     assert desk.decide("b", COUNTY, minutes_up_to=721).get_json()["errors"][0]["message"] == (
-        "Approve between 481 and 720 minutes of the day; more needs the level above."
+        "Enter a daily total between 481 and 720 minutes. More needs higher-level approval."
     )
     assert desk.decide("b", COUNTY).get_json()["stage"] == 2
     assert desk.minutes() == 720

@@ -87,7 +87,7 @@ def test_a_rule_holds_from_its_day_on_and_is_inherited(office: Office) -> None:
 def test_the_past_and_today_are_not_changed_like_this(office: Office, first: str) -> None:
     answer = office.set(TOWN, first, {"step": 30})
     assert (answer.status_code, answer.get_json()["type"]) == (422, "/problems/rule-too-early")
-    assert answer.get_json()["detail"].startswith("A new rule holds from 2026-05-04")
+    assert answer.get_json()["detail"].startswith("A new rule cannot start before 2026-05-04")
 
 
 def test_tomorrow_is_tomorrow_by_the_offices_clock(bank: Bank, office: Office) -> None:
