@@ -152,7 +152,7 @@ def test_nothing_that_stands_there_is_lost(office: Client) -> None:
 def test_services_at_work_are_in_the_way(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(loader, "_TIMEOUT_SECONDS", 0)
     kernel.record_heartbeat(client["kindhours_hours"], "hours.worker", {})
-    with pytest.raises(NotEmpty, match=r"at work here \(hours.worker\)"):
+    with pytest.raises(NotEmpty, match=r"still running \(hours.worker\)"):
         require_empty(client)
     old = {"$set": {"at": system_clock().replace(year=2020)}}
     client["kindhours_hours"][kernel.HEARTBEATS].update_one({"_id": "hours.worker"}, old)
@@ -162,7 +162,7 @@ def test_services_at_work_are_in_the_way(client: Client, monkeypatch: pytest.Mon
 def test_a_restore_that_was_cut_off_is_begun_again(office: Client) -> None:
     before, data = everything(office), backup(office)
     clear(office)
-    with pytest.raises(Unreadable, match="cut off"):
+    with pytest.raises(Unreadable, match="truncated"):
         restore(office, data[:-10])
     assert office["kindhours_hours"]["format"].find_one("restore"), "nobody may serve"
     assert office["kindhours_hours"]["words"].find_one()

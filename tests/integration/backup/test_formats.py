@@ -47,7 +47,7 @@ def test_data_of_an_earlier_format_is_migrated(office: Client) -> None:
     migrate(hours, LATER)
     clear(office)
     restore(office, data)
-    assert "type `kindhours migrate`" in str(find_incompatibility(hours, LATER))
+    assert "run `kindhours migrate`" in str(find_incompatibility(hours, LATER))
     migrate(hours, LATER)
     assert (find_incompatibility(hours, LATER), hours["words"].find_one()) == (
         None,
@@ -76,5 +76,5 @@ def test_what_is_half_restored_is_not_backed_up(
 ) -> None:
     office["kindhours_hours"][COLLECTION].insert_one({"_id": "restore"})
     ended = typed(mongo_uri, "backup", str(tmp_path / "night.kindhours"))
-    assert (ended.exit_code, "kindhours_hours is half restored" in ended.output) == (1, True)
+    assert (ended.exit_code, "kindhours_hours is only partly restored" in ended.output) == (1, True)
     assert not list(tmp_path.glob("*night*"))

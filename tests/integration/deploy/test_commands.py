@@ -103,4 +103,4 @@ def test_a_broker_that_is_away_is_one_line() -> None:
     env = {"MONGO_URI": "mongodb://127.0.0.1:1", "AMQP_URI": "amqp://127.0.0.1:1"}
     result = CliRunner().invoke(main, ["dead-letters", "list"], env=env)
     assert result.exit_code == 1
-    assert result.output.startswith("Error: a server does not answer")
+    assert result.output.startswith("Error: a server is not responding")

@@ -108,7 +108,7 @@ def add_ours(folder: Path) -> None:
 
 def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: Path) -> None:
     with typed(folder, "run") as run:
-        reached(run, "making an example")
+        reached(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_activities.sign_ups.find_one())
         everybody = psutil.Process(run.pid).children(recursive=True)
@@ -120,7 +120,7 @@ def test_a_killed_start_leaves_nothing_that_runs_and_no_half_an_example(folder: 
 
 def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
     with typed(folder, "run") as run:
-        reached(run, "making an example")
+        reached(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_hours.journals.find_one())
             for one in psutil.Process(run.pid).children():
@@ -145,7 +145,7 @@ def test_it_is_made_once_and_exact_though_workers_die(folder: Path) -> None:
             verdict, _ = verify_when_idle(databases, found["amqp_uri"], Evidence())
         assert verdict.exact, verdict
         add_ours(folder)
-        assert "end it first" in said(folder, "example", "remove")
+        assert "stop it first" in said(folder, "example", "remove")
         run.send_signal(signal.SIGINT)
 
 

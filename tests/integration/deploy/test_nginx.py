@@ -143,7 +143,7 @@ def test_an_address_of_nobody_is_a_404_problem(front: str, path: str) -> None:
 def test_people_are_told_as_people(front: str) -> None:
     lost, away = get(f"{front}/nowhere"), get(f"{front}/activities/1")
     assert (lost.status_code, away.status_code) == (404, 503)
-    assert "没有这个页面" in lost.content.decode()
+    assert "页面不存在" in lost.content.decode()
     assert "本页会自动重试" in away.content.decode()
     assert away.headers["Retry-After"] == "2"
 

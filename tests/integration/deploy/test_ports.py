@@ -46,7 +46,7 @@ def test_a_port_that_was_asked_for_and_is_taken_is_named() -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
         run = RunFile()
-        with pytest.raises(PortTaken, match=f"port {port} is taken by another program"):
+        with pytest.raises(PortTaken, match=f"port {port} is in use by another program"):
             run.choose_ports(only=port)
         run.release_ports()
 

@@ -133,7 +133,7 @@ def test_a_worker_lives_on_servers_elsewhere(
     [
         ("name", "certificate is not valid for '127.0.0.1'"),
         ("authority", "certificate verify failed"),
-        ("own", ("connection closed", "unknown ca", "who signed the certificate")),
+        ("own", ("connection closed", "unknown ca", "trusts the issuer")),
     ],
 )
 def test_what_the_certificates_do_not_say_is_refused_with_the_reason(
@@ -150,6 +150,6 @@ def test_what_the_certificates_do_not_say_is_refused_with_the_reason(
     bad = outside.settings(**changes[wrong])  # type: ignore[arg-type]
     refused = migrate({**outside.settings(), server: bad[server]})
     assert refused.returncode == 1
-    assert refused.stderr.startswith("Error: a server does not answer: ")
+    assert refused.stderr.startswith("Error: a server is not responding: ")
     reasons = (reason,) if isinstance(reason, str) else reason
     assert any(one in refused.stderr for one in reasons), refused.stderr

@@ -98,14 +98,14 @@ def test_a_key_is_changed_in_two_steps_and_nothing_is_lost(
 ) -> None:
     first = secrets()[setting]
     register(databases, secrets())
-    assert "Start all services again. Then `kindhours keys renew`" in run("rotate", key).output
+    assert "Restart all services. Then run `kindhours keys renew`" in run("rotate", key).output
     assert secrets()[setting].endswith("," + first)
-    assert f"{5 if key in ('identity', 'index') else 1} to be sealed anew" in run().output
+    assert f"{5 if key in ('identity', 'index') else 1} to re-encrypt" in run().output
     early = run("rotate", key)
-    assert (early.exit_code, "lie under an older key" in early.output) == (1, True)
-    assert "records sealed anew" in run("renew").output
+    assert (early.exit_code, "still using an older key" in early.output) == (1, True)
+    assert "records re-encrypted" in run("renew").output
     assert "done: rotate removes the old key" in run().output
-    assert "the change is done" in run("rotate", key).output
+    assert "Rotation is done" in run("rotate", key).output
     assert parse_keys(secrets()[setting]).keys() == {2}
     assert run().exit_code == 0
     people = databases["kindhours_volunteers"]["people"].find()
@@ -127,7 +127,7 @@ def test_nothing_is_sealed_with_a_key_that_the_services_do_not_know_yet(
     run("rotate", "tokens")
     assert run("rotate", "identity").exit_code == 0, "the first step of each key needs no start"
     for words in (["rotate", "tokens"], ["rotate", "identity"], ["renew"]):
-        assert "do not know the changed keys yet" in run(*words).output
+        assert "have not loaded the changed keys" in run(*words).output
     (tmp_path / "run.json").touch()
     assert run("rotate", "tokens").exit_code == 0
 
@@ -138,8 +138,10 @@ def test_a_key_that_is_missing_is_told(
     register(databases, secrets())
     other = f"2:{keys.new_key()}"
     told = run(IDENTITY_KEYS=other)
-    assert (told.exit_code, "older versions of IDENTITY_KEYS: put" in told.output) == (1, True)
-    assert "version 1 is not configured: put it back" in run("renew", IDENTITY_KEYS=other).output
+    assert (told.exit_code, "older versions of IDENTITY_KEYS: restore" in told.output) == (1, True)
+    assert (
+        "version 1 is not configured: restore the key" in run("renew", IDENTITY_KEYS=other).output
+    )
 
 
 def test_nobody_is_signed_out_while_the_token_key_is_changed(

@@ -88,11 +88,11 @@ DAY_1, DAY_2 = "currency:0:2026-11-21", "currency:0:2026-11-22"
     ("cheat", "where", "what"),
     [
         (change("currency_journals", "donate:1", by="x" * 24), {"chained"},
-         "journal donate:1 is not as it was when block page:currency:0:000000000002 was written"),
+         "journal donate:1 was changed after block page:currency:0:000000000002 was written"),
         (remove("currency_journals", "donate:2"), {"chained", "recounted"},
          "journal donate:2 is missing from block page:currency:0:000000000003"),
         (insert("currency_journals", give("forged", 1)), {"chained", "recounted"},
-         "journal donate:forged stands in no block"),
+         "journal donate:forged is not in any block"),
         (change("currency_journals", FIRST, at=START + timedelta(hours=1)), {"chained"},
          f"block {FIRST} was changed"),
         (change("purses", LI, minutes=5_000), {"balanced", "recounted"},
@@ -102,7 +102,7 @@ DAY_1, DAY_2 = "currency:0:2026-11-21", "currency:0:2026-11-22"
         (change("purses", "chain:currency:0", number=9), {"chained"},
          "block page:currency:0:000000000009 is missing: its head names it"),
         (change("purses", "chain:currency:0", number=1), {"chained"},
-         "chain currency:0 goes on to block 3, its head stands at 1"),
+         "chain currency:0 goes on to block 3, but its head is at 1"),
         (cut_off, {"chained"},
          "block page:currency:0:000000000002 is missing: the seal of 2026-11-22 names it"),
         (change("seals", DAY_1, journals=99), {"chained"}, f"seal {DAY_1} was changed"),
@@ -112,11 +112,11 @@ DAY_1, DAY_2 = "currency:0:2026-11-21", "currency:0:2026-11-22"
          f"seal {DAY_2} has an invalid signature"),
         (change("seals", DAY_2, key_id=None), {"chained"}, f"seal {DAY_2} is not signed"),
         (change("seals", DAY_2, key_id="f" * 16), {"chained"},
-         f"seal {DAY_2} is signed with a key nobody has: {'f' * 16}"),
+         f"seal {DAY_2} is signed with an unknown key: {'f' * 16}"),
         (earn_twice, {"earned"},
          f"currency journal earn:again {TWICE}"),
         (earn_from_nothing, {"earned"},
-         "currency journal earn:ghost-000 refers to ghost-000, which is no credit"),
+         "currency journal earn:ghost-000 refers to ghost-000, which is not a credit"),
     ],
 )  # fmt: skip
 def test_what_is_done_behind_the_banks_back_is_found_and_named(
@@ -131,7 +131,7 @@ def test_what_is_done_behind_the_banks_back_is_found_and_named(
 def test_a_credit_that_earns_for_another_is_found(sealed: World) -> None:
     earn_for_another(sealed)
     [fault] = found(sealed)["earned"]
-    assert "whose credit it is not" in fault
+    assert "which do not match its credit" in fault
 
 
 def test_a_tampered_credit_of_the_record_is_named(sealed: World) -> None:
@@ -139,5 +139,5 @@ def test_a_tampered_credit_of_the_record_is_named(sealed: World) -> None:
     change("journals", key, checked_in_by="roll_call")(sealed)
     page = "page:record:0:000000000001"
     assert found(sealed) == {
-        "chained": [f"journal {key} is not as it was when block {page} was written"]
+        "chained": [f"journal {key} was changed after block {page} was written"]
     }

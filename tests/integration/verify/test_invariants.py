@@ -204,7 +204,7 @@ def test_what_is_broken_on_purpose_is_found(
 
 def test_an_answered_check_out_that_was_lost_is_found(world: World) -> None:
     assert attendance.check_attendances_credited(world.databases, [*world.attended, "a" * 24]) == [
-        Finding("I1", f"check-out {'a' * 24} was answered and is not in the database")
+        Finding("I1", f"check-out {'a' * 24} was acknowledged but is not in the database")
     ]
 
 

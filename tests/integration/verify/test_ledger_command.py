@@ -40,9 +40,10 @@ def books(world: World) -> dict[str, list[Document]]:
 def test_sound_books_are_said_to_be_sound(run: Run) -> None:
     found = run("verify")
     assert found.exit_code == 0, found.output
-    for step in ("blocks of the record", "blocks of the currency", "seals", "sums", "balances"):
+    blocks = ("hours ledger blocks", "time-credit ledger blocks")
+    for step in (*blocks, "signed checkpoints", "sums", "balances"):
         assert f"{step} " in found.output
-    assert "both books are sound" in found.output
+    assert "both ledgers are consistent" in found.output
 
 
 def test_each_fault_is_named_and_the_exit_code_says_so(run: Run, sealed: World) -> None:
@@ -111,7 +112,7 @@ def test_from_books_that_were_tampered_with_nothing_is_restored(run: Run, sealed
     before = balances(sealed)
     found = run("rebuild")
     assert found.exit_code == 1
-    assert "balances cannot be taken from this" in found.output
+    assert "cannot rebuild the balances" in found.output
     assert balances(sealed) == before
 
 
@@ -120,6 +121,6 @@ def test_one_rebuild_at_a_time(run: Run, sealed: World) -> None:
 
     leases.acquire(sealed.databases.hours, "rebuild_balances", "another", 60)
     found = run("rebuild")
-    assert (found.exit_code, "being rebuilt already" in found.output) == (1, True)
+    assert (found.exit_code, "already being rebuilt" in found.output) == (1, True)
     leases.release(sealed.databases.hours, "rebuild_balances", "another")
     assert run("rebuild").exit_code == 0

@@ -53,7 +53,7 @@ def test_blocks_in_another_order_are_known() -> None:
     same = sealed([b"one", b"two", b"end"])
     start, size = BEGINNING + 24, 4 + 3 + 17
     one, two = same[start : start + size], same[start + size : start + 2 * size]
-    with pytest.raises(Unreadable, match="block 1 is not as it was written"):
+    with pytest.raises(Unreadable, match="block 1 failed its integrity check"):
         read(same[:start] + two + one + same[start + 2 * size :])
     with pytest.raises(Unreadable, match="block 1"):
         read(same[:start] + same[start + size :])
@@ -62,12 +62,12 @@ def test_blocks_in_another_order_are_known() -> None:
 @pytest.mark.parametrize(
     ("data", "keys", "said"),
     [
-        (FILE + b"x", KEYS, "added behind the end"),
-        (b"PK\x03\x04", KEYS, "no backup"),
-        (b"", KEYS, "no backup"),
+        (FILE + b"x", KEYS, "unexpected data after its end"),
+        (b"PK\x03\x04", KEYS, "not a Kindhours backup"),
+        (b"", KEYS, "not a Kindhours backup"),
         (FILE.replace(b"backup 1", b"backup 2", 1), KEYS, "newer release"),
-        (FILE, {1: b"a" * 32}, "version 2 of BACKUP_KEYS, which is not here"),
-        (FILE, {2: b"c" * 32}, "another key than version 2"),
+        (FILE, {1: b"a" * 32}, "version 2 of BACKUP_KEYS, which is missing"),
+        (FILE, {2: b"c" * 32}, "version 2 of BACKUP_KEYS is not the key"),
     ],
 )
 def test_why_a_file_cannot_be_read(data: bytes, keys: dict[int, bytes], said: str) -> None:
