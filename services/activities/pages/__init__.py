@@ -11,7 +11,6 @@ from services.activities.pages import (
     check_in_page,
     closing,
     course_pages,
-    draft_deletion,
     editing,
     health,
     home_page,
@@ -71,18 +70,10 @@ def blueprints(context: Context) -> list[Pages]:
         attendance_correction.pages(context),
         archive_page.pages(context),
         voiding.pages(context),
-        draft_deletion.pages(context),
         import_lists.pages(context),
         office_part.pages(context),
         health.pages(context.store),
         tour.pages(context),
-        *_on_site_blueprints(context),
-    ]
-
-
-def _on_site_blueprints(context: Context) -> list[Pages]:
-    """Return the blueprints for recording attendance on site, by phone or on paper."""
-    return [
         onsite.pages(context),
         screen.pages(context),
         roll.pages(context),

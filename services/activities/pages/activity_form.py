@@ -85,10 +85,20 @@ class EditSheet(EditForm, Sheet):
 
 
 _COLLAPSED_FIELDS = (
-    "mode", "withdrawal_minutes", "opens_at", "closes_at", "minimum_age", "maximum_age",
-    "qualifications", "in_charge", "person_in_charge_id", "point", "check_in", "team_ids",
+    "mode",
+    "withdrawal_minutes",
+    "opens_at",
+    "closes_at",
+    "minimum_age",
+    "maximum_age",
+    "qualifications",
+    "in_charge",
+    "person_in_charge_id",
+    "point",
+    "check_in",
+    "team_ids",
     "course",
-)  # fmt: skip
+)
 _MULTI_VALUE_FIELDS = ("team_ids", "belongs_to")
 _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 

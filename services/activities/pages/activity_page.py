@@ -51,7 +51,27 @@ def pages(context: Context) -> Pages:
     def one(activity_id: str) -> Response:
         return render_page(activity_id, Form())
 
-    _add_sign_up_routes(routes, render_page, context)
+    @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("volunteer", provisional=True)
+    def enter(activity_id: str, shift_id: str) -> Any:
+        form = Form()
+
+        def submit() -> Any:
+            role_id = form.load(SignUpInput())["role_id"]
+            message = SignUp(shift_id, current().volunteer_id, role_id)
+            return sign_up(message, context=context)
+
+        if not form.attempt(submit):
+            return render_page(activity_id, form)
+        notice = CONFIRMATIONS[form.result["status"]]
+        return done(f"/my/shifts/{form.result['_id']}", notice.zh, notice.en)
+
+    @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
+    @allow("public")
+    def come_back(activity_id: str, shift_id: str) -> Any:
+        """Redirect a browser that requests the form's URL after sign-in or a reload."""
+        return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
+
     return routes
 
 
@@ -81,29 +101,6 @@ def _other_dates(activity: JsonDict, now: datetime, store: Store) -> list[JsonDi
     weeks = store.series.list_activities(series_of(activity), now)
     upcoming = [week for week in weeks if week["status"] == "published"]
     return [week for week in upcoming if week["_id"] != activity["activity_id"]]
-
-
-def _add_sign_up_routes(routes: Pages, render_page: Any, context: Context) -> None:
-    @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
-    @allow("volunteer", provisional=True)
-    def enter(activity_id: str, shift_id: str) -> Any:
-        form = Form()
-
-        def submit() -> Any:
-            role_id = form.load(SignUpInput())["role_id"]
-            message = SignUp(shift_id, current().volunteer_id, role_id)
-            return sign_up(message, context=context)
-
-        if not form.attempt(submit):
-            return render_page(activity_id, form)
-        notice = CONFIRMATIONS[form.result["status"]]
-        return done(f"/my/shifts/{form.result['_id']}", notice.zh, notice.en)
-
-    @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
-    @allow("public")
-    def come_back(activity_id: str, shift_id: str) -> Any:
-        """Redirect a browser that requests the form's URL after sign-in or a reload."""
-        return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
 
 
 def _team_names(team_ids: list[str], store: Store) -> list[str]:

@@ -47,12 +47,7 @@ class ChosenInput(Input):
 def pages(context: Context) -> Pages:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Pages("applicants", __name__, url_prefix="/organise")
-    _add_sign_up_routes(routes, context)
-    _add_message_route(routes, context)
-    return routes
 
-
-def _add_sign_up_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string:activity_id>")
     @allow("volunteer")
     def people(activity_id: str) -> Any:
@@ -89,6 +84,42 @@ def _add_sign_up_routes(routes: Pages, context: Context) -> None:
     def back(activity_id: str) -> Any:
         """Show the page when the browser returns to the form's URL after sign-in."""
         return render_page(activity_id, Form(), context)
+
+    settings: ActivitySettings = context.settings
+
+    @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
+    @allow("volunteer")
+    def write(activity_id: str) -> Any:
+        caller, store = current(), context.store
+        activity = get_managed_activity(activity_id, caller, store=store)
+        initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
+        form = Form(initial)
+
+        def send() -> Any:
+            loaded = form.load(MessageInput())
+            return send_message(SendMessage(activity_id, by=caller, **loaded), context=context)
+
+        if form.sent and form.attempt(send):
+            people = form.result["people"]
+            return done(
+                f"/organise/{activity_id}/message",
+                f"消息已发给{people}人。",
+                f"Sent to {people} people." if people != 1 else "Sent to one person.",
+            )
+        form.seconds = None  # no countdown: the error says to try again tomorrow
+        return show(
+            "activities/organise/message.html",
+            title=t("给报名者发消息", "Message volunteers"),
+            status=form.status,
+            back=(f"/organise/{activity_id}", activity["title"]),
+            form=form,
+            activity=activity,
+            sent=list_sent_messages(activity_id, caller, store=store),
+            most=settings.messages_a_day,
+            words=words,
+        )
+
+    return routes
 
 
 def render_page(activity_id: str, form: Form, context: Context) -> Response:
@@ -161,39 +192,3 @@ def _next_page_url(activity_id: str, cursor: str | None) -> str:
         key: value for key, value in request.args.items() if key in ("shift_id", "status", "q")
     }
     return f"/organise/{activity_id}?{urlencode({**filters, 'cursor': cursor})}#people"
-
-
-def _add_message_route(routes: Pages, context: Context) -> None:
-    settings: ActivitySettings = context.settings
-
-    @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
-    @allow("volunteer")
-    def write(activity_id: str) -> Any:
-        caller, store = current(), context.store
-        activity = get_managed_activity(activity_id, caller, store=store)
-        initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
-        form = Form(initial)
-
-        def send() -> Any:
-            loaded = form.load(MessageInput())
-            return send_message(SendMessage(activity_id, by=caller, **loaded), context=context)
-
-        if form.sent and form.attempt(send):
-            people = form.result["people"]
-            return done(
-                f"/organise/{activity_id}/message",
-                f"消息已发给{people}人。",
-                f"Sent to {people} people." if people != 1 else "Sent to one person.",
-            )
-        form.seconds = None  # no countdown: the error says to try again tomorrow
-        return show(
-            "activities/organise/message.html",
-            title=t("给报名者发消息", "Message volunteers"),
-            status=form.status,
-            back=(f"/organise/{activity_id}", activity["title"]),
-            form=form,
-            activity=activity,
-            sent=list_sent_messages(activity_id, caller, store=store),
-            most=settings.messages_a_day,
-            words=words,
-        )

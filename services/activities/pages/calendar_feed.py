@@ -30,7 +30,27 @@ _FEED_PATH = "/my/shifts/calendar.ics"
 def pages(context: Context) -> Pages:
     routes = Pages("calendar_feed", __name__, url_prefix="/my/shifts")
     secret = context.settings.code_keys[0]
-    _add_feed_route(routes, context)
+
+    @routes.get("/calendar.ics")
+    @allow("public")
+    def feed() -> Response:
+        """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
+        try:
+            person = _get_key_owner(
+                request.args.get("key", ""), context.settings.code_keys, context.store
+            )
+        except NotFound as error:
+            return Response(error.text("en"), 404, mimetype="text/plain")
+        rows = context.store.mine.list_since(person["_id"], context.clock() - _HISTORY, _MAX_EVENTS)
+        english = request.args.get("lang") == "en"
+        text = calendar_file(rows, context.zone, context.url, english=english)
+        response = Response(text, mimetype="text/calendar")
+        response.headers["Content-Disposition"] = "inline; filename=kindhours.ics"
+        response.headers["Cache-Control"] = "private, max-age=300"
+        response.headers["Referrer-Policy"] = "no-referrer"
+        response.set_etag(hashlib.sha256(text).hexdigest()[:32])
+        response.make_conditional(request)
+        return response
 
     @routes.get("/calendar")
     @allow("volunteer")
@@ -61,29 +81,6 @@ def pages(context: Context) -> Pages:
         return redirect("/my/shifts/calendar", 303)
 
     return routes
-
-
-def _add_feed_route(routes: Pages, context: Context) -> None:
-    @routes.get("/calendar.ics")
-    @allow("public")
-    def feed() -> Response:
-        """Serve the feed, authenticated by its key. Returns 304 if unchanged."""
-        try:
-            person = _get_key_owner(
-                request.args.get("key", ""), context.settings.code_keys, context.store
-            )
-        except NotFound as error:
-            return Response(error.text("en"), 404, mimetype="text/plain")
-        rows = context.store.mine.list_since(person["_id"], context.clock() - _HISTORY, _MAX_EVENTS)
-        english = request.args.get("lang") == "en"
-        text = calendar_file(rows, context.zone, context.url, english=english)
-        response = Response(text, mimetype="text/calendar")
-        response.headers["Content-Disposition"] = "inline; filename=kindhours.ics"
-        response.headers["Cache-Control"] = "private, max-age=300"
-        response.headers["Referrer-Policy"] = "no-referrer"
-        response.set_etag(hashlib.sha256(text).hexdigest()[:32])
-        response.make_conditional(request)
-        return response
 
 
 def _get_key_owner(key: str, secrets: Sequence[bytes], store: Store) -> Document:

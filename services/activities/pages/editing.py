@@ -38,11 +38,7 @@ _MAX_DATES = 6  # the notice travels in a cookie
 
 def pages(context: Context) -> Pages:
     routes = Pages("editing", __name__, url_prefix="/organise")
-    _add_edit_route(routes, context)
-    return routes
 
-
-def _add_edit_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/edit", methods=["GET", "POST"])
     @allow("organiser")
     def edit(activity_id: str) -> Any:
@@ -60,6 +56,8 @@ def _add_edit_route(routes: Pages, context: Context) -> None:
         ):
             return _redirect_after_save(form.result, activity, context.zone)
         return render_form(form, activity, None, context)
+
+    return routes
 
 
 def _redirect_after_save(weeks: list[WeekOutcome], before: JsonDict, zone: tzinfo) -> Response:

@@ -22,12 +22,7 @@ _PAGE_SIZE = 20
 
 def pages(context: Context) -> Pages:
     routes = Pages("my_shifts", __name__, url_prefix="/my/shifts")
-    _add_list_route(routes, context)
-    _add_detail_routes(routes, context)
-    return routes
 
-
-def _add_list_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
@@ -51,8 +46,6 @@ def _add_list_route(routes: Pages, context: Context) -> None:
             now=now,
         )
 
-
-def _add_detail_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string:sign_up_id>")
     @allow("volunteer")
     def one(sign_up_id: str) -> Response:
@@ -74,6 +67,8 @@ def _add_detail_routes(routes: Pages, context: Context) -> None:
     def come_back(sign_up_id: str) -> Any:
         """Redirect a browser that reloads the form's URL."""
         return redirect(f"/my/shifts/{sign_up_id}", 303)
+
+    return routes
 
 
 def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:

@@ -1,4 +1,4 @@
-"""The organiser's activity lists, and actions to publish, cancel, take over and undo."""
+"""The organiser's activity lists, and actions to publish, delete, cancel, take over and undo."""
 
 from datetime import datetime
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 from flask import request
 
 from services.activities.context import Context
-from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.http.inputs import Reason
 from services.activities.operations.publishing.cancel_activity import (
     CancelActivity,
@@ -18,6 +18,7 @@ from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
 )
+from services.activities.operations.publishing.discard_draft import DiscardDraft, discard_draft
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
     publish_activity,
@@ -36,10 +37,8 @@ from shared.web import allow, current
 def pages(context: Context) -> Pages:
     routes = Pages("organise", __name__, url_prefix="/organise")
     _add_list_routes(routes, context)
-    _add_publish_and_cancel_routes(routes, context)
-    _add_take_over_route(routes, context)
-    _add_undo_route(routes, context)
-    _add_cancel_shift_route(routes, context)
+    _add_cancellation_routes(routes, context)
+    _add_management_routes(routes, context)
     return routes
 
 
@@ -96,16 +95,7 @@ def _load_activities(
     return all_units, groups
 
 
-def _add_publish_and_cancel_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/publish")
-    @allow("organiser")
-    def publish(activity_id: str) -> Any:
-        form, message = Form(), PublishActivity(activity_id, current())
-        if not form.attempt(lambda: publish_activity(message, context=context)):
-            return applicants.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
-
+def _add_cancellation_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/cancel")
     @allow("organiser")
     def cancel(activity_id: str) -> Any:
@@ -123,42 +113,10 @@ def _add_publish_and_cancel_routes(routes: Pages, context: Context) -> None:
             "Activity cancelled. Everyone who signed up will be notified.",
         )
 
-
-def _add_take_over_route(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/take-over")
-    @allow("organiser")
-    def take_over(activity_id: str) -> Any:
-        form, caller = Form(), current()
-        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
-        fields = {"person_in_charge_id": caller.volunteer_id}
-        message = ChangeActivity(activity_id, revision, fields, caller)
-        if not form.attempt(lambda: change_activity(message, context=context)):
-            return applicants.render_page(activity_id, form, context)
-        url = f"/organise/{activity_id}"
-        return done(url, "现在由您负责。", "You are now the person in charge.")
-
-
-def _add_undo_route(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/take-back")
-    @allow("organiser")
-    def undo(activity_id: str) -> Any:
-        form, message = Form(), UndoLastEdit(activity_id, current())
-        if not form.attempt(lambda: undo_last_edit(message, context=context)):
-            return applicants.render_page(activity_id, form, context)
-        return done(
-            f"/organise/{activity_id}",
-            "已撤销，报名已恢复，报名者会收到通知。",
-            "Change undone. Sign-ups will be restored and volunteers notified.",
-        )
-
-
-def _add_cancel_shift_route(routes: Pages, context: Context) -> None:
-    store = context.store
-
     @routes.post("/shifts/<string:shift_id>/cancel")
     @allow("organiser")
-    def drop(shift_id: str) -> Any:
-        activity, form = store.activities.get_by_shift(shift_id), Form()
+    def cancel_one_shift(shift_id: str) -> Any:
+        activity, form = context.store.activities.get_by_shift(shift_id), Form()
         if activity is None:
             raise NoSuchShift()
 
@@ -172,4 +130,58 @@ def _add_cancel_shift_route(routes: Pages, context: Context) -> None:
             f"/organise/{activity['_id']}",
             "场次已取消，报名者会收到通知。",
             "Shift cancelled. Everyone who signed up will be notified.",
+        )
+
+
+def _add_management_routes(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/publish")
+    @allow("organiser")
+    def publish(activity_id: str) -> Any:
+        form, message = Form(), PublishActivity(activity_id, current())
+        if not form.attempt(lambda: publish_activity(message, context=context)):
+            return applicants.render_page(activity_id, form, context)
+        url = f"/organise/{activity_id}"
+        return done(url, "已发布，可以报名了。", "Published. Volunteers can now sign up.")
+
+    @routes.post("/<string:activity_id>/discard")
+    @allow("organiser")
+    def discard(activity_id: str) -> Any:
+        form, message = Form(), DiscardDraft(activity_id, current())
+
+        def submit() -> str:
+            try:
+                return discard_draft(message, store=context.store)
+            except NoSuchActivity:  # the button was pressed twice
+                return ""
+
+        if not form.attempt(submit):
+            return applicants.render_page(activity_id, form, context)
+        return done(
+            "/organise",
+            f"草稿{form.result and f'“{form.result}”'}已删除。",
+            f"The draft {form.result and f'“{form.result}” '}has been deleted.",
+        )
+
+    @routes.post("/<string:activity_id>/take-over")
+    @allow("organiser")
+    def take_over(activity_id: str) -> Any:
+        form, caller = Form(), current()
+        revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
+        fields = {"person_in_charge_id": caller.volunteer_id}
+        message = ChangeActivity(activity_id, revision, fields, caller)
+        if not form.attempt(lambda: change_activity(message, context=context)):
+            return applicants.render_page(activity_id, form, context)
+        url = f"/organise/{activity_id}"
+        return done(url, "现在由您负责。", "You are now the person in charge.")
+
+    @routes.post("/<string:activity_id>/take-back")
+    @allow("organiser")
+    def undo(activity_id: str) -> Any:
+        form, message = Form(), UndoLastEdit(activity_id, current())
+        if not form.attempt(lambda: undo_last_edit(message, context=context)):
+            return applicants.render_page(activity_id, form, context)
+        return done(
+            f"/organise/{activity_id}",
+            "已撤销，报名已恢复，报名者会收到通知。",
+            "Change undone. Sign-ups will be restored and volunteers notified.",
         )

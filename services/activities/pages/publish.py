@@ -35,11 +35,7 @@ from shared.web.problems import language
 
 def pages(context: Context) -> Pages:
     routes = Pages("publish", __name__, url_prefix="/organise")
-    _add_create_route(routes, context)
-    return routes
 
-
-def _add_create_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("organiser")
     def new() -> Any:
@@ -52,6 +48,8 @@ def _add_create_route(routes: Pages, context: Context) -> None:
         ):
             return _redirect_after_create(form.result, request.form.get("weeks", "0"))
         return render_form(form, None, copied, context)
+
+    return routes
 
 
 def _redirect_after_create(activity: JsonDict, times: str) -> Response:

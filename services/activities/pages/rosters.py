@@ -16,12 +16,12 @@ from services.activities.operations.rosters.delete_roster_view import delete_ros
 from services.activities.operations.rosters.export_roster import export_roster
 from services.activities.operations.rosters.read_roster import read_roster_page
 from services.activities.operations.rosters.save_roster_view import save_roster_view
-from services.activities.pages.roster_options import filter_options, quick_filters
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.views.access_log import list_access_log
-from services.activities.views.roster_choices import roster_choices, team_names
-from shared.pages import Form, Pages, done, show, t
+from services.activities.views.roster_choices import Choices, roster_choices, team_names
+from shared.pages import Both, Form, Pages, done, show, t
+from shared.pages.words import day, when
 from shared.refusal import Invalid
 from shared.web import allow, current
 from shared.web.problems import language
@@ -32,6 +32,20 @@ FILTER_NAMES = (
     "organisation_id", "activity_id", "shift_id", "team_id", "from", "to", "status", "presence",
     "q", "phone_tail", "sort",
 )  # fmt: skip
+Options = list[tuple[str, str]]
+PRESENCES = {
+    "in": Both("正在现场", "On site now"),
+    "came": Both("已到场", "Attended"),
+    "absent": Both("未签到", "Not checked in"),
+}
+SORTS = {
+    "name": Both("按姓名", "By name"),
+    "start": Both("按场次时间，先早后晚", "By shift, earliest first"),
+    "-start": Both("按场次时间，先晚后早", "By shift, latest first"),
+    "status": Both("按状态", "By status"),
+    "check_in": Both("按签到时间，先早后晚", "By check-in, earliest first"),
+    "-check_in": Both("按签到时间，先晚后早", "By check-in, latest first"),
+}
 
 
 class NotADay(Invalid):
@@ -114,11 +128,11 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             status=form.status,
             form=form,
             found=page,
-            choices=filter_options(choices),
+            choices=_filter_options(choices),
             asked=filters,
             views=_saved_views(context.store),
             teams=team_names(page["items"], store=context.store) if page else {},
-            quick=quick_filters(context.today),
+            quick=_quick_filters(context.today),
             query=urlencode(filters, doseq=True),
             first=not request.args.get("cursor"),
             statuses=STATUS_LABELS,
@@ -209,3 +223,38 @@ def _add_access_log_route(routes: Pages, store: Store) -> None:
             statuses=STATUS_LABELS,
             back=(BASE_PATH, t("花名册", "Rosters")),
         )
+
+
+def _filter_options(choices: Choices) -> dict[str, Options]:
+    """Return (value, label) options for each filter, indenting organisations by depth."""
+    min_depth = min((unit["path"].count("/") for unit in choices.organisations), default=0)
+    return {
+        "organisations": [
+            (unit["_id"], "　" * (unit["path"].count("/") - min_depth) + unit["name"])
+            for unit in choices.organisations
+        ],
+        "teams": [(team["_id"], team["name"]) for team in choices.teams],
+        "activities": [
+            (activity["_id"], f"{activity['title']} · {day(activity['starts_at'])}")
+            for activity in choices.activities
+        ],
+        "shifts": [(shift["shift_id"], when(shift["start"])) for shift in choices.shifts],
+        "presences": [(value, str(text)) for value, text in PRESENCES.items()],
+        "statuses": [(value, t(*texts)) for value, texts in STATUS_LABELS.items()],
+        "sorts": [(value, str(text)) for value, text in SORTS.items()],
+    }
+
+
+def _quick_filters(today: date) -> list[tuple[str, str]]:
+    """Return (label, query string) shortcuts for common searches."""
+    month_start = today.replace(day=1)
+    last_month_end = month_start - timedelta(days=1)
+    return [
+        (t("今天的名单", "Today"), f"from={today}&to={today}"),
+        (t("本月到场", "Attended this month"), f"from={month_start}&to={today}&presence=came"),
+        (
+            t("上月到场", "Attended last month"),
+            f"from={last_month_end.replace(day=1)}&to={last_month_end}&presence=came",
+        ),
+        (t("待审核", "Pending applications"), "status=applied"),
+    ]

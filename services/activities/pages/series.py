@@ -29,12 +29,7 @@ _DEFAULT_WEEKS = 4
 
 def pages(context: Context) -> Pages:
     routes = Pages("series_pages", __name__, url_prefix="/organise")
-    _add_repeat_route(routes, context)
-    _add_cancel_route(routes, context)
-    return routes
 
-
-def _add_repeat_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:activity_id>/repeat", methods=["GET", "POST"])
     @allow("organiser")
     def repeat(activity_id: str) -> Response:
@@ -77,8 +72,6 @@ def _add_repeat_route(routes: Pages, context: Context) -> None:
             made=summarise_weeks(form.result or []),
         )
 
-
-def _add_cancel_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/series/cancel")
     @allow("organiser")
     def cancel(activity_id: str) -> Any:
@@ -96,6 +89,8 @@ def _add_cancel_route(routes: Pages, context: Context) -> None:
             f"已取消{zh}，报名者会收到通知。",
             f"Cancelled: {en}. Everyone who signed up will be notified.",
         )
+
+    return routes
 
 
 def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:

@@ -40,22 +40,7 @@ class NobodyTicked(Invalid):
 def pages(context: Context) -> Pages:
     """Build the pages. The poster is public; a person in charge needs no role for the sheet."""
     routes = Pages("papers_pages", __name__)
-    _add_print_routes(routes, context)
-    _add_entry_route(routes, context)
 
-    @routes.get("/activities/<string:activity_id>/poster.pdf")
-    @allow("public")
-    def poster(activity_id: str) -> Response:
-        """Serve a PDF poster with a QR code for the activity's public page."""
-        activity = views.get_activity_view(activity_id, current_or_none(), store=context.store)
-        url = f"{context.url}/activities/{activity_id}"
-        file = poster_pdf(activity, url, language(), now=context.clock(), context=context)
-        return pdf_response(file, f"海报-{activity['title']}", "poster")
-
-    return routes
-
-
-def _add_print_routes(routes: Pages, context: Context) -> None:
     @routes.get("/onsite/<string:shift_id>/sheet.pdf")
     @allow("volunteer")
     def sheet(shift_id: str) -> Response:
@@ -78,8 +63,6 @@ def _add_print_routes(routes: Pages, context: Context) -> None:
             blank=range(BLANK_LINES),
         )
 
-
-def _add_entry_route(routes: Pages, context: Context) -> None:
     store = context.store
 
     @routes.route("/onsite/<string:shift_id>/paper", methods=["GET", "POST"])
@@ -129,6 +112,17 @@ def _add_entry_route(routes: Pages, context: Context) -> None:
             good=succeeded and not is_preview,
             most=MAX_ROWS,
         )
+
+    @routes.get("/activities/<string:activity_id>/poster.pdf")
+    @allow("public")
+    def poster(activity_id: str) -> Response:
+        """Serve a PDF poster with a QR code for the activity's public page."""
+        activity = views.get_activity_view(activity_id, current_or_none(), store=context.store)
+        url = f"{context.url}/activities/{activity_id}"
+        file = poster_pdf(activity, url, language(), now=context.clock(), context=context)
+        return pdf_response(file, f"海报-{activity['title']}", "poster")
+
+    return routes
 
 
 def _find_shift(shift_id: str, store: Store) -> JsonDict:
