@@ -22,13 +22,13 @@ _LOCAL_TIME_FORMAT = "%Y-%m-%dT%H:%M"
 MAX_SHIFTS, MAX_ROLES = 40, 12
 
 
-class Sheet(Form):
+class ActivityForm(Form):
     """The activity form. It displays its own values, as rows can change after submission."""
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)
         self.boxes = request.form.getlist("boxes")
-        self.touches: Effects | None = None
+        self.effects: Effects | None = None
         self.step = request.form.get("do", "") if self.sent else ""
         if self.sent:
             self._show_submitted()
@@ -44,7 +44,7 @@ class Sheet(Form):
         return row_layout(self.first)
 
     @property
-    def more_wrong(self) -> bool:
+    def has_collapsed_error(self) -> bool:
         """Return whether the collapsed section contains an error."""
         return any(name.partition(".")[0] in _COLLAPSED_FIELDS for name in self.errors)
 
@@ -57,14 +57,14 @@ class Sheet(Form):
     def ticked(self, name: str) -> bool:
         return bool(self.first.get(name))
 
-    def typed(self) -> MultiDict[str, str]:
+    def form_data(self) -> MultiDict[str, str]:
         """Return the form data to load into a schema."""
         form_data: MultiDict[str, str] = MultiDict(self.first)
         for box in self.boxes:
             form_data.add("boxes", box)
         return form_data
 
-    def turn(self) -> bool:
+    def apply_row_action(self) -> bool:
         """Add or remove a row as the pressed button requests. Return False for other buttons."""
         action, _, position = self.step.partition(":")
         change = _ROW_ACTIONS.get(action)
@@ -74,7 +74,7 @@ class Sheet(Form):
         return True
 
 
-class EditSheet(EditForm, Sheet):
+class ActivityEditForm(EditForm, ActivityForm):
     """The form for editing a stored activity."""
 
     def attempt(self, action: Callable[[], Any]) -> bool:

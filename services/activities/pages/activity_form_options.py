@@ -33,7 +33,7 @@ def organisation_options(identity: Identity, store: Store) -> list[tuple[str, st
     return [(row["_id"], row["name"]) for row in organisations]
 
 
-def teams(identity: Identity, chosen: Sequence[str], store: Store) -> list[tuple[str, str]]:
+def team_options(identity: Identity, chosen: Sequence[str], store: Store) -> list[tuple[str, str]]:
     """Return (id, name) of the teams available to the caller, plus any already ``chosen``."""
     available = store.copies.teams_within(
         identity.paths("organiser"), identity.volunteer_id, _MAX_OPTIONS

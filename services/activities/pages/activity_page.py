@@ -30,7 +30,7 @@ def pages(context: Context) -> Pages:
             activity_id, caller, context=context, now=now
         )
         return show(
-            "activities/one.html",
+            "activities/activity.html",
             title=activity["title"],
             status=form.status,
             back=("/activities", t("全部活动", "All activities")),
@@ -38,22 +38,22 @@ def pages(context: Context) -> Pages:
             pictured=add_card_pictures([activity], store=context.store)[0],
             teams=_team_names(activity["team_ids"], context.store),
             form=form,
-            runs=caller is not None and can_manage_activity(caller, activity),
+            can_manage=caller is not None and can_manage_activity(caller, activity),
             state=state,
             check_in_time=can_check_in_or_out,
             now=now,
-            others=_other_dates(activity, now, context.store),
-            whole=_lesson_counts_by_role(activity, now),
+            other_dates=_other_dates(activity, now, context.store),
+            lesson_counts=_lesson_counts_by_role(activity, now),
         )
 
     @routes.get("/<string:activity_id>")
     @allow("public")
-    def one(activity_id: str) -> Response:
+    def show_activity(activity_id: str) -> Response:
         return render_page(activity_id, Form())
 
     @routes.post("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
     @allow("volunteer", provisional=True)
-    def enter(activity_id: str, shift_id: str) -> Any:
+    def submit_sign_up(activity_id: str, shift_id: str) -> Any:
         form = Form()
 
         def submit() -> Any:
@@ -68,7 +68,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:activity_id>/shifts/<string:shift_id>/sign-up")
     @allow("public")
-    def come_back(activity_id: str, shift_id: str) -> Any:
+    def redirect_to_activity(activity_id: str, shift_id: str) -> Any:
         """Redirect a browser that requests the form's URL after sign-in or a reload."""
         return redirect(f"/activities/{activity_id}#s-{shift_id}", 303)
 

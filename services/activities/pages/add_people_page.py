@@ -41,7 +41,7 @@ def pages(context: Context) -> Pages:
         rows = build_rows(pasted.people, form.result or [], context)
         state = check_in_phase(shift, context.clock())
         return show(
-            "activities/enter.html",
+            "activities/add_people.html",
             title=t("登记人员", "Add people"),
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
@@ -52,7 +52,7 @@ def pages(context: Context) -> Pages:
             open_rows=[row for row in rows if is_preview or not row.is_accepted],
             ignored=pasted.ignored,
             is_preview=is_preview,
-            words=_CONSENT_LABELS,
+            consent_labels=_CONSENT_LABELS,
             arrived=form.ticked("here") if form.sent else state == "open",
             fresh=not form.sent or succeeded,
         )

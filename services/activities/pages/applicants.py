@@ -20,7 +20,7 @@ from services.activities.operations.sign_ups.decide_several import (
     DecideSeveral,
     decide_several,
 )
-from services.activities.pages import organise_words as words
+from services.activities.pages import organise_words as labels
 from services.activities.settings import ActivitySettings
 from services.activities.views.activities import serialise_activity as as_shown
 from services.activities.views.double_bookings import find_double_bookings
@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:activity_id>")
     @allow("volunteer")
-    def people(activity_id: str) -> Any:
+    def show_sign_ups(activity_id: str) -> Any:
         return render_page(activity_id, Form(), context)
 
     @routes.post("/<string:activity_id>/decide")
@@ -76,12 +76,12 @@ def pages(context: Context) -> Pages:
             "withdraw": Both("已代为取消报名", "cancelled on their behalf"),
         }[verdict]
         errors = [f"{name}：{error.text(language())}" for name, error in refused]
-        zh, en = words.lines_done(verb, count, errors)
+        zh, en = labels.lines_done(verb, count, errors)
         return done(f"/organise/{activity_id}?{request.query_string.decode()}#people", zh, en)
 
     @routes.get("/<string:activity_id>/decide")
     @allow("volunteer")
-    def back(activity_id: str) -> Any:
+    def redirect_to_sign_ups(activity_id: str) -> Any:
         """Show the page when the browser returns to the form's URL after sign-in."""
         return render_page(activity_id, Form(), context)
 
@@ -89,7 +89,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
     @allow("volunteer")
-    def write(activity_id: str) -> Any:
+    def message_volunteers(activity_id: str) -> Any:
         caller, store = current(), context.store
         activity = get_managed_activity(activity_id, caller, store=store)
         initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
@@ -115,8 +115,8 @@ def pages(context: Context) -> Pages:
             form=form,
             activity=activity,
             sent=list_sent_messages(activity_id, caller, store=store),
-            most=settings.messages_a_day,
-            words=words,
+            daily_limit=settings.messages_a_day,
+            labels=labels,
         )
 
     return routes
@@ -142,16 +142,16 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         back=("/organise", t("活动", "Activities")),
         activity=activity,
         form=form,
-        found=roster,
+        roster=roster,
         overlaps=find_double_bookings(roster["items"], store=store, now=now),
-        back_until=undo_deadline(record, now),
-        later=list_later_weeks(record, store),
+        undo_deadline=undo_deadline(record, now),
+        later_weeks=list_later_weeks(record, store),
         args=args,
         next_href=_next_page_url(activity_id, roster["next_cursor"]),
-        words=words,
+        labels=labels,
         now=now,
         manages=caller.reaches("organiser", record["organisation_path"]),
-        over=bool(record["ends_at"] and record["ends_at"] <= now),
+        has_ended=bool(record["ends_at"] and record["ends_at"] <= now),
     )
 
 

@@ -10,7 +10,7 @@ from services.activities.operations.publishing.add_photo import AddPhoto, add_ph
 from services.activities.operations.publishing.close_activity import reopen_activity
 from services.activities.operations.publishing.edit_archive import describe_photo, remove_photo
 from services.activities.pages import closing
-from services.activities.pages import organise_words as words
+from services.activities.pages import organise_words as labels
 from services.activities.views import archive as views
 from services.activities.views.activities import serialise_activity as as_shown
 from services.activities.views.managed_activity import get_managed_activity
@@ -36,15 +36,15 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string:activity_id>/archive")
     @allow("volunteer")
-    def file(activity_id: str) -> Any:
+    def show_archive(activity_id: str) -> Any:
         record = get_managed_activity(activity_id, current(), store=store)
         return show(
             "activities/organise/archive.html",
             title=t("活动档案", "Activity archive"),
             back=(f"/organise/{activity_id}", record["title"]),
             activity=as_shown(record, store),
-            found=views.archive(record, store=store, now=context.clock()),
-            words=words,
+            archive=views.archive(record, store=store, now=context.clock()),
+            labels=labels,
             manages=current().reaches("organiser", record["organisation_path"]),
         )
 
@@ -63,7 +63,7 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
 def _add_upload_route(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/photos")
     @allow("volunteer")
-    def add(activity_id: str) -> Any:
+    def upload_photos(activity_id: str) -> Any:
         form = Form()
         if not form.attempt(lambda: _save_uploads(activity_id, form, context)):
             return closing.render_page(activity_id, context, form=form)
@@ -121,7 +121,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:activity_id>/photos/<string:photo_id>/about")
     @allow("volunteer")
-    def describe(activity_id: str, photo_id: str) -> Any:
+    def edit_caption(activity_id: str, photo_id: str) -> Any:
         lock_for_edit(photo_id)
         photo = views.get_archive_photo(activity_id, photo_id, current(), store=context.store)
         form = closing.caption_form(photo, sent=True)

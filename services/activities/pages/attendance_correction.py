@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:attendance_id>", methods=["GET", "POST"])
     @allow("volunteer")
-    def one(attendance_id: str) -> Response:
+    def edit_attendance(attendance_id: str) -> Response:
         """Show and correct the recorded times. The hours service then recalculates the hours."""
         lock_for_edit(attendance_id)
         row, interval = presence.get_managed_interval(attendance_id, current(), store=context.store)
@@ -55,7 +55,7 @@ def correction_page(row: dict[str, Any], interval: dict[str, Any], form: Form) -
         row=row,
         interval=interval,
         form=form,
-        ways=METHOD_LABELS,
+        method_labels=METHOD_LABELS,
     )
 
 

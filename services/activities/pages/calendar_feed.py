@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/calendar")
     @allow("volunteer")
-    def address() -> Response:
+    def show_feed_url() -> Response:
         person = context.store.people.get(current().volunteer_id) or {}
         key = calendar_key(secret, current().volunteer_id, person.get("calendar_turn", 0))
         url = f"{context.url}{_FEED_PATH}?key={key}" + t("", "&lang=en")
@@ -76,7 +76,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/calendar/renew")
     @allow("volunteer")
-    def come_back() -> Any:
+    def redirect_to_feed_page() -> Any:
         """Redirect a browser that returns to the form's URL after sign-in."""
         return redirect("/my/shifts/calendar", 303)
 

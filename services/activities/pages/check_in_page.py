@@ -71,12 +71,12 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("")
     @allow("volunteer")
-    def digits() -> Response:
+    def show_code_form() -> Response:
         return render_page(Form())
 
     @routes.post("/<any('in','out'):way>")
     @allow("volunteer", provisional=True)
-    def typed(way: str) -> Any:
+    def submit_code(way: str) -> Any:
         form = Form()
 
         def move() -> Any:
@@ -97,7 +97,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<any('in','out'):way>")
     @allow("volunteer")
-    def type_again(way: str) -> Any:
+    def redirect_to_code_form(way: str) -> Any:
         return redirect("/c", 303)
 
 
@@ -109,7 +109,7 @@ def _allows_location(shift_id: str, store: Store) -> bool:
 def _add_scan_routes(routes: Pages, context: Context) -> None:
     @routes.get("/<string(minlength=7):token>")
     @allow("volunteer")
-    def scanned(token: str) -> Response:
+    def show_scan(token: str) -> Response:
         return _render_scan_page(token, Form(), context)
 
     @routes.post("/<string(minlength=7):token>/<any('in','out'):way>")
@@ -128,7 +128,7 @@ def _add_scan_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string(minlength=7):token>/<any('in','out'):way>")
     @allow("volunteer")
-    def scan_again(token: str, way: str) -> Any:
+    def redirect_to_scan(token: str, way: str) -> Any:
         return redirect(f"/c/{token}", 303)
 
 
@@ -177,9 +177,9 @@ def _add_attendance_route(routes: Pages, store: Store) -> None:
             title=t("您已签到", "You are checked in")
             if is_checked_in
             else t("您已签退", "You've checked out"),
-            mine=sign_up,
-            given=totals,
-            ways=METHOD_LABELS,
+            sign_up=sign_up,
+            totals=totals,
+            method_labels=METHOD_LABELS,
         )
 
 

@@ -19,7 +19,7 @@ from services.activities.operations.publishing.edit_archive import (
     save_activity_results,
     save_activity_summary,
 )
-from services.activities.pages import organise_words as words
+from services.activities.pages import organise_words as labels
 from services.activities.pages.attendance_correction import attendance_form, correction_page
 from services.activities.pages.results import parse_results, results_form_values
 from services.activities.views import closing as views
@@ -42,9 +42,9 @@ def pages(context: Context) -> Pages:
 
 
 def render_page(
-    activity_id: str, context: Context, *, form: Form | None = None, wrong_row: str = ""
+    activity_id: str, context: Context, *, form: Form | None = None, error_row: str = ""
 ) -> Response:
-    """Render the closing page. ``form`` is a rejected form, ``wrong_row`` its attendance ID."""
+    """Render the closing page. ``form`` is a rejected form, ``error_row`` its attendance ID."""
     caller, now = current(), context.clock()
     activity = get_managed_activity(activity_id, caller, store=context.store)
     return show(
@@ -54,20 +54,20 @@ def render_page(
         back=(f"/organise/{activity_id}", activity["title"]),
         activity=activity,
         course=get_course_terms(activity),
-        found=views.closing(activity, store=context.store, now=now),
+        review=views.closing(activity, store=context.store, now=now),
         form=form or Form(),
-        wrong_row=wrong_row,
+        error_row=error_row,
         summary=form if "summary" in request.form else _archive_form(activity, context),
         results=form if "guests" in request.form else _archive_form(activity, context),
         attendance_form=attendance_form,
         caption_form=caption_form,
-        most=views.MAX_REVIEW_ROWS,
-        over=bool(activity["ends_at"] and activity["ends_at"] <= now),
-        begun=bool(activity["starts_at"] and activity["starts_at"] <= now),
-        open_file=activity["status"] in ("published", "ended"),
-        closes=caller.reaches("organiser", activity["organisation_path"]),
-        photos_most=context.settings.photos,
-        words=words,
+        max_rows=views.MAX_REVIEW_ROWS,
+        has_ended=bool(activity["ends_at"] and activity["ends_at"] <= now),
+        has_started=bool(activity["starts_at"] and activity["starts_at"] <= now),
+        is_editable=activity["status"] in ("published", "ended"),
+        can_close=caller.reaches("organiser", activity["organisation_path"]),
+        max_photos=context.settings.photos,
+        labels=labels,
     )
 
 
@@ -96,7 +96,7 @@ def _add_closing_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string:activity_id>/close")
     @allow("volunteer")
-    def evening(activity_id: str) -> Any:
+    def show_review(activity_id: str) -> Any:
         return render_page(activity_id, context)
 
     @routes.post("/<string:activity_id>/close")
@@ -148,7 +148,7 @@ def _save_or_close(
 def _add_attendance_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/check-out")
     @allow("volunteer")
-    def let_go(activity_id: str) -> Any:
+    def check_out_remaining(activity_id: str) -> Any:
         """Check out the selected volunteers. Callers cannot check themselves out here."""
         get_managed_activity(activity_id, current(), store=context.store)
         ids = request.form.getlist("people")[:500]
@@ -157,7 +157,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
             form.wrong("people", t("请先勾选人员。", "Select at least one person."))
             return render_page(activity_id, context, form=form)
         count, errors = _check_out_selected(activity_id, ids, context)
-        zh, en = words.lines_done(Both("已签退", "checked out"), count, errors)
+        zh, en = labels.lines_done(Both("已签退", "checked out"), count, errors)
         return done(f"/organise/{activity_id}/close#still-in", zh, en)
 
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
@@ -182,7 +182,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
         if not form.attempt(submit):
             if form.has_conflict:  # a corrected attendance has left this page's list
                 return correction_page(row, interval, form)
-            return render_page(activity_id, context, form=form, wrong_row=attendance_id)
+            return render_page(activity_id, context, form=form, error_row=attendance_id)
         return done(
             f"/organise/{activity_id}/close#forgotten",
             "已更正，本人会收到通知。",

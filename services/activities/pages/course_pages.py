@@ -37,15 +37,15 @@ def pages(context: Context) -> Pages:
         return show(
             "activities/my_courses.html",
             title=t("我的课程", "My courses"),
-            found=courses,
-            standings=ATTENDANCE_BADGES,
+            courses=courses,
+            attendance_badges=ATTENDANCE_BADGES,
             form=form,
             status=form.status,
         )
 
     @routes.get("/my/courses")
     @allow("volunteer")
-    def mine() -> Response:
+    def show_my_courses() -> Response:
         return render_page(Form())
 
     @routes.post("/my/courses/<string:activity_id>/leave")
@@ -71,9 +71,9 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
             status=form.status,
             back=(f"/organise/{activity_id}", activity["title"]),
             activity=activity,
-            found=views.attendance_sheet(activity, context=context, now=context.clock()),
+            sheet=views.attendance_sheet(activity, context=context, now=context.clock()),
             form=form,
-            standings=ATTENDANCE_BADGES,
+            attendance_badges=ATTENDANCE_BADGES,
         )
 
     def apply_correction(
@@ -98,7 +98,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/organise/<string:activity_id>/lessons/<string:sign_up_id>/was-there")
     @allow("volunteer")
-    def was_there(activity_id: str, sign_up_id: str) -> Any:
+    def record_present(activity_id: str, sign_up_id: str) -> Any:
         return apply_correction(
             mark_learner_present, activity_id, sign_up_id, "已记为到课。", "Marked as present."
         )
@@ -109,7 +109,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
 def _add_export_routes(routes: Pages, context: Context) -> None:
     @routes.get("/organise/<string:activity_id>/lessons.xlsx")
     @allow("volunteer")
-    def table(activity_id: str) -> Response:
+    def export_attendance(activity_id: str) -> Response:
         activity = get_managed_activity(activity_id, current(), store=context.store)
         sheet = views.attendance_sheet(activity, context=context, now=context.clock())
         headings = [t("姓名", "Name"), t("编号", "Number")]

@@ -19,8 +19,8 @@ from services.activities.operations.publishing.publish_draft import PublishDraft
 from services.activities.operations.publishing.repeat_weekly import WeekOutcome
 from services.activities.pages import activity_form_options
 from services.activities.pages.activity_form import (
-    EditSheet,
-    Sheet,
+    ActivityEditForm,
+    ActivityForm,
     map_errors_to_rows,
     renumber_rows,
 )
@@ -47,12 +47,12 @@ def pages(context: Context) -> Pages:
         activity = get_managed_activity(activity_id, caller, store=store)
         caller.must_reach("organiser", activity["organisation_path"])
         lifecycle.check_status(activity, "draft", "published")
-        form = EditSheet(_initial_values(activity, context), record=activity)
+        form = ActivityEditForm(_initial_values(activity, context), record=activity)
         if (
             form.sent
-            and not form.turn()
+            and not form.apply_row_action()
             and form.attempt(lambda: _save_changes(form, activity, context))
-            and not form.touches
+            and not form.effects
         ):
             return _redirect_after_save(form.result, activity, context.zone)
         return render_form(form, activity, None, context)
@@ -94,9 +94,9 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
     return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
 
 
-def _save_changes(form: Sheet, activity: JsonDict, context: Context) -> Any:
+def _save_changes(form: ActivityForm, activity: JsonDict, context: Context) -> Any:
     schema = ActivityFields()
-    loaded = schema.load(form_to_json(schema, form.typed()))
+    loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = complete_fields(form, loaded, activity, context)
     fields.setdefault("shifts", [])
     key, revision, by = activity["_id"], activity["revision"], current()
@@ -112,7 +112,7 @@ def _save_changes(form: Sheet, activity: JsonDict, context: Context) -> Any:
 
 
 def _publish(
-    form: Sheet, draft: JsonDict, change: ChangeActivity, context: Context
+    form: ActivityForm, draft: JsonDict, change: ChangeActivity, context: Context
 ) -> list[WeekOutcome]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
     flag_blank_fields(form, {**draft, **change.fields})
@@ -125,7 +125,7 @@ def _publish(
     return [WeekOutcome(None, "done", publish_draft(message, context=context)), *later]
 
 
-def _needs_confirmation(form: Sheet, change: ChangeActivity, context: Context) -> bool:
+def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Context) -> bool:
     """Put the change's effects on the form and return True, unless none need confirming."""
     effects = preview_activity_edit(change, context=context, whole_series=form.ticked("following"))
     fingerprint = f"{effects.people}.{effects.overlapping}"
@@ -133,7 +133,7 @@ def _needs_confirmation(form: Sheet, change: ChangeActivity, context: Context) -
         fingerprint += f".{effects.ineligible}"
     if not effects.people or form.value("seen") == fingerprint:
         return False
-    form.touches, form.first["seen"] = effects, fingerprint
+    form.effects, form.first["seen"] = effects, fingerprint
     return True
 
 

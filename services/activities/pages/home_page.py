@@ -6,7 +6,7 @@ from typing import Any
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.pages.search_page import period
+from services.activities.pages.search_page import parse_period
 from services.activities.pages.sign_up_labels import can_check_in_or_out, state
 from services.activities.views import browse
 from services.activities.views import home_page as views
@@ -21,16 +21,16 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/")
     @allow("public")
-    def front() -> Response:
+    def show_home() -> Response:
         now, caller = context.clock(), current_or_none()
         next_sign_up = context.store.mine.get_next(caller.volunteer_id, now) if caller else None
         return show(
-            "activities/front.html",
+            "activities/home.html",
             title=t("近期志愿活动", "Volunteering near you"),
             heading=False,
-            mine=next_sign_up,
+            next_sign_up=next_sign_up,
             state=state,
-            at_the_door=next_sign_up is not None and can_check_in_or_out(next_sign_up, now),
+            can_check_in=next_sign_up is not None and can_check_in_or_out(next_sign_up, now),
             picture=None if caller else views.get_banner_picture_id(store=context.store),
             news=views.list_published_news(store=context.store, now=now, most=_MAX_NEWS),
             **_featured_activities(now, context),
@@ -41,7 +41,7 @@ def pages(context: Context) -> Pages:
 
 def _featured_activities(now: datetime, context: Context) -> dict[str, Any]:
     """Return this Saturday's and other upcoming activities, without duplicates."""
-    store, saturday = context.store, period("saturday", now.astimezone(context.zone))
+    store, saturday = context.store, parse_period("saturday", now.astimezone(context.zone))
     begin, end = saturday or (now, now)
     saturday_cards = browse.list_cards_between(
         begin, end, store=store, now=now, most=_MAX_SATURDAY_CARDS

@@ -55,14 +55,14 @@ def _render_overview(form: Form, context: Context) -> Response:
     kinds = store.programme.kinds(context.clock())
     places = [(FRONT, t("首页大图", "Home page banner"))]
     return show(
-        "activities/front_office.html",
+        "activities/home_admin.html",
         title=t("首页和新闻", "Home page and news"),
         status=form.status,
         form=form,
         news=views.list_all_news(store=store, most=_MAX_NEWS),
-        places=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
-        theirs=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
-        whole=root is not None and current().reaches("coordinator", root["path"]),
+        picture_slots=[*places, *((f"kind/{kind}", kind) for kind in kinds)],
+        custom_pictures=store.news.picture_ids([FRONT, *(f"kind/{kind}" for kind in kinds)]),
+        manages_site=root is not None and current().reaches("coordinator", root["path"]),
         now=context.clock(),
     )
 
@@ -71,7 +71,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
     @routes.route("/news", methods=["GET", "POST"])
     @routes.route("/news/<string:news_id>", methods=["GET", "POST"])
     @allow("coordinator")
-    def write(news_id: str | None = None) -> Response:
+    def edit_news_item(news_id: str | None = None) -> Response:
         """Create or edit a news item."""
         if news_id:
             lock_for_edit(news_id)
@@ -99,7 +99,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/news/<string:news_id>/<any('back','again'):way>")
     @allow("coordinator")
-    def take_back(news_id: str, way: str) -> Response:
+    def withdraw_news_item(news_id: str, way: str) -> Response:
         set_news_withdrawn(news_id, way == "back", by=current(), context=context)
         if way == "back":
             return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.")

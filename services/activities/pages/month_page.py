@@ -30,8 +30,8 @@ def pages(context: Context) -> Pages:
             days=browse.shifts_by_day(first, context),
             month=first.month,
             today=today,
-            before=f"{first - timedelta(days=1):%Y-%m}",
-            after=f"{browse.first_of_next_month(first):%Y-%m}",
+            previous_month=f"{first - timedelta(days=1):%Y-%m}",
+            next_month=f"{browse.first_of_next_month(first):%Y-%m}",
         )
 
     return routes

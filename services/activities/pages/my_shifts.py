@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def show_my_shifts() -> Response:
         now, past = context.clock(), bool(request.args.get("past"))
         query = {"cursor": request.args["cursor"]} if request.args.get("cursor") else {}
         args = {**MineArgs().load(query), "past": past, "limit": _PAGE_SIZE}
@@ -36,7 +36,7 @@ def pages(context: Context) -> Pages:
             "activities/my_shifts.html",
             title=t("我的报名", "My shifts"),
             items=page["items"],
-            given=presence.summarise_attendance,
+            summarise_attendance=presence.summarise_attendance,
             past=past,
             next_page=f"{url_prefix}cursor={cursor}" if cursor else None,
             first_page=url_prefix[:-1] if query else None,
@@ -48,12 +48,12 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:sign_up_id>")
     @allow("volunteer")
-    def one(sign_up_id: str) -> Response:
+    def show_sign_up(sign_up_id: str) -> Response:
         return _render_sign_up(sign_up_id, Form(), context)
 
     @routes.post("/<string:sign_up_id>/withdraw")
     @allow("volunteer", provisional=True)
-    def give_back(sign_up_id: str) -> Any:
+    def cancel_own_sign_up(sign_up_id: str) -> Any:
         form = Form()
         message = Withdraw(sign_up_id, current())
         if form.attempt(lambda: withdraw(message, context=context)):
@@ -64,7 +64,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:sign_up_id>/withdraw")
     @allow("volunteer")
-    def come_back(sign_up_id: str) -> Any:
+    def redirect_to_sign_up(sign_up_id: str) -> Any:
         """Redirect a browser that reloads the form's URL."""
         return redirect(f"/my/shifts/{sign_up_id}", 303)
 
@@ -81,13 +81,13 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         title=sign_up["activity_title"],
         status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),
-        mine=sign_up,
-        given=presence.summarise_attendance(sign_up),
-        ways=METHOD_LABELS,
+        sign_up=sign_up,
+        totals=presence.summarise_attendance(sign_up),
+        method_labels=METHOD_LABELS,
         unmet=[t(*UNMET_LABELS[mark]) for mark in roster_flags(sign_up) if mark in UNMET_LABELS],
         form=form,
         state=state,
-        at_the_door=can_check_in_or_out(sign_up, now),
+        can_check_in=can_check_in_or_out(sign_up, now),
         ahead=sign_up["end"] > now,
         missing=_is_attendance_missing(sign_up, now),
         missed=has_missed_lesson(sign_up, now),

@@ -21,10 +21,10 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/news/<string:news_id>")
     @allow("public")
-    def one(news_id: str) -> Response:
+    def show_item(news_id: str) -> Response:
         item = views.get_news_item(news_id, store=store, now=context.clock())
         back = ("/news", t("新闻", "News"))
-        return show("activities/news_one.html", title=item["title"], back=back, one=item)
+        return show("activities/news_item.html", title=item["title"], back=back, item=item)
 
     @routes.get("/news/pictures/<string:picture_id>.jpg")
     @allow("public")

@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def office() -> Response:
         pending = count_pending_tasks(current(), store=context.store, now=context.clock())
-        return fragment("activities/parts/office.html", waiting=pending)
+        return fragment("activities/parts/office.html", pending=pending)
 
     @routes.get("/on-now")
     @allow("organiser")
@@ -66,6 +66,6 @@ def pages(context: Context) -> Pages:
                 matches += views.search_activities(args, caller, store=context.store, now=now)[
                     "items"
                 ]
-        return fragment("activities/parts/search.html", found=matches)
+        return fragment("activities/parts/search.html", matches=matches)
 
     return routes

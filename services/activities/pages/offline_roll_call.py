@@ -86,11 +86,11 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/kept")
     @allow("volunteer")
-    def kept(shift_id: str) -> Response:
+    def show_page(shift_id: str) -> Response:
         """Render the empty roll call page, which the script fills in online or offline."""
         shift = get_shift_overview(shift_id, current(), context=context)
         return show(
-            "activities/kept.html",
+            "activities/offline_roll_call.html",
             title=t("离线点名", "Offline roll call"),
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             shift=shift,
@@ -98,7 +98,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/fresh")
     @allow("volunteer")
-    def fresh(shift_id: str) -> Response:
+    def refresh_csrf(shift_id: str) -> Response:
         """Return a current CSRF token, as the cached page's token may be stale."""
         response = answer({"csrf": csrf(), "shift_id": shift_id})
         if not cookies.get(cookies.CSRF):

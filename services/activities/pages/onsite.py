@@ -16,7 +16,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>")
     @allow("volunteer")
-    def square(shift_id: str) -> Response:
+    def show_dashboard(shift_id: str) -> Response:
         """Show the on-site dashboard."""
         shift = get_shift_overview(shift_id, current(), context=context)
         return show(
@@ -24,12 +24,12 @@ def pages(context: Context) -> Pages:
             title=t("现场", "On site"),
             back=(f"/activities/{shift['activity_id']}", shift["title"]),
             shift=shift,
-            state=check_in_phase(shift, context.clock()),
+            phase=check_in_phase(shift, context.clock()),
         )
 
     @routes.get("/<string:shift_id>/now")
     @allow("volunteer")
-    def now(shift_id: str) -> Response:
+    def live_counts(shift_id: str) -> Response:
         """Return the attendance counts as JSON, for polling."""
         shift = get_shift_overview(shift_id, current(), context=context)
         return answer({"counts": shift["counts"]})

@@ -48,15 +48,15 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Any:
+    def show_current() -> Any:
         caller, now = current(), context.clock()
         all_units, groups = _load_activities(caller, request.args.get("all"), now, context)
         if not caller.has("organiser") and not any(groups.values()):
             raise RoleMissing(role="organiser")
         return show(
-            "activities/organise/mine.html",
+            "activities/organise/activities.html",
             title=t("活动", "Activities"),
-            found=groups,
+            groups=groups,
             all_units=all_units,
             now=now,
             early=settings.check_in_opens_minutes,
@@ -64,19 +64,19 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/done")
     @allow("volunteer")
-    def over() -> Any:
+    def show_finished() -> Any:
         page, all_units = request.args.get("page", "0"), request.args.get("all") == "1"
         number = int(page) if page.isdecimal() and len(page) < 5 else 0
         rows, has_more = views.done(
             current(), number, all_units=all_units, store=context.store, now=context.clock()
         )
         return show(
-            "activities/organise/done.html",
+            "activities/organise/finished.html",
             title=t("已结项和已取消", "Closed and cancelled"),
             back=("/organise", t("活动", "Activities")),
             rows=rows,
             page=number,
-            more=has_more,
+            has_more=has_more,
             all_units=all_units,
         )
 
@@ -132,6 +132,18 @@ def _add_cancellation_routes(routes: Pages, context: Context) -> None:
             "Shift cancelled. Everyone who signed up will be notified.",
         )
 
+    @routes.post("/<string:activity_id>/take-back")
+    @allow("organiser")
+    def undo(activity_id: str) -> Any:
+        form, message = Form(), UndoLastEdit(activity_id, current())
+        if not form.attempt(lambda: undo_last_edit(message, context=context)):
+            return applicants.render_page(activity_id, form, context)
+        return done(
+            f"/organise/{activity_id}",
+            "已撤销，报名已恢复，报名者会收到通知。",
+            "Change undone. Sign-ups will be restored and volunteers notified.",
+        )
+
 
 def _add_management_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/publish")
@@ -173,15 +185,3 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
             return applicants.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
         return done(url, "现在由您负责。", "You are now the person in charge.")
-
-    @routes.post("/<string:activity_id>/take-back")
-    @allow("organiser")
-    def undo(activity_id: str) -> Any:
-        form, message = Form(), UndoLastEdit(activity_id, current())
-        if not form.attempt(lambda: undo_last_edit(message, context=context)):
-            return applicants.render_page(activity_id, form, context)
-        return done(
-            f"/organise/{activity_id}",
-            "已撤销，报名已恢复，报名者会收到通知。",
-            "Change undone. Sign-ups will be restored and volunteers notified.",
-        )

@@ -23,7 +23,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route(_PATH, methods=["GET", "POST"])
     @allow("organiser")
-    def held() -> Any:
+    def log_activity() -> Any:
         form = Form(_default_values(context))
         if form.sent and form.attempt(lambda: _save_activity(form, context)):
             return form.result
@@ -84,16 +84,16 @@ def _default_values(context: Context) -> dict[str, Any]:
 def _render_page(form: Form, context: Context) -> Response:
     caller, store = current(), context.store
     return show(
-        "activities/organise/held.html",
+        "activities/organise/past_activity.html",
         title=t("活动补录", "Log a past activity"),
         status=form.status,
         form=form,
-        said=FIELDS_BY_NAME,
-        units=activity_form_options.organisation_options(caller, store),
+        field_definitions=FIELDS_BY_NAME,
+        organisations=activity_form_options.organisation_options(caller, store),
         cases=activity_form_options.plan_and_project_options(
             caller, form.list("belongs_to"), store
         ),
-        places=[
+        venues=[
             (venue["_id"], venue["title"])
             for venue in activity_form_options.list_venues(caller, "", store)
         ],

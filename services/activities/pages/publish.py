@@ -18,7 +18,7 @@ from services.activities.operations.publishing.draft_activity import (
 )
 from services.activities.operations.publishing.publish_draft import PublishDraft, publish_draft
 from services.activities.pages import activity_form_options
-from services.activities.pages.activity_form import Sheet, default_shift, map_errors_to_rows
+from services.activities.pages.activity_form import ActivityForm, default_shift, map_errors_to_rows
 from services.activities.pages.tour import proposed_activity
 from services.activities.settings import ActivitySettings
 from services.activities.views import my_activities as views
@@ -40,10 +40,10 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def new() -> Any:
         copied = _load_copy_source(request.values.get("from", ""), context)
-        form = Sheet(_initial_values(copied, context))
+        form = ActivityForm(_initial_values(copied, context))
         if (
             form.sent
-            and not form.turn()
+            and not form.apply_row_action()
             and form.attempt(lambda: _create_activity(form, copied, context))
         ):
             return _redirect_after_create(form.result, request.form.get("weeks", "0"))
@@ -71,9 +71,9 @@ def _redirect_after_create(activity: JsonDict, times: str) -> Response:
     return done(url, "草稿已保存。", "Draft saved.")
 
 
-def _create_activity(form: Sheet, copied: JsonDict | None, context: Context) -> Any:
+def _create_activity(form: ActivityForm, copied: JsonDict | None, context: Context) -> Any:
     schema = NewActivity()
-    loaded = schema.load(form_to_json(schema, form.typed()))
+    loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = (drafting.fields_for_copy(copied) if copied else {}) | complete_fields(
         form, loaded, copied, context
     )
@@ -85,7 +85,9 @@ def _create_activity(form: Sheet, copied: JsonDict | None, context: Context) -> 
         return publish_draft(PublishDraft(fields, current(), copied=copied), context=context)
 
 
-def _move_to_first_day(form: Sheet, shifts: list[JsonDict], context: Context) -> list[JsonDict]:
+def _move_to_first_day(
+    form: ActivityForm, shifts: list[JsonDict], context: Context
+) -> list[JsonDict]:
     """Move all of a copy's shifts by as many days as the organiser moved its first date."""
     try:
         days = [date.fromisoformat(form.value(name)) for name in ("first_day", "shown_day")]
@@ -94,14 +96,14 @@ def _move_to_first_day(form: Sheet, shifts: list[JsonDict], context: Context) ->
         return shifts
 
 
-def flag_blank_fields(form: Sheet, fields: Mapping[str, Any]) -> None:
+def flag_blank_fields(form: ActivityForm, fields: Mapping[str, Any]) -> None:
     """Add errors for blank required fields, except the first, which publishing raises itself."""
     for error in lifecycle.missing_field_errors(fields)[1:]:
         form.errors.setdefault(str(error.field), []).append(error.text(language()))
 
 
 def complete_fields(
-    form: Sheet, loaded: JsonDict, before: JsonDict | None, context: Context
+    form: ActivityForm, loaded: JsonDict, before: JsonDict | None, context: Context
 ) -> JsonDict:
     """Complete the loaded form: clear emptied settings, look up the person in charge and apply the
     location of a venue that was not selected ``before``.
@@ -170,7 +172,7 @@ def _initial_values(copied: JsonDict | None, context: Context) -> JsonDict:
 
 
 def render_form(
-    form: Sheet, activity: JsonDict | None, copied: JsonDict | None, context: Context
+    form: ActivityForm, activity: JsonDict | None, copied: JsonDict | None, context: Context
 ) -> Response:
     caller, store = current(), context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "Publish an activity")
@@ -185,17 +187,17 @@ def render_form(
         activity=activity,
         copied=copied,
         latest=[] if activity or copied else views.list_recent(caller, store=store),
-        units=activity_form_options.organisation_options(caller, store),
-        teams=activity_form_options.teams(caller, form.list("team_ids"), store),
+        organisations=activity_form_options.organisation_options(caller, store),
+        teams=activity_form_options.team_options(caller, form.list("team_ids"), store),
         cases=activity_form_options.plan_and_project_options(
             caller, form.list("belongs_to"), store
         ),
-        places=activity_form_options.list_venues(caller, form.value("place_id"), store),
+        venues=activity_form_options.list_venues(caller, form.value("place_id"), store),
         kinds=store.organised.kinds(caller.paths("organiser")),
         deadlines=activity_form_options.deadline_options(form.value("withdrawal_minutes")),
         gives=CREDIT_TYPES,
-        unmet_words=UNMET_LABELS,
+        unmet_labels=UNMET_LABELS,
         maps=[(system, t(*labels)) for system, labels in MAPS.items()],
-        most_weeks=weeks.MAX_WEEKS,
-        later=list_later_weeks(activity, store) if activity else [],
+        max_weeks=weeks.MAX_WEEKS,
+        later_weeks=list_later_weeks(activity, store) if activity else [],
     )

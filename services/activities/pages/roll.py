@@ -110,7 +110,7 @@ def _render_page(shift_id: str, form: Form, context: Context) -> Response:
         status=form.status,
         back=(f"/onsite/{shift_id}", t("现场", "On site")),
         shift=shift,
-        state=check_in_phase(shift, context.clock()),
+        phase=check_in_phase(shift, context.clock()),
         form=form,
         **_load_rows(shift_id, context),
     )

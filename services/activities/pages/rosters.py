@@ -127,17 +127,17 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             title=t("花名册", "Rosters"),
             status=form.status,
             form=form,
-            found=page,
+            roster=page,
             choices=_filter_options(choices),
-            asked=filters,
+            active_filters=filters,
             views=_saved_views(context.store),
             teams=team_names(page["items"], store=context.store) if page else {},
             quick=_quick_filters(context.today),
             query=urlencode(filters, doseq=True),
             first=not request.args.get("cursor"),
             statuses=STATUS_LABELS,
-            marks=FLAG_LABELS,
-            said=EXTRA_FIELDS,
+            flag_labels=FLAG_LABELS,
+            extra_fields=EXTRA_FIELDS,
         )
 
 
@@ -199,7 +199,7 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
             title=t("保存查询", "Save this view"),
             status=form.status,
             form=form,
-            words=saved_filters,
+            filters=saved_filters,
             back=(back, t("返回花名册", "Back to the roster")),
         )
 
@@ -213,13 +213,13 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
 def _add_access_log_route(routes: Pages, store: Store) -> None:
     @routes.get("/looks")
     @allow("coordinator")
-    def seen() -> Response:
+    def show_access_log() -> Response:
         cursor = request.args.get("cursor")
         args = LooksArgs().load({"cursor": cursor} if cursor else {})
         return show(
-            "activities/roster_looks.html",
+            "activities/roster_access_log.html",
             title=t("花名册访问记录", "Roster access log"),
-            found=list_access_log(current(), store=store, **args),
+            entries=list_access_log(current(), store=store, **args),
             statuses=STATUS_LABELS,
             back=(BASE_PATH, t("花名册", "Rosters")),
         )

@@ -44,7 +44,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:shift_id>/screen/now")
     @allow("volunteer")
-    def now(shift_id: str) -> Response:
+    def poll_screen(shift_id: str) -> Response:
         """Return the current code and attendance counts as JSON."""
         shift = get_shift_overview(shift_id, current(), context=context)
         return answer(_screen_state(code_of(shift_id), shift, context.settings))

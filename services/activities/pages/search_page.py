@@ -40,16 +40,16 @@ def pages(context: Context) -> Pages:
     def find() -> Response:
         now, caller = context.clock(), current_or_none()
         filters = {name: request.args.get(name, "").strip()[:50] for name in _FILTER_NAMES}
-        bounds = period(filters["when"], now.astimezone(context.zone))
+        bounds = parse_period(filters["when"], now.astimezone(context.zone))
         args = _build_list_args(filters, bounds, caller, context.store)
         page = views.search_activities(args, caller, store=context.store, now=now)
         return show(
-            "activities/find.html",
+            "activities/search.html",
             title=t("找活动", "Find an activity"),
             cards=add_card_pictures(
                 _build_cards(page["items"], now, bounds, context.store), store=context.store
             ),
-            typed=filters,
+            filters=filters,
             place=context.store.copies.case(filters["place"]),
             days={name: str(text) for name, text in _PERIOD_LABELS.items()},
             picked=bounds[0] if bounds and filters["when"] not in _PERIOD_LABELS else None,
@@ -112,7 +112,7 @@ def _build_list_args(
     return args
 
 
-def period(when: str, local: datetime) -> tuple[datetime, datetime] | None:
+def parse_period(when: str, local: datetime) -> tuple[datetime, datetime] | None:
     """Return the start and end of a date filter, or None for any time.
 
     ``when`` is today, saturday, weekend, week, next, month or a date such as 2026-11-22. ``local``

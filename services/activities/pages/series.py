@@ -63,13 +63,13 @@ def pages(context: Context) -> Pages:
             back=(f"/organise/{activity_id}", activity["title"]),
             form=form if form.sent else preview,
             times=times,
-            most=MAX_WEEKS,
+            max_weeks=MAX_WEEKS,
             publish=form.ticked("publish"),
             weeks=preview.result or [],
             activity=activity,
             course=get_course_terms(activity),
             outcomes=[outcome(week) for week in form.result or []],
-            made=summarise_weeks(form.result or []),
+            summary=summarise_weeks(form.result or []),
         )
 
     @routes.post("/<string:activity_id>/series/cancel")

@@ -93,7 +93,7 @@ def pages(context: Context) -> Pages:
         rows = build_rows(people, entries[len(ticked) :], context)
         sheet = print_sheet(shift_id, current(), context=context, printed=False)
         return show(
-            "activities/paper.html",
+            "activities/sheet_entry.html",
             title=t("录入纸质签到表", "Enter sign-in sheet"),
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
@@ -101,7 +101,7 @@ def pages(context: Context) -> Pages:
             roles=_find_shift(shift_id, store).get("roles", ()),
             form=form,
             number=sum(entry.word in ("done", "repeated") for entry in entries),
-            wrong=[
+            errors=[
                 (form.value(f"name.{key}"), entry.refusal.text(language()))
                 for key, entry in zip(ticked, entries, strict=False)
                 if entry.refusal
@@ -109,8 +109,8 @@ def pages(context: Context) -> Pages:
             open_rows=[row for row in rows if is_preview or not row.is_accepted],
             ignored=pasted.ignored,
             is_preview=is_preview,
-            good=succeeded and not is_preview,
-            most=MAX_ROWS,
+            is_saved=succeeded and not is_preview,
+            max_rows=MAX_ROWS,
         )
 
     @routes.get("/activities/<string:activity_id>/poster.pdf")

@@ -20,6 +20,6 @@ def pages(context: Context) -> Pages:
         if record is None or not current().reaches("coordinator", record["organisation_path"]):
             raise OutOfScope()  # renders as an empty fragment
         overview = get_team_overview(team_id, context=context, now=context.clock())
-        return fragment("activities/parts/team.html", life=overview)
+        return fragment("activities/parts/team.html", overview=overview)
 
     return routes

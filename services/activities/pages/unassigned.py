@@ -32,7 +32,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get(_PATH)
     @allow("organiser")
-    def listed() -> Response:
+    def show_unassigned() -> Response:
         return _render_page(Form(), context)
 
     @routes.post(f"{_PATH}/<string:activity_id>")
@@ -50,13 +50,13 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/activities/parts/unassigned")
     @allow("organiser")
-    def number() -> Response:
+    def show_count() -> Response:
         year = _requested_year(context)
         activities, _ = list_unassigned(year, current(), context=context)
         return fragment(
             "activities/parts/unassigned.html",
             number=len(activities),
-            most=MAX_UNASSIGNED,
+            limit=MAX_UNASSIGNED,
             year=year,
             this_year=year == context.today.year,
         )

@@ -29,7 +29,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/<string:shift_id>/walk-in")
     @allow("volunteer")
-    def enter(shift_id: str) -> Response:
+    def add_walk_in(shift_id: str) -> Response:
         """Sign up the volunteer and check them in."""
         form, full = Form(), []
 
