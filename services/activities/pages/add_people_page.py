@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:shift_id>/enter", methods=["GET", "POST"])
     @allow("volunteer")
-    def enter(shift_id: str) -> Response:
+    def submit_list(shift_id: str) -> Response:
         form = Form()
         shift = get_shift_overview(shift_id, current(), context=context)
         is_preview, pasted = "preview" in request.args, PeopleList()

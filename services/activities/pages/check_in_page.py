@@ -65,6 +65,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
             form=form,
             row=rows[0] if rows else None,
             by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
+            code_seconds=context.settings.code_seconds,
             state=state,
             next=None if rows else store.mine.get_next(current().volunteer_id, now),
         )

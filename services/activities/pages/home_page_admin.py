@@ -99,7 +99,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/news/<string:news_id>/<any('back','again'):way>")
     @allow("coordinator")
-    def withdraw_news_item(news_id: str, way: str) -> Response:
+    def withdraw_or_restore(news_id: str, way: str) -> Response:
         set_news_withdrawn(news_id, way == "back", by=current(), context=context)
         if way == "back":
             return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.")

@@ -25,6 +25,7 @@ def pages(context: Context) -> Pages:
             back=(f"/activities/{shift['activity_id']}", shift["title"]),
             shift=shift,
             phase=check_in_phase(shift, context.clock()),
+            code_seconds=context.settings.code_seconds,
         )
 
     @routes.get("/<string:shift_id>/now")
