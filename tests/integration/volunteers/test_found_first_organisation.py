@@ -41,7 +41,7 @@ def test_a_second_time_changes_nothing(house: House) -> None:
 
 def test_a_wrong_plan_is_refused(house: House) -> None:
     twice = {"name": "甲", "level": "city", "children": [{"name": "甲", "level": "county"}]}
-    with pytest.raises(ValueError, match="two organisations"):
+    with pytest.raises(ValueError, match="duplicate organisation name"):
         again(house, tree=twice, people=[])
     fields = typed("", name="新人", number=card())
     del fields["organisation_id"], fields["consent_version"]

@@ -195,7 +195,7 @@ def test_by_the_pages(house: House) -> None:
     second["code"], second["new_password"] = wrong(codes(house)[0]["code"]), NEW
     second["password_again"] = NEW
     again = second.submit(expect_errors=True)
-    assert "验证码不对或已失效" in again.text
+    assert "验证码不正确或已失效" in again.text
     third = again.forms[0]
     third["code"], third["new_password"] = codes(house)[0]["code"], NEW
     third["password_again"] = NEW

@@ -1,4 +1,4 @@
-"""Real-name registration over HTTP: what comes in, what is kept, what is told."""
+"""Register with your real name over HTTP: what comes in, what is kept, what is told."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any

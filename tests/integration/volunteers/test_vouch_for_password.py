@@ -145,7 +145,7 @@ def test_who_was_entered_by_somebody_needs_a_second_person_too(house: House) -> 
 def test_the_pages_say_so_and_a_button_vouches(house: House) -> None:
     hers = taken_over(house, "volunteer", "coordinator")
     mine = open_browser(house.app, hers["Authorization"].partition(" ")[2])
-    assert "让另一位管理员（不是开具登录码的人）当面确认" in mine.get("/me").text
+    assert "由另一位管理员（非登录码开具人）当面确认" in mine.get("/me").text
     form = mine.get("/me/leave").forms[0]
     assert "请另一位管理员当面确认是您本人" in form.submit(expect_errors=True).text
     address = f"/office/people/{house.who('volunteer')['_id']}"

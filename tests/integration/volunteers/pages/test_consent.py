@@ -36,7 +36,7 @@ def signed_in(app: Flask, phone: str, to: str = "/", language: str | None = None
 def test_nobody_is_asked_who_agreed_to_the_present_one(house: House) -> None:
     browser, there = signed_in(house.app, house.who("volunteer")["phone"], "/me")
     assert there == "/me"
-    assert "没有需要再做的" in browser.get("/me/consent").text
+    assert "无需再次操作" in browser.get("/me/consent").text
 
 
 def test_signing_in_leads_past_the_new_statement(house: House, later: Flask) -> None:
@@ -85,7 +85,7 @@ def test_who_is_signed_in_is_asked_at_the_next_page_when_the_session_renews(
     house.clock.advance(minutes=16)
     renewal = browser.get("/me", headers=HTML).follow(headers=HTML)
     assert renewal.headers["Location"] == "/me/consent?next=/me"
-    assert "这份说明有了新的版本" in renewal.follow(headers=HTML).text
+    assert "个人信息处理说明已更新" in renewal.follow(headers=HTML).text
 
 
 @pytest.mark.parametrize("there", ["/c", "/c/0123456789", "/onsite/1/roll", "/me/leave"])

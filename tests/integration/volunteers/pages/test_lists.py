@@ -62,7 +62,7 @@ def test_a_list_is_looked_at_decided_upon_and_comes_in(house: House) -> None:
     assert "尚未导入任何内容" in page.text
     assert wrong["证件号码"] not in page.text
     sheet = browser.get(f"{address}/problems.csv")
-    assert "电话号码不对" in sheet.text
+    assert "电话号码不正确" in sheet.text
     assert house.store.people.collection.count_documents({"name": "李春花"}) == 0
     form_to(page, f"{address}/decide").submit()
     work(house)

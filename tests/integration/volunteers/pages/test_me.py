@@ -80,7 +80,7 @@ def test_the_password_is_changed_and_i_stay_signed_in_here(house: House) -> None
     assert errors(wrong) == {"old_password": "当前密码不正确。"}
     form = wrong.forms[0]
     form["old_password"], form["new_password"], form["password_again"] = PASSWORD, NEW, NEW
-    assert "密码已更改" in form.submit().follow().text
+    assert "密码已修改" in form.submit().follow().text
     assert house.store.sessions.collection.count_documents({}) == 1
     house.clock.advance(minutes=16)
     assert "王小芳" in browser.get("/me").follow().follow().text
@@ -119,7 +119,7 @@ def test_the_last_administrator_is_told_why_she_cannot_leave(house: House) -> No
 
 def test_every_look_at_my_data_is_told(house: House) -> None:
     person = house.who("volunteer")
-    assert "还没有人看过" in browser_of(house, "volunteer").get("/me/accesses").text
+    assert "暂无访问记录" in browser_of(house, "volunteer").get("/me/accesses").text
     browser_of(house, "coordinator").get(f"/office/people/{person['_id']}")
     page = browser_of(house, "volunteer").get("/me/accesses")
     assert "陈秀英" in page.text

@@ -76,7 +76,7 @@ def test_a_team_is_renamed_and_dissolved(house: House) -> None:
     assert "&lt;b&gt;法律&lt;/b&gt;队" in page.text
     assert "<b>法律" not in page.text
     page = form_to(page, f"{address}/dissolve").submit().follow()
-    assert "队伍已解散" in page.text
+    assert "服务队已解散" in page.text
     page = browser.get("/office/teams?status=dissolved").click(href=address)
     assert "已解散" in page.text
     form_to(page, f"{address}/restore").submit().follow()
@@ -163,7 +163,7 @@ def test_a_role_is_given_and_taken_back(house: House) -> None:
         if one.action == "/office/grants/withdraw"
         and one["volunteer_id"].value == house.who("volunteer")["_id"]
     )
-    assert "角色已收回" in taking.submit().follow().text
+    assert "角色已撤销" in taking.submit().follow().text
     assert house.who("volunteer")["grants"] == []
 
 

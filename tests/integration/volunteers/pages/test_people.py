@@ -106,7 +106,7 @@ def test_a_record_is_put_right(house: House) -> None:
     form = form_with(wrong, "name")
     assert form["name"].value == "王晓芳"
     form["sex"], form["qualifications"] = "female", "急救员证"
-    assert "资料已更改" in form.submit().follow().text
+    assert "资料已修改" in form.submit().follow().text
     assert house.store.people.get(person)["name"] == "王晓芳"
     assert house.store.people.get(person)["qualifications"] == ["急救员证"]
 

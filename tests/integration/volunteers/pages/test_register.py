@@ -33,7 +33,7 @@ def test_what_the_card_and_the_organisation_tell_is_not_asked_again(house: House
     answer = filled(house, browser).submit()
     assert (answer.status_int, answer.headers["Location"]) == (303, "/me")
     page = answer.follow()
-    assert "登记成功，王小芳" in page.text
+    assert "注册成功，王小芳" in page.text
     [person] = house.store.people.collection.find({"phone": "+8613712345678"})
     kept = {name: person[name] for name in ("name", "sex", "birth_date", "residence_code")}
     assert kept == {
@@ -140,7 +140,7 @@ def test_a_document_that_is_known_is_refused_without_a_word_on_whose_it_is(house
     known = house.numbers["stranger"]
     wrong = filled(house, browser, **{"identity.number": known}).submit(expect_errors=True)
     assert wrong.status_int == 409
-    assert "如您曾经登记过" in wrong.text
+    assert "如您曾经注册过" in wrong.text
     assert "赵倩" not in wrong.text
 
 
@@ -154,7 +154,7 @@ def test_a_coordinator_enters_somebody_who_cannot(house: House) -> None:
     form["consent_version"] = "1"
     page = form.submit().follow()
     assert "已登记 李大妈" in page.text
-    assert "需要登录码" in page.text
+    assert "需开具登录码" in page.text
     [person] = house.store.people.collection.find({"name": "李大妈"})
     assert person["consents"][0]["entered_by"] == house.who("coordinator")["_id"]
 
@@ -194,4 +194,4 @@ def test_enter_in_a_field_of_a_large_tree_does_not_search_again(
 
 def test_the_page_is_whole_in_english(town_hall: House) -> None:
     page = open_browser(town_hall.app, language="en").get("/register")
-    assert "Real-name registration" in page.text
+    assert "Register with your real name" in page.text

@@ -74,7 +74,7 @@ def test_staff_land_on_their_work_by_default(house: House, query: str, target: s
 def test_a_wrong_password_is_told_and_the_phone_stays(house: House) -> None:
     _, answer = signing_in(house, "13900000004", "wrong password")
     assert answer.status_int == 422
-    assert "手机号或密码不对" in answer.text
+    assert "手机号或密码不正确" in answer.text
     assert answer.forms[0]["phone"].value == "13900000004"
     assert answer.forms[0]["password"].value == ""
     assert "wrong password" not in answer.text
@@ -195,10 +195,10 @@ def test_a_code_from_the_coordinator_sets_a_password_and_signs_in(house: House) 
     browser = open_browser(house.app)
     form = browser.get("/sign-in/code?next=/me").forms[0]
     form["number"], form["code"] = person["number"], code.lower()
-    form["new_password"], form["password_again"] = NEW, "not the same"
+    form["new_password"], form["password_again"] = NEW, "do not match"
     wrong = form.submit(expect_errors=True)
     assert wrong.status_int == 422
-    assert "两次输入的密码不一样" in wrong.text
+    assert "两次输入的密码不一致" in wrong.text
     form = wrong.forms[0]
     assert form["number"].value == person["number"]
     form["new_password"], form["password_again"] = NEW, NEW

@@ -49,7 +49,7 @@ def kept(page: Page) -> set[str]:
 
 
 def test_rosters_go_with_who_signs_out_but_nothing_unsent(phone: Page) -> None:
-    warning = phone.get_by_text("还没有发送")
+    warning = phone.get_by_text("尚未同步")
     expect(warning).to_be_hidden()
     keep(phone, [name for name in KEPT if UNSENT not in name])
     expect(warning).to_be_hidden()
