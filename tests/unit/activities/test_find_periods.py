@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.activities.pages.search_page import period
+from services.activities.pages.search_page import parse_period
 
 ZONE = ZoneInfo("Asia/Shanghai")
 SUNDAY = datetime(2026, 11, 22, 23, 30, tzinfo=ZONE)
@@ -34,9 +34,9 @@ def local(text: str) -> datetime:
     ],
 )
 def test_a_word_has_its_days(now: datetime, word: str, begin: str, end: str) -> None:
-    assert period(word, now) == (local(begin), local(end))
+    assert parse_period(word, now) == (local(begin), local(end))
 
 
 @pytest.mark.parametrize("word", ["", "x", "2026-02-30", "0001-01-01", "9999-12-31", "$gt"])
 def test_any_other_word_is_whenever(word: str) -> None:
-    assert period(word, MONDAY) is None
+    assert parse_period(word, MONDAY) is None
