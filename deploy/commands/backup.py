@@ -7,13 +7,13 @@ import click
 from pymongo import MongoClient
 from rich.console import Console
 
+from deploy.admin.signals import interruptible
 from deploy.backup.contents import Document
 from deploy.backup.progress_bar import phase
 from deploy.backup.snapshot import MomentLost
 from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.discovery import get_endpoints
-from deploy.signals import interruptible
 from shared.storage.format import Unfit
 
 

@@ -4,7 +4,7 @@ import os
 
 import click
 
-from deploy.settings_check import find_problems
+from deploy.admin.settings_check import find_problems
 
 
 @click.command("check-settings")

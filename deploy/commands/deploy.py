@@ -7,9 +7,9 @@ from pathlib import Path
 import click
 from environs import Env
 
-from deploy import manifests
+from deploy.admin import manifests
+from deploy.admin.settings_check import find_problems
 from deploy.local.service_environment import ENV_EXAMPLE
-from deploy.settings_check import find_problems
 
 _NEXT_COMMAND = {
     "kubernetes": "kubectl apply -k {0}",

@@ -4,12 +4,12 @@ import click
 from rich.console import Console
 from rich.table import Table
 
+from deploy.admin.signals import interruptible
 from deploy.backup.progress_bar import phase
 from deploy.keys import secret_store
 from deploy.keys.key_usage import KeyUsage, count_key_usage, has_pending_import, reencrypt_all
 from deploy.keys.rotation import BEFORE, SETTINGS, NotYet, count_token_keys, is_rotating, next_step
 from deploy.local.discovery import database_of
-from deploy.signals import interruptible
 from services.hours.store.certificates.keys import MasterKeyMissing
 from services.notifications.store.encryption import KeyMissing
 from services.volunteers.store.encryption import KeyRetired

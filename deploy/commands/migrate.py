@@ -11,11 +11,11 @@ from pymongo.errors import OperationFailure
 from rich.console import Console
 from rich.progress import Progress
 
+from deploy.admin.refill import handlers_needing_replay, record_lost_queues, refill, restore_lost
 from deploy.declare import declare, missing_queues
 from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users
 from deploy.local.processes import REFUSED
-from deploy.refill import handlers_needing_replay, record_lost_queues, refill, restore_lost
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.connection import connection_to
 from shared.storage.format import Format, Unfit, migrate, plan

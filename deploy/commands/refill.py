@@ -2,8 +2,8 @@
 
 import click
 
+from deploy.admin.refill import refill
 from deploy.local.discovery import database_of, get_endpoints
-from deploy.refill import refill
 from shared.contracts.catalogue import HEARS
 from shared.messaging.connection import connection_to
 

@@ -8,6 +8,7 @@ import click
 from pymongo import MongoClient
 from rich.console import Console
 
+from deploy.admin.signals import interruptible
 from deploy.backup.contents import Document, DocumentBatch, Manifest, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
@@ -25,7 +26,6 @@ from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import AlreadyRunning
 from deploy.local.stack import Stack
-from deploy.signals import interruptible
 from deploy.verify.main import print_verdict
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence

@@ -10,6 +10,13 @@ from types import FrameType
 import click
 from rich.console import Console
 
+from deploy.admin.own_office import (
+    check_settings,
+    holds_data,
+    is_own_office,
+    mark_own_office,
+    new_setup_link,
+)
 from deploy.demo.client import Unanswered
 from deploy.demo.waiting import NeverCame
 from deploy.example.lifecycle import ExampleLifecycle
@@ -20,13 +27,6 @@ from deploy.local.ports import PortTaken, is_free
 from deploy.local.processes import StartFailed
 from deploy.local.run_file import DEFAULT_HTTP_PORT, AlreadyRunning
 from deploy.local.stack import Stack
-from deploy.own_office import (
-    check_settings,
-    holds_data,
-    is_own_office,
-    mark_own_office,
-    new_setup_link,
-)
 
 _SHUTDOWN_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 _EXTERNAL_SETTINGS = (

@@ -6,7 +6,7 @@ bus_seen       _id "bus"; at: snapshot time, UTC; trouble: str | None, the broke
                unsent: int, records with unpublished events (up to MAX_COUNTED);
                queues [{handler, waiting, dead, letters [{key, reason, type, died_at}]}]: counts,
                and the first MAX_LETTERS dead letters of each, without their bodies;
-               _id "lost": deploy/refill.py
+               _id "lost": deploy/admin/refill.py
 bus_wishes     _id, wish "again" | "aside", handler, key | None (all), by, number, at,
                state "waiting" | "done" | "failed", count: letters moved, settled_at; three years
 letters_aside  _id "handler:key", handler, key, reason, type, died_at, body, at, wish: the letters

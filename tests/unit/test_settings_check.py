@@ -8,8 +8,8 @@ import sys
 
 import pytest
 
+from deploy.admin.settings_check import find_problems
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
-from deploy.settings_check import find_problems
 
 DEFAULTS = dict(re.findall(r"^(?:# )?([A-Z_]+)=(.+)$", ENV_EXAMPLE.read_text(), re.MULTILINE))
 OFFICE = {"federation": "海宁市妇联", "level": "county", "code": "330481", "name": "王丽"}

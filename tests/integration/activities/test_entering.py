@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from deploy.refill import handlers_needing_replay
+from deploy.admin.refill import handlers_needing_replay
 from shared.contracts.volunteers import VolunteerRegistered
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import volunteer_state

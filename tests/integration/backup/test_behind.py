@@ -5,7 +5,7 @@ from typing import Any
 
 from pymongo import MongoClient
 
-from deploy.refill import lagging_handlers
+from deploy.admin.refill import lagging_handlers
 from deploy.verify.readers import open_databases
 from shared.contracts.catalogue import HEARS, SERVICES
 from shared.storage import kernel

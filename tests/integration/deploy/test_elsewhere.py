@@ -15,10 +15,10 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
+from deploy.admin.manifests import KINDS
 from deploy.commands.deploy import command
 from deploy.local import programs
 from deploy.local.service_environment import ENV_EXAMPLE, ROOT
-from deploy.manifests import KINDS
 from shared.contracts.catalogue import SERVICES
 
 COMPOSE: dict[str, Any] = yaml.safe_load((ROOT / "docker-compose.yml").read_text())

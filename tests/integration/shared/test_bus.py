@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 from kombu import Connection
 
-from deploy.refill import refill
+from deploy.admin.refill import refill
 from shared.auth import Identity
 from shared.contracts import hours
 from shared.contracts.catalogue import HEARS

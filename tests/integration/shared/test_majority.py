@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from kombu import Connection
 
-from deploy.refill import refill
+from deploy.admin.refill import refill
 from deploy.verify.readers import open_databases
 from services.notifications.store import Store as Notifications
 from shared.clock import system_clock
