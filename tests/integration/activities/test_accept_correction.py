@@ -93,7 +93,7 @@ def test_a_void_attendance_comes_back(site: Site) -> None:
         ({"attendance_id": "9" * 24}, "no attendance"),
         ({"check_out_at": "2026-11-23T09:00:00+08:00", "check_in_at": "2026-11-23T10:00:00+08:00"},
          "cannot be before"),
-        ({"check_out_at": "2026-11-23T15:00:00+08:00"}, "must lie between"),
+        ({"check_out_at": "2026-11-23T15:00:00+08:00"}, "must be between"),
         ({"decided_by": "own"}, "your own attendance"),
     ],
 )  # fmt: skip

@@ -34,7 +34,7 @@ def test_a_refusal_is_told_in_her_language(office: Office) -> None:
     site = Site(office, people=1)
     wrong = {"shift_id": site.shift_id, "digits": f"{(int(site.code()['digits']) + 1) % 10**6:06}"}
     english = office.bearer(site.people[0], language="en")
-    assert "These digits are wrong" in ask(site, wrong, **english).text
+    assert "That code is incorrect" in ask(site, wrong, **english).text
     assert site.row()["tries"]["count"] == 1
     assert ask(site, wrong, Authorization="Bearer no").status_code == 401
 

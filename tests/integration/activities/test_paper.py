@@ -65,13 +65,14 @@ def test_what_was_signed_is_typed_back_with_its_times(site: Site) -> None:
     rows = [
         line(sign_up_id=ids[0]),
         line(sign_up_id=ids[1], left_at=None),
-        line(written="王桂花 女 62"),
+        line(written="王桂花 女 62岁", role_id=site.role_id),
     ]
-    rows[2]["written"] = "王桂花 女 62岁"
-    assert typed(site, *rows)[:2] == ["done", "done"]
-    assert typed(site, *rows)[:2] == ["repeated", "repeated"] or typed(site, rows[0]) == ["done"]
+    assert typed(site, *rows) == ["done"] * 3
+    before = office.rows()
+    assert typed(site, *rows) == ["repeated"] * 3
+    assert office.rows() == before
     recorded = [one["data"] for one in site.recorded()]
-    assert {one["sign_up_id"] for one in recorded} >= {ids[0]}
+    assert [event["sign_up_id"] for event in recorded].count(ids[0]) == 1
     first = next(one for one in recorded if one["sign_up_id"] == ids[0])
     assert datetime.fromisoformat(first["check_in_at"]) == start
 

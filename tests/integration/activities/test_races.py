@@ -95,5 +95,5 @@ def test_who_finds_no_turn_in_time_is_asked_to_come_back(
         busy = office.sign_up(shift_id, person)
         session.abort_transaction()
     assert (busy.status_code, busy.headers["Retry-After"]) == (429, "2")
-    assert "人太多" in busy.json["detail"]
+    assert "访问人数较多" in busy.json["detail"]
     assert office.sign_up(shift_id, person).status_code == 201

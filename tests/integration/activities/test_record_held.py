@@ -56,7 +56,7 @@ def test_the_form_asks_for_little(office: Office) -> None:
     form = wrong.forms[0]
     form["guests"], form["goods.0.name"], form["goods.0.number"] = "60人", "宣传册", "1万"
     page = form.submit().follow()
-    assert "已记下" in page.text
+    assert "已补录" in page.text
     [row] = office.store.activities.rows.find()
     assert row["results"] == {"guests": 60, "goods": {"宣传册": 10_000}, "fen": 0}
 

@@ -58,7 +58,7 @@ def test_the_closing_sheet_saves_them_and_the_next_one_begins_with_them(over: Si
     assert kept["results"] == {"guests": 120, "goods": {"宣传册": 1000}, "fen": 50000}
     following = Site(over.office, people=1)
     page = chief.get(f"/organise/{following.activity_id}/close")
-    assert "已照上次同类活动填好" in words(page)
+    assert "已按上次同类活动预填" in words(page)
     first = form_to(page, "/close")
     shown = [first[name].value for name in ("guests", "fen", "goods.0.name", "goods.1.name")]
     assert shown == ["120", "500", "宣传册", ""]

@@ -71,7 +71,7 @@ def test_a_list_with_a_wrong_row(run: Run, tmp_path: Path, volunteers: Office) -
     file.write_bytes(write_csv(HEAD, [line(2), line(4, 性别="男")]))
     refused = run("volunteers", file)
     assert refused.exit_code == 1
-    assert "1 row would come in, 0 are here already, 1 refused" in refused.output
+    assert "1 row would be imported, 0 already present, 1 rejected" in refused.output
     assert "nothing was written" in refused.output
     assert [row.cells["列 Column"] for row in read_table("x", sheet.read_bytes()).rows] == ["性别"]
     assert volunteers.store.people.collection.count_documents({}) == 1
@@ -85,7 +85,7 @@ def test_a_list_with_a_wrong_row(run: Run, tmp_path: Path, volunteers: Office) -
 def test_a_dry_run_and_a_template(run: Run, tmp_path: Path, volunteers: Office) -> None:
     file = tmp_path / "people.csv"
     file.write_bytes(write_csv(HEAD, [line(2)]))
-    assert "1 row would come in" in run("volunteers", file, "--dry-run").output
+    assert "1 row would be imported" in run("volunteers", file, "--dry-run").output
     assert volunteers.store.people.collection.count_documents({}) == 1
     assert run("template", "volunteers", tmp_path / "empty.xlsx").exit_code == 0
     assert (tmp_path / "empty.xlsx").read_bytes().startswith(b"PK")
@@ -94,7 +94,7 @@ def test_a_dry_run_and_a_template(run: Run, tmp_path: Path, volunteers: Office) 
 def test_what_cannot_be_is_one_line(run: Run, tmp_path: Path) -> None:
     file, wrong = tmp_path / "people.csv", tmp_path / "map.toml"
     file.write_bytes(b"\x89PNG\x00")
-    assert "cannot be read: it is a picture" in run("volunteers", file).output
+    assert "cannot be read: it is an image" in run("volunteers", file).output
     file.write_bytes(write_csv(HEAD, [line(2)]))
     wrong.write_text("[fields]\nname = '{NAME}'")
     for words, said in (
@@ -107,4 +107,4 @@ def test_what_cannot_be_is_one_line(run: Run, tmp_path: Path) -> None:
         command, ["--url", "http://127.0.0.1:9", "--phone", "1", "--password", "x",
                   "volunteers", str(file)],
     )  # fmt: skip
-    assert "does not answer" in missing.output
+    assert "no valid Kindhours response" in missing.output

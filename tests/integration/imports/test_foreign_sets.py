@@ -30,7 +30,10 @@ def mapping(name: str) -> str:
 def reasons(job: dict[str, list[dict[str, str]]]) -> dict[tuple[str, str], int]:
     found: dict[tuple[str, str], int] = {}
     for problem in job["problems"]:
-        key = (problem["column"], problem["en"].split(".")[0])
+        key = (
+            problem["column"],
+            problem["en"].removeprefix("This value was not recognised. ").split(".")[0],
+        )
         found[key] = found.get(key, 0) + 1
     return found
 
@@ -41,10 +44,10 @@ def test_the_volunteers_of_teamkinetic(volunteers: Office) -> None:
     job = volunteers.bring(data, how, accept_valid="true")
     assert counts(job) == ("done", 377, 0, 57)
     assert reasons(job) == {
-        ("MOBILE", "This is no phone number"): 29,
-        ("GENDER", "This document does not tell the sex"): 21,
-        ("GENDER", "This cannot be read; expected is Female/Male"): 1,
-        ("EMAIL", "This cannot be read; expected is an e-mail address"): 6,
+        ("MOBILE", "Enter a valid mobile number, or a landline number with its area code"): 29,
+        ("GENDER", "Select the gender"): 21,
+        ("GENDER", "Enter Female/Male"): 1,
+        ("EMAIL", "Enter an email address"): 6,
     }
     assert counts(volunteers.bring(data, how, accept_valid="true")) == ("done", 0, 377, 57)
     people = volunteers.store.people.collection

@@ -51,8 +51,8 @@ def test_a_wrong_row_keeps_everything_out_and_the_sheet_says_why(
     assert [(p["row"], p["column"], p["value"], p["en"]) for p in job["problems"]] == [
         (3, "编号", "", "This is required."),
         (4, "数量", "13", "It is spoiled."),
-        (5, "数量", "many", "This cannot be read; expected is a whole number, 0 or more."),
-        (6, "", "", "This is the same record as row 2."),
+        (5, "数量", "many", "This value was not recognised. Enter a whole number, 0 or more."),
+        (6, "", "", "This row duplicates row 2."),
         (7, "", "", "This row has more cells than the header."),
     ]
     assert job["ignored"] == ["note"]

@@ -161,8 +161,8 @@ def test_one_person_twice_in_a_file_and_a_phone_too_often(volunteers: Office) ->
     job = volunteers.bring(data, accept_valid="true")
     assert counts(job) == ("done", 6, 0, 2)
     assert [(p["row"], p["en"][:20]) for p in job["problems"]] == [
-        (3, "This is the same rec"),
-        (9, "This phone number al"),
+        (3, "This row duplicates "),
+        (9, "This phone number ha"),
     ]
     assert counts(volunteers.bring(write_csv(HEAD, [rows[0], *rows[2:7]]))) == ("done", 0, 6, 0)
 

@@ -47,14 +47,19 @@ def test_what_changed_is_named(fields: dict[str, Any], expected: list[str]) -> N
 @pytest.mark.parametrize(
     ("change", "count", "no", "field"),
     [
-        ({"roles": places(1)}, counters(taken=2), edit_rules.PlacesTaken, "shifts.0.roles.0.places"),
+        (
+            {"roles": places(1)},
+            counters(taken=2),
+            edit_rules.PlacesTaken,
+            "shifts.0.roles.0.places",
+        ),
         ({"roles": places(2)}, counters(taken=2), None, None),
         ({"roles": [OTHER]}, counters(applied=1), edit_rules.ShiftInUse, "shifts"),
         ({"roles": [OTHER]}, counters(), None, None),
         ({"start": at(-1)}, counters(), lifecycle.InThePast, "shifts.0.start"),
         ({"start": at(48), "end": at(52)}, counters(taken=3), None, None),
     ],
-)  # fmt: skip
+)
 def test_shifts(
     change: dict[str, Any], count: dict[str, Any], no: type[Refusal] | None, field: str | None
 ) -> None:

@@ -60,7 +60,7 @@ def test_an_old_code_says_to_ask_for_the_new_one(office: Office) -> None:
     page = browser.get(path)
     site.later(seconds=61)
     late = form_to(page, "/in").submit(status=409)
-    assert "请负责人让您再扫一次屏幕上的新二维码" in words(late)
+    assert "请重新扫描屏幕上的二维码" in words(late)
     assert site.row()["open"] is None
     looked = browser.get(path, status=409)
     assert "截图无效" in words(looked)

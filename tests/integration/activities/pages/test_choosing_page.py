@@ -73,7 +73,7 @@ def test_who_called_is_given_back_and_not_refused(office: Office) -> None:
     page = organiser(office).get(f"/organise/{activity['activity_id']}?status=accepted")
     form = tick(form_to(page, "/decide?status=accepted"), 0)
     form["reason"] = "孩子病了"
-    assert "已代为退出1人" in words(form.submit("verdict", value="withdraw").follow())
+    assert "已代为取消报名1人" in words(form.submit("verdict", value="withdraw").follow())
     assert office.rows()[0]["status"] == "withdrawn"
 
 

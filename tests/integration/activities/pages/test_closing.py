@@ -64,7 +64,7 @@ def test_the_page_says_who_is_left_and_the_list_leads_to_it(evening: Evening) ->
     evening.office.store.activities.rows.update_one({}, {"$set": {"created_by": CHIEF}})
     mine = evening.chief.get("/organise")
     assert "待结项" in words(mine)
-    assert "1 人还没签退" in words(mine.click("1 人还没签退").html and mine)
+    assert "1 人未签退" in words(mine.click("1 人未签退").html and mine)
 
 
 def test_who_is_still_in_is_checked_out_by_the_roll(evening: Evening) -> None:
@@ -78,7 +78,7 @@ def test_who_is_still_in_is_checked_out_by_the_roll(evening: Evening) -> None:
 def test_nobody_checks_herself_out(evening: Evening) -> None:
     her = browser(evening.office, evening.site.people[0], [("organiser", PATHS[COUNTY])])
     page = her.get(f"{evening.base}/close")
-    assert "这是您自己" in words(page)
+    assert "不能为本人签退" in words(page)
     form = form_to(page, "/check-out")
     fields = [("csrf", form["csrf"].value), ("people", evening.site.sign_up_ids[0])]
     told = her.post(f"{evening.base}/check-out", fields).follow()

@@ -43,7 +43,7 @@ def test_the_right_time_is_typed(site: Site) -> None:
     assert "2026-11-23T23:00" in wrong.text, "what was typed stays"
     form["check_out_at"] = "2026-11-23T11:45"
     page = form.submit().follow()
-    assert "已改正" in words(page)
+    assert "已更正，时长将重新计算" in words(page)
     assert "1小时45分" in words(page)
     [event] = site.recorded()
     assert event["data"]["check_in_at"].startswith("2026-11-23T02:00:40"), (

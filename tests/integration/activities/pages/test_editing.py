@@ -119,9 +119,9 @@ def test_whom_a_change_would_make_busy_twice_is_named_before_it_is_saved(office:
     fill(asked, title="敬老二").submit("do", value="save").follow()
     office.hear()
     listed = organiser(office).get(f"/organise/{old['activity_id']}")
-    assert "同一时间也在“讲座”" in words(listed)
+    assert "与“讲座”时间冲突" in words(listed)
     mine = browser(office, her).get("/my/shifts").click("时间冲突，请选择一个", index=0)
-    assert "您已退出" in words(
+    assert "已取消报名。谢谢" in words(
         form_to(mine, f"{mine.request.path[11:]}/withdraw").submit().follow()
     )
     assert sorted(row["status"] for row in office.rows()) == ["accepted", "withdrawn"]

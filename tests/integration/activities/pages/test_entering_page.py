@@ -15,7 +15,7 @@ def test_five_at_once_and_one_more_word_about_one(office: Office) -> None:
     form["people"] = "李春\n王桂花 女 62岁\n陈陌生"
     told = form.submit().forms["rows"].submit()
     assert "已登记 2 人" in words(told)
-    assert "身份由办公室补全" in words(told)
+    assert "身份信息待管理员补全" in words(told)
     rest = told.forms["rows"]
     rest["row.2"] = "陈陌生 男 70岁"
     assert "已登记 1 人" in words(rest.submit())

@@ -107,7 +107,7 @@ def test_the_front_page_shows_what_has_places_the_next_first(three: Office) -> N
     assert words(page).count("还有 1 个名额") == 2
     assert "另有 1 场" in words(page)
     assert '<!--# include virtual="/hours/parts/public" -->' in page.text
-    assert "我的下一个班次" not in words(page)
+    assert "我的下一个场次" not in words(page)
 
 
 def test_an_empty_front_page_says_what_comes_next(office: Office) -> None:
@@ -134,7 +134,7 @@ def test_my_next_shift_stands_on_top_with_a_button_when_it_is_time(office: Offic
     activity = office.published()
     her = office.volunteer()
     office.sign_up(ids(activity)[0], her)
-    assert "我的下一个班次" in words(reader(office, her).get("/"))
+    assert "我的下一个场次" in words(reader(office, her).get("/"))
     assert reader(office, her).get("/").html.find("main").find("a", href="/c") is None
     office.clock.now += timedelta(hours=48, minutes=30)
     assert reader(office, her).get("/").html.find("main").find("a", href="/c")

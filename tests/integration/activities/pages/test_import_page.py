@@ -112,15 +112,15 @@ def test_only_coordinators_and_only_their_own(office: Office, browser: Any) -> N
 
 def test_what_waits_is_told_to_the_office(office: Office, browser: Any) -> None:
     part = "/activities/parts/office"
-    assert "名单等待决定" not in browser.get(part).text
+    assert "名单待确认导入" not in browser.get(part).text
     page = upload(browser, GOOD)
     work(office)
-    assert "份活动名单等待决定" in browser.get(part).text
+    assert "份活动名单待确认导入" in browser.get(part).text
     activity = office.published(mode="organiser_chooses", shifts=[shift_fields(office, places=3)])
     for person in office.volunteers(2):
         office.sign_up(activity["shifts"][0]["shift_id"], person)
     told = browser.get(part)
-    assert "份报名等待录取" in told.text
+    assert "份报名待审核" in told.text
     assert told.click(href="status=applied").html.select("tbody strong")
     form_to(browser.get(page.request.path), "/decide").submit()
     office.clock.advance(hours=100)
@@ -129,5 +129,5 @@ def test_what_waits_is_told_to_the_office(office: Office, browser: Any) -> None:
     )
     later = reader(office, ORGANISER, [("coordinator", PATHS[COUNTY])]).get(part).text
     assert ">1</strong><span>个活动已结束" in later
-    assert "导入等待" not in later
+    assert "名单待确认导入" not in later
     assert reader(office, "0d" * 12).get(part).body == b""

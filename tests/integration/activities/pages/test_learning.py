@@ -32,7 +32,7 @@ def test_she_sees_her_lessons_what_she_passed_and_what_it_opens(school: Course) 
     after = her.get("/my/courses")
     assert "急救证 有效期至" in " ".join(words(after).split())
     assert after.html.find("a", href=f"/activities/{needs['activity_id']}")
-    assert "You are in no course yet" in words(
+    assert "You have not joined any courses yet" in words(
         browser(office, office.volunteer(), None, "en").get("/my/courses")
     )
 
@@ -61,8 +61,8 @@ def test_the_sheet_says_how_each_stood_and_nobody_is_absent_before_she_joined(
         [cell.get_text(" ", strip=True) for cell in row.find_all("td")]
         for row in page.html.find("tbody").find_all("tr")
     ]
-    assert ["早退 改正", "缺席 其实到了 改为告假", "–", "1 / 3"] in rows
-    assert ["–", "缺席 其实到了 改为告假", "–", "0 / 3"] in rows
+    assert ["早退 更正", "缺席 补记到课 改为告假", "–", "1 / 3"] in rows
+    assert ["–", "缺席 补记到课 改为告假", "–", "0 / 3"] in rows
     excuse = next(form for form in page.forms.values() if form.action.endswith("/excuse"))
     done = excuse.submit().follow()
     assert "已改为告假" in words(done)
@@ -98,7 +98,7 @@ def test_no_hours_are_promised_for_learning(school: Course) -> None:
     assert "我的时长" not in out
     office.clock.now = office.at(days=2)
     absent = her.get(f"/my/shifts/{id_from(ids(school.made, 1)[0], school.her)}")
-    assert "由她在出勤簿上补记" in words(absent)
+    assert "请联系负责人在出勤簿上补记" in words(absent)
     for page in (absent, her.get("/my/shifts?past=1")):
         assert "/my/corrections" not in page.text
     closing = organiser(office).get(f"/organise/{school.key}/close")

@@ -179,7 +179,7 @@ def test_a_walk_in_is_found_entered_and_there(office: Office) -> None:
     assert "赵来了" in words(found)
     assert "13800138000" not in found.text  # masked: she is not on this organiser's roster
     enter = next(form for form in found.forms.values() if "volunteer_id" in form.fields)
-    assert "赵来了已登记并签到" in words(enter.submit().follow())
+    assert "赵来了已报名并签到" in words(enter.submit().follow())
     row = next(row for row in office.rows() if row["volunteer_id"] == her)
     assert (row["open"]["by"], row["status"]) == ("walk_in", "accepted")
     again = browser.get(at(site, "/walk-in"), {"q": "KHWALKIN"})

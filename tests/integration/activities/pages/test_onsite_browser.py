@@ -80,7 +80,7 @@ def test_taps_survive_the_outage_and_a_closed_page(
     page = open_(context, address)
     page.get_by_role("button", name="下载名单到本机").click()
     expect(page.get_by_text("共 4 人")).to_be_visible()
-    expect(page.get_by_text("断网后也能打开")).to_be_visible()
+    expect(page.get_by_text("本页可离线打开")).to_be_visible()
     server.stop()
     page.get_by_role("button", name="签到: 李000").click()
     page.get_by_role("button", name="签到: 李003").click()
@@ -105,7 +105,7 @@ def test_taps_survive_the_outage_and_a_closed_page(
     assert site.row(3)["open"] is None
     conflicts = page.locator("[data-conflicts] li")
     expect(conflicts).to_have_count(2)
-    expect(conflicts.nth(0)).to_contain_text("已退出")
+    expect(conflicts.nth(0)).to_contain_text("已取消报名")
     expect(conflicts.nth(1)).to_contain_text("扫码")
     for _ in range(2):
         conflicts.nth(0).get_by_role("button", name="知道了").click()
@@ -157,7 +157,7 @@ def test_one_tap_on_the_roll_changes_one_line(office: Office, server: Server, co
     expect(page.locator(".person")).to_have_count(1)
     server.stop()
     page.get_by_role("button", name="签到: 李002").click()
-    expect(page.get_by_text("这一下没有记上")).to_be_visible()
+    expect(page.get_by_text("本次操作未保存")).to_be_visible()
     server.start()
     assert site.row(2)["open"] is None
 

@@ -26,7 +26,7 @@ def names(page: Any) -> list[str]:
 def test_nothing_is_looked_at_before_somebody_asks(office: Office, browser: Any) -> None:
     page = browser.get("/office/rosters")
     assert "李0" not in page.text
-    assert "还没有名单" in page.text
+    assert "请选择条件后点击" in page.text
     assert office.store.database["looks"].count_documents({}) == 0
 
 

@@ -21,7 +21,7 @@ def test_three_taps_from_the_front_page_to_a_place(office: Office, language: str
     received = form_to(page, "/sign-up").submit()
     assert received.status_code == 303
     mine = received.follow()
-    assert {"zh": "报名成功", "en": "the place is yours"}[language] in words(mine)
+    assert {"zh": "报名成功", "en": "your place is confirmed"}[language] in words(mine)
     assert {"zh": "已录取", "en": "Accepted"}[language] in words(mine)
     [row] = office.rows()
     assert mine.request.path == f"/my/shifts/{row['_id']}"
@@ -98,7 +98,7 @@ def test_a_place_is_given_back_after_one_question_until_the_deadline(office: Off
     assert "11月22日 周日 10:00" in words(mine)
     assert mine.html.find("details").find("form")["action"].endswith("/withdraw")
     gone = form_to(mine, "/withdraw").submit().follow()
-    assert "已退出" in words(gone)
+    assert "已取消报名" in words(gone)
     assert office.rows()[0]["status"] == "withdrawn"
     assert gone.html.find("details") is None
 

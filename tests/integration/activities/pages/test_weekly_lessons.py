@@ -20,7 +20,7 @@ def test_the_sheet_asks_which_is_meant(
     form["as"] = kind
     answer = form.submit()
     assert (
-        "已加上这些课时" in words(answer.follow()) if kind == "lessons" else "已排好" in answer.text
+        "课次已添加" in words(answer.follow()) if kind == "lessons" else "已创建：" in answer.text
     )
     made = list(office.store.activities.rows.find())
     assert [len(one["shifts"]) for one in made] == [lessons] * courses
