@@ -65,7 +65,7 @@ def check_dead_letters(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> 
 
 
 def _key(letter: dead_letters.DeadLetter) -> str:
-    return str((letter.event or {}).get("id") or letter.body)
+    return str((letter.event and letter.event.get("id")) or letter.body)
 
 
 @check("I7")

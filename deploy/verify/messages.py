@@ -12,13 +12,12 @@ from deploy.verify.readers import (
     JOURNALS_ONLY,
     Databases,
     Db,
-    Document,
     journals,
     merge_join,
     minutes_of,
 )
 from shared.contracts.catalogue import HEARS
-from shared.contracts.envelope import format_instant
+from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
 from shared.storage import outbox
 
@@ -111,7 +110,7 @@ def check_organisation_totals(databases: Databases) -> Iterator[str]:
 
 def _published_events(
     databases: Databases, types: Iterable[str], since: datetime | None
-) -> Iterator[Document]:
+) -> Iterator[Event]:
     """Yield the published events of these types from the outbox histories."""
     for publisher in PUBLISHERS:
         own_types = [kind for kind in types if kind.startswith(publisher + ".")]
@@ -120,12 +119,12 @@ def _published_events(
                 yield event
 
 
-def _in_batches(events: Iterator[Document]) -> Iterator[list[Document]]:
+def _in_batches(events: Iterator[Event]) -> Iterator[list[Event]]:
     while batch := list(islice(events, _BATCH_SIZE)):
         yield batch
 
 
-def _find_message_faults(events: list[Document], notifications: Db) -> Iterator[str]:
+def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str]:
     keys = {id_from(event["id"], event["data"]["volunteer_id"], "inbox"): event for event in events}
     rows = notifications["messages"].find(
         {"_id": {"$in": list(keys)}}, {"volunteer_id": 1, "kind": 1}

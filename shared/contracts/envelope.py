@@ -1,17 +1,5 @@
 """The event envelope: CloudEvents 1.0, structured JSON.
 
-An event is a JSON-serialisable dict:
-
-    id            str, 24 hex digits; unchanged when the event is redelivered
-    source        str, "/activities": the publishing service
-    type          str, "activities.attendance_recorded": the publisher and what happened
-    specversion   "1.0"
-    time          str, RFC 3339 in UTC: when the event was recorded
-    subject       str, the id of the record the event is about
-    dataversion   int, version of the contract (a CloudEvents extension attribute)
-    requestid     str, the request that caused the event; passed on by consumers for tracing
-    data          dict, as defined by the contract's marshmallow schema
-
 A message holds several events of one type as a CloudEvents batch (a JSON array), compressed with
 zlib to about a seventh of its size.
 """
@@ -24,9 +12,9 @@ from typing import Any, ClassVar
 import orjson
 from marshmallow import EXCLUDE, Schema, ValidationError, fields, validate
 
+from shared.contracts.event import Event as Event
 from shared.contracts.fast_validation import compile_validator
 
-Event = dict[str, Any]
 CONTENT_TYPE = "application/cloudevents-batch+json"
 EVENTS_PER_MESSAGE = 100
 CONTENT_ENCODING = "deflate"

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, cast
 
 from kombu import Connection
 
@@ -142,5 +142,6 @@ def _parse_dead_letter(handler: str, message: Any) -> DeadLetter:
         body = body if isinstance(body, str) else bytes(body).decode("utf-8", "replace")
         event = None
     reason = headers.get("reason") or f"rejected by the broker: {headers.get('x-death')}"
-    parsed = event if isinstance(event, dict) else None
+    # A dead letter may lack any key, so read it with get().
+    parsed = cast("Event", event) if isinstance(event, dict) else None
     return DeadLetter(handler, reason, headers.get("at", ""), body, parsed)

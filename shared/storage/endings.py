@@ -9,13 +9,13 @@ command   id of the revoking command, if any; a revoked token may still retry th
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.clock import system_clock
 from shared.context import command_key
+from shared.json_types import JsonDict
 from shared.storage.mongo import Db
 
 COLLECTION = "endings"
@@ -26,11 +26,11 @@ INDEXES = [
 
 
 def keep(
-    database: Db, events: Iterable[dict[str, Any]], session: ClientSession | None = None
+    database: Db, revocations: Iterable[JsonDict], session: ClientSession | None = None
 ) -> None:
     """Store the data of ``AccessEnded`` events. Idempotent and independent of order."""
     writes = []
-    for revocation in events:
+    for revocation in revocations:
         before, until = (datetime.fromisoformat(revocation[name]) for name in ("before", "until"))
         latest = {"before": before, "until": until, "gone_at": system_clock() + (until - before)}
         subject_id = revocation["session_id"] or revocation["volunteer_id"]

@@ -1,19 +1,13 @@
 """The transactional outbox: each document embeds its unpublished events, saved in the same write.
 
-A document's ``outbox`` field holds entries until the relay has published them:
-
-    id      str, the id of its first event
-    type    str, the type of all its events
-    count   int, the number of events; events written together may share an entry
-    body    one event as JSON text, or several as a compressed batch (contracts/envelope.py)
-
-Views omit this field. Published messages move to the collection ``outbox_history`` (_id, type,
-count, body), from which events are replayed for a new service or a lost queue.
+A document's ``outbox`` field holds entries until the relay has published them. Views omit
+this field. Published messages move to the collection ``outbox_history``, from which events are
+replayed for a new service or a lost queue.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, TypedDict, cast
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.errors import BulkWriteError
@@ -25,6 +19,7 @@ from shared.contracts.envelope import (
     Contract,
     Event,
     compress_batch,
+    decode_body,
     new_event,
     parse_body,
     written,
@@ -34,9 +29,25 @@ from shared.storage.mongo import Db, Document
 
 FIELD = "outbox"
 HISTORY = "outbox_history"
-OutboxEntry = dict[str, Any]
-Message = dict[str, Any]
 _DUPLICATE = 11000
+
+
+class OutboxEntry(TypedDict):
+    """Unpublished events of one type that were written together."""
+
+    id: str  # id of the first event
+    type: str
+    count: int
+    body: str | bytes  # one event as JSON text, or several as a compressed batch
+
+
+class Message(TypedDict):
+    """A batch of events of one type, as published and as stored in the history."""
+
+    _id: str  # starts with the id of the first event, so it sorts by time
+    type: str
+    count: int
+    body: bytes  # a compressed batch
 
 
 def fact(
@@ -74,8 +85,13 @@ def _pack_entry(events: Sequence[Event]) -> OutboxEntry:
 
 def unpack_events(entries: Iterable[OutboxEntry]) -> list[Event]:
     """Return the events in these outbox entries, in order."""
-    batches = (entry["body"] if entry["count"] > 1 else f"[{entry['body']}]" for entry in entries)
+    batches = (entry["body"] if entry["count"] > 1 else _json_array([entry]) for entry in entries)
     return [event for batch in batches for event in parse_body(batch)]
+
+
+def _json_array(entries: Iterable[OutboxEntry]) -> str:
+    """Join single-event entries into a batch."""
+    return f"[{','.join(decode_body(entry['body']) for entry in entries)}]"
 
 
 def outbox_index() -> IndexModel:
@@ -109,12 +125,7 @@ def build_messages(records: Iterable[Document]) -> list[Message]:
     for entries in single.values():
         for start in range(0, len(entries), EVENTS_PER_MESSAGE):
             batch = entries[start : start + EVENTS_PER_MESSAGE]
-            result.append(
-                _message(
-                    batch,
-                    compress_batch(f"[{','.join(entry['body'] for entry in batch)}]".encode()),
-                )
-            )
+            result.append(_message(batch, compress_batch(_json_array(batch).encode())))
     return result
 
 
@@ -128,7 +139,7 @@ def _message(entries: Sequence[OutboxEntry], body: bytes) -> Message:
 def archive_messages(database: Db, published: Sequence[Message]) -> None:
     """Add published messages to the history, ignoring duplicates."""
     try:
-        database[HISTORY].insert_many(published, ordered=False)
+        database[HISTORY].insert_many([dict(message) for message in published], ordered=False)
     except BulkWriteError as failure:
         if any(error["code"] != _DUPLICATE for error in failure.details["writeErrors"]):
             raise
@@ -152,7 +163,7 @@ def kept(database: Db, types: Sequence[str], since: datetime | None = None) -> I
     if since:
         query["_id"] = {"$gte": f"{int(since.timestamp()):08x}"}
     cursor = database[HISTORY].find(query, batch_size=100)
-    yield from cursor.sort("_id", ASCENDING)
+    yield from cast("Iterable[Message]", cursor.sort("_id", ASCENDING))
 
 
 def history(database: Db, types: Sequence[str]) -> Iterator[Event]:

@@ -24,6 +24,7 @@ DESCRIBED = (
     "shared.json_types",
     "shared.identity_numbers",
     "shared.contracts.activity_fields",
+    "shared.contracts.event",
     "shared.contracts.volunteer_fields",
 )
 PARSERS = ("shared.cells", "shared.numbers", "shared.text")
@@ -55,7 +56,7 @@ def test_contracts_import_marshmallow_and_orjson_alone(path: Path) -> None:
         module
         for module in imports_of(path)
         if not is_standard(module)
-        and module not in ("marshmallow", "orjson", "shared.fields")
+        and module not in ("marshmallow", "orjson", "shared.fields", "shared.json_types")
         and not module.startswith("shared.contracts")
     }
     assert foreign == set()

@@ -13,7 +13,7 @@ from shared.auth import Identity
 from shared.context import request_id
 from shared.contracts.activities import MessageSent
 from shared.contracts.catalogue import CONTRACTS
-from shared.contracts.envelope import new_event
+from shared.contracts.envelope import Event, new_event
 from shared.ids import command_id, new_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
@@ -101,7 +101,7 @@ def _build_record(
     }
 
 
-def _build_events(record: Document, rows: Sequence[Document]) -> list[Document]:
+def _build_events(record: Document, rows: Sequence[Document]) -> list[Event]:
     contract, request = CONTRACTS[MessageSent.type], request_id.get()
     return [
         new_event(

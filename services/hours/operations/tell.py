@@ -16,6 +16,7 @@ from shared.contracts.envelope import Contract, Event, format_instant
 from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import id_from, new_id
+from shared.json_types import JsonDict
 
 
 def tell_credit(credit: Journal, zone: tzinfo, request_id: str) -> Event:
@@ -46,7 +47,7 @@ def star_reached_event(
 def minutes_received_event(journal: Mapping[str, Any], data: Mapping[str, Any]) -> Event:
     """Build ``minutes_received`` for a transfer from another volunteer."""
     request_id, key = current_request.get(), journal["_id"]
-    return _build_event(MinutesReceived, new_id(), key, journal["at"], data, request_id)
+    return _build_event(MinutesReceived, new_id(), key, journal["at"], dict(data), request_id)
 
 
 def _journal_payload(
@@ -81,7 +82,7 @@ def _build_event(
     event_id: str,
     subject: str,
     at: datetime,
-    data: Mapping[str, Any],
+    data: JsonDict,
     request_id: str,
 ) -> Event:
     return {

@@ -6,6 +6,7 @@ from typing import Any
 
 from services.notifications.domain.formatting import LANGUAGES, field_names, format_time_range
 from services.notifications.domain.messages import Message, Text
+from shared.contracts.event import Event
 
 _TITLES = {
     "activity_published": ("新活动：{title}", "New: {title}"),
@@ -18,7 +19,7 @@ _MAX_SHIFTS = 5
 _MORE_SHIFTS = ("……共{count}场", "… {count} shifts in total")
 
 
-def build_group_message(event: Mapping[str, Any], zone: tzinfo, url: str) -> Message | None:
+def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
     """Build the group message for an activity event.
 
     Returns None if the activity has ended, or if a change leaves status, shifts and address alone.

@@ -25,6 +25,7 @@ from services.notifications.domain.sign_up_placeholders import (
     template_variant,
 )
 from services.notifications.domain.words import TEMPLATES
+from shared.contracts.event import Event
 
 _VERBATIM_FIELDS = (
     "title", "place", "code", "last_day", "unit", "date", "message", "sender", "number", "days",
@@ -66,7 +67,7 @@ def has_template(event_type: str) -> bool:
     return event_type.split(".", 1)[-1] in TEMPLATES
 
 
-def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
+def message_of(event: Event, zone: tzinfo) -> Message:
     """Build the message for the event's volunteer, showing times in ``zone``.
 
     The event must conform to its contract, and its type must have a template.
@@ -82,7 +83,9 @@ def message_of(event: Mapping[str, Any], zone: tzinfo) -> Message:
             values |= course_placeholders(data, language)
         title = " ".join(template.title.format_map(values).split())
         texts[language] = Text(title, template.body.format_map(values).strip())
-    about = {name: data[name] for name in ("activity_id", "shift_id", "sign_up_id") if name in data}
+    about: dict[str, str] = {
+        name: data[name] for name in ("activity_id", "shift_id", "sign_up_id") if name in data
+    }
     previous_email = data.get("email_before")
     return Message(event["id"], data["volunteer_id"], kind, at, about, texts, previous_email)
 

@@ -1,10 +1,9 @@
 """The password reset code message. It bypasses the inbox, since the recipient cannot sign in."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from services.notifications.domain.messages import Code, Text
+from shared.contracts.event import Event
 
 _TEMPLATES = {
     "zh": (
@@ -18,7 +17,7 @@ _TEMPLATES = {
 }
 
 
-def build_code_message(event: Mapping[str, Any]) -> Code:
+def build_code_message(event: Event) -> Code:
     """Build the reset code message for the event's volunteer."""
     data, at = event["data"], datetime.fromisoformat(event["time"])
     texts = {

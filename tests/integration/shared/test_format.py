@@ -78,8 +78,8 @@ def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
 
     with pytest.raises(KeyboardInterrupt):
         migrate(database, Format({}, (*SECOND.steps, Step(3, "", dies))))
-    assert "on its way to format 3" in (find_incompatibility(database, THIRD) or "")
-    assert "on its way" not in (find_incompatibility(database, SECOND) or "")
+    assert "being migrated to format 3" in (find_incompatibility(database, THIRD) or "")
+    assert "being migrated" not in (find_incompatibility(database, SECOND) or "")
     assert plan(database, THIRD) == ["format 3: people are counted"]
     migrate(database, THIRD)
     assert find_incompatibility(database, THIRD) is None
@@ -88,15 +88,17 @@ def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
 def test_an_earlier_release_refuses_the_data_of_a_newer_one(database: Db) -> None:
     migrate(database, THIRD)
     for refuse in (migrate, plan):
-        with pytest.raises(Unfit, match="has format 3, made by a newer release; this one knows 2"):
+        with pytest.raises(
+            Unfit, match="has format 3, made by a newer release; this one supports 2"
+        ):
             refuse(database, SECOND)
     assert "newer release" in (find_incompatibility(database, SECOND) or "")
 
 
 def test_nobody_serves_what_is_half_restored(database: Db) -> None:
     database["format"].insert_one({"_id": "restore"})
-    assert "half restored" in (find_incompatibility(database, FIRST) or "")
-    with pytest.raises(Unfit, match="half restored"):
+    assert "partly restored" in (find_incompatibility(database, FIRST) or "")
+    with pytest.raises(Unfit, match="partly restored"):
         migrate(database, SECOND)
     database["format"].delete_one({"_id": "restore"})
     assert find_incompatibility(database, FIRST) is None

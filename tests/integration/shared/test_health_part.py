@@ -69,32 +69,32 @@ def test_every_kind_of_work_has_a_name(told: Any) -> None:
 
 
 def test_each_state_has_its_words(coordinator: Any, database: Db) -> None:
-    assert "后台程序没有动静" in coordinator.get(HERE).text
+    assert "后台程序无响应" in coordinator.get(HERE).text
     see(database)
-    assert "消息都已送到" in coordinator.get(HERE).text
+    assert "消息均已送达" in coordinator.get(HERE).text
     see(database, queue={"waiting": 5000})
-    assert "正在追赶" in coordinator.get(HERE).text
+    assert "消息有积压" in coordinator.get(HERE).text
     see(database, queue={"dead": 1, "letters": [LETTER]})
-    assert "需要有人决定" in coordinator.get(HERE).text
+    assert "需人工处理" in coordinator.get(HERE).text
     see(database, held=[HANDLER])
     page = coordinator.get(HERE)
-    assert "有一项处理正在等待" in page.text
+    assert "有一项任务正在重试" in page.text
     assert "重试中" in page.text
     see(database, stopped=[HANDLER])
     page = coordinator.get(HERE)
-    assert "自动停下" in page.text
+    assert "已自动停止" in page.text
     assert "已停止" in page.text
     see(database, broker=False)
-    assert "消息通道暂时不通" in coordinator.get(HERE).text
+    assert "消息队列暂时无法连接" in coordinator.get(HERE).text
     long_ago = system_clock() - timedelta(minutes=5)
     database["bus_seen"].update_one({}, {"$set": {"at": long_ago}})
-    assert "后台程序没有动静" in coordinator.get(HERE).text
+    assert "后台程序无响应" in coordinator.get(HERE).text
 
 
 def test_a_dead_letter_is_told_in_words(administrator: Any, database: Db) -> None:
     see(database, queue={"dead": 1, "letters": [LETTER]}, relayed_at=system_clock())
     page = administrator.get(HERE)
-    assert "给志愿者发消息：1 条处理不了" in page.text
+    assert "发送志愿者通知：1 条处理失败" in page.text
     assert "消息格式不符" in page.text
     assert "11月21日 周六 09:00" in page.text
     assert "&lt;b&gt;" in page.text
@@ -106,7 +106,7 @@ def test_what_cannot_be_read_is_only_set_aside(administrator: Any, database: Db)
     unreadable = LETTER | {"type": None, "reason": "not JSON: nests too deep"}
     see(database, queue={"dead": 1, "letters": [unreadable]})
     page = administrator.get(HERE)
-    assert "读不出来，不能再送" in page.text
+    assert "无法解析，不能重试" in page.text
     [only] = page.forms.values()
     only.submit()
     assert [one["wish"] for one in store.pending_requests(database)] == ["aside"]
@@ -119,8 +119,8 @@ def test_a_coordinator_reads_how_many_are_dead_and_whose_they_are(
     see(database, queue={"dead": 1, "letters": [LETTER]})
     store.set_aside(database, LETTER | {"handler": HANDLER, "body": "{}"}, system_clock())
     page = coordinator.get(HERE)
-    assert "给志愿者发消息：1 条处理不了" in page.text
-    assert "由全系统的管理员查看原因并处理" in page.text
+    assert "发送志愿者通知：1 条处理失败" in page.text
+    assert "由最上级组织的系统管理员查看并处理" in page.text
     for secret in (LETTER["key"], "breaks its contract", LETTER["type"], "已搁置"):
         assert str(secret) not in page.text
     assert not page.forms
@@ -173,6 +173,6 @@ def test_what_was_set_aside_and_who_did_it_is_listed(administrator: Any, databas
     page.forms[0].submit()
     [one] = store.pending_requests(database)
     store.settle(database, one, "done", 1, system_clock())
-    assert "sent again: Telling volunteers what happened" in administrator.get(
-        f"{HERE}?lang=en"
-    ).text.replace("\n", "")
+    assert "retried: Notifying volunteers" in administrator.get(f"{HERE}?lang=en").text.replace(
+        "\n", ""
+    )

@@ -86,7 +86,7 @@ def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
 
 def test_an_index_takes_the_place_of_the_same_one_under_another_name(database: Db) -> None:
     database["rows"].create_index("at", name="theirs")
-    assert follow(database, declared()) == ["rows.ours: takes the place of theirs"]
+    assert follow(database, declared()) == ["rows.ours: replaces theirs"]
     assert present(database).keys() == {"_id_", "ours"}
 
 

@@ -121,7 +121,7 @@ def test_letters_are_seen_without_what_is_in_them(
 
 
 def test_a_reason_keeps_fields_and_loses_people() -> None:
-    kept = "breaks its contract: {'start': ['An instant needs its offset from UTC.']}"
+    kept = "breaks its contract: {'start': ['The timestamp needs a UTC offset.']}"
     assert redact_reason(kept) == kept
     told = redact_reason("breaks its contract: 李春梅 a@b.example 13800138000")
     assert "…" in told

@@ -190,7 +190,7 @@ def test_a_route_that_says_nothing_does_not_start(
 ) -> None:
     silent = Blueprint("silent", __name__, url_prefix="/api/v1/silent")
     silent.route("/")(lambda: "hello")
-    with pytest.raises(RuntimeError, match="does not say who may call it"):
+    with pytest.raises(RuntimeError, match="has no access policy"):
         create_app(
             make_settings("hours"), title="x", blueprints=[silent], database=database, clock=clock
         )

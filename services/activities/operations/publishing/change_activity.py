@@ -32,10 +32,10 @@ from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import is_repeat
 
-NO_EVENTS: list[Document] = []
+NO_EVENTS: list[OutboxEntry] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +116,7 @@ def merge_edit(old: Document, message: ChangeActivity, store: Store) -> Document
 
 def _apply_published_edit(
     old: Document, new: Document, store: Store, now: datetime, session: ClientSession
-) -> tuple[Document, list[Document]]:
+) -> tuple[Document, list[OutboxEntry]]:
     """Update a published activity's capacity counters; return the changes and events to save."""
     counters = store.places.get_for_activity(old["_id"], session)
     names = edit_rules.check_change(old, new, counters, now)

@@ -1,9 +1,10 @@
 """The fact row for an honour."""
 
-from services.registers.domain.lines import EventData, Line
+from services.registers.domain.lines import Line
+from shared.contracts.event import Event
 
 
-def apply_honour(line: Line | None, event: EventData, path: str) -> Line:
+def apply_honour(line: Line | None, event: Event, path: str) -> Line:
     """Apply ``honour_awarded`` or ``honour_revoked`` to the row. Revocation is final."""
     data = event["data"]
     if "reason" in data or (line and line["revoked"]):

@@ -12,6 +12,7 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any
 
 from services.registers.domain.lines import EventData, Line, day_of
+from shared.contracts.event import Event
 
 _EARLY = timedelta(hours=2)
 """A long shift counts once per 24 hours, from two hours before its start, as in the ledger."""
@@ -19,7 +20,7 @@ _COUNTED = ("what", "day", "people", "minutes")
 ROW_TYPE_BY_CREDIT = {"service": "presence", "training": "learner"}
 
 
-def apply_attendance(line: Line | None, event: EventData, zone: tzinfo) -> Line:
+def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
     """Apply ``attendance_recorded`` to the row."""
     data = event["data"]
     check_in, shift_start = (
@@ -38,7 +39,7 @@ def apply_attendance(line: Line | None, event: EventData, zone: tzinfo) -> Line:
     )
 
 
-def apply_credit(line: Line | None, event: EventData, zone: tzinfo) -> Line:
+def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
     """Apply ``hours_credited`` or ``hours_corrected`` to the row."""
     data = event["data"]
     part = {

@@ -2,10 +2,11 @@
 
 from datetime import tzinfo
 
-from services.registers.domain.lines import EventData, Line, day_of
+from services.registers.domain.lines import Line, day_of
+from shared.contracts.event import Event
 
 
-def apply_unit_change(line: Line | None, event: EventData, what: str, zone: tzinfo) -> Line:
+def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) -> Line:
     """Apply ``organisation_changed`` or ``team_changed`` to the row."""
     data, day = event["data"], day_of(event["time"], zone)
     first = min(day, line["day"]) if line else day
