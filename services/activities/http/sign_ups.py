@@ -15,7 +15,7 @@ from services.activities.http.inputs import (
 from services.activities.http.responses import SignUpAnswer, SignUpsAnswer
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.move_sign_up import MoveSignUp, move_sign_up
-from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.views import sign_ups as views
 from shared.json_types import JsonDict
@@ -39,7 +39,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
 
         The status is accepted, waitlisted, or applied if the organiser selects volunteers.
         """
-        message = SignUp(shift_id, current().volunteer_id, body["role_id"])
+        message = SignUpRequest(shift_id, current().volunteer_id, body["role_id"])
         row = sign_up(message, context=context)
         response = views.serialise_sign_up(row, context=context, now=context.clock())
         return response, 201, {"Location": f"/api/v1/sign-ups/{row['_id']}"}

@@ -10,7 +10,7 @@ from services.activities.domain import courses, role_credits
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.http.inputs import SignUpInput
 from services.activities.operations.permissions import can_manage_activity
-from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.pages.sign_up_labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.store import Store
 from services.activities.store.series import series_of
@@ -58,7 +58,7 @@ def pages(context: Context) -> Pages:
 
         def submit() -> Any:
             role_id = form.load(SignUpInput())["role_id"]
-            message = SignUp(shift_id, current().volunteer_id, role_id)
+            message = SignUpRequest(shift_id, current().volunteer_id, role_id)
             return sign_up(message, context=context)
 
         if not form.attempt(submit):

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from services.activities.domain.sign_up_rules import ShiftFull, TimesOverlap
-from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from tests.integration.activities.office import Office
 from tests.integration.activities.samples import ORGANISER, ids, problem, shift_fields
 
@@ -75,7 +75,7 @@ def test_a_walk_in_takes_a_free_place_or_the_organisers_word(
     shift_id, _ = ids(chosen)
 
     def enter(person: str, **more: Any) -> Any:
-        message = SignUp(shift_id, person, signed_up_by=ORGANISER, walk_in=True, **more)
+        message = SignUpRequest(shift_id, person, signed_up_by=ORGANISER, walk_in=True, **more)
         return sign_up(message, context=office.context)
 
     row = enter(first)
@@ -94,6 +94,6 @@ def test_a_walk_in_cannot_be_in_two_places(office: Office, chosen: dict[str, Any
     person = office.volunteer()
     office.sign_up(ids(other)[0], person)
     office.clock.advance(hours=49)
-    message = SignUp(ids(chosen)[0], person, signed_up_by=ORGANISER, walk_in=True)
+    message = SignUpRequest(ids(chosen)[0], person, signed_up_by=ORGANISER, walk_in=True)
     with pytest.raises(TimesOverlap):
         sign_up(message, context=office.context)

@@ -19,7 +19,7 @@ from services.activities.domain.entry_errors import MoreToKnow, NumberOfNewPerso
 from services.activities.domain.sign_up_rules import AlreadySignedUp, counter_id
 from services.activities.operations.presence.find_walk_in import log_search
 from services.activities.operations.presence.prove_presence import get_check_in_rules
-from services.activities.operations.sign_ups.sign_up import SignUp, sign_up_in_transaction
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up_in_transaction
 from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.activities import PersonEntered
@@ -99,7 +99,7 @@ class Admission:
     def give_place(
         self,
         person: Document,
-        request: SignUp,
+        request: SignUpRequest,
         came_at: datetime | None,
         left_at: datetime | None = None,
     ) -> None:

@@ -13,7 +13,7 @@ from services.activities.domain.roll import RollCallEntry
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.admission import Admission, LineOutcome, PersonLine
 from services.activities.operations.presence.call_roll import Roll, call_roll
-from services.activities.operations.sign_ups.sign_up import SignUp
+from services.activities.operations.sign_ups.sign_up import SignUpRequest
 from shared.auth import Identity
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
@@ -57,7 +57,7 @@ def enter_people(message: EnterPeople, *, context: Context) -> list[LineOutcome]
 def _sign_up(person: Document, message: EnterPeople, admission: Admission, context: Context) -> str:
     """Sign the person up, and check them in if they are on site."""
     check_not_own_attendance(message.by.volunteer_id, person["_id"])
-    request = SignUp(
+    request = SignUpRequest(
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
         role_id=message.role_id,

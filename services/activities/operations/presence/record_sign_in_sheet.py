@@ -20,7 +20,7 @@ from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.admission import Admission, LineOutcome, PersonLine
 from services.activities.operations.presence.sync_taps import Batch, sync_taps
 from services.activities.operations.rosters.print_sheet import PAPER
-from services.activities.operations.sign_ups.sign_up import SignUp
+from services.activities.operations.sign_ups.sign_up import SignUpRequest
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Conflict, Refusal
@@ -113,8 +113,8 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     ]
 
 
-def _walk_in_request(row: SheetLine, person: Document, message: RecordSignInSheet) -> SignUp:
-    return SignUp(
+def _walk_in_request(row: SheetLine, person: Document, message: RecordSignInSheet) -> SignUpRequest:
+    return SignUpRequest(
         shift_id=message.shift_id,
         volunteer_id=person["_id"],
         role_id=row.role_id,

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.domain import sign_up_rules
 from services.activities.domain.attendance import check_not_own_attendance
 from services.activities.domain.roll import NoSuchVolunteer, RollCallEntry
-from services.activities.operations.sign_ups.sign_up import SignUp, sign_up
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Refusal
@@ -55,7 +55,7 @@ def _sign_up_walk_in(
 ) -> None:
     """Sign a walk-in up. Raises OwnAttendance and the refusals of sign_up."""
     check_not_own_attendance(by.volunteer_id, volunteer_id)
-    message = SignUp(
+    message = SignUpRequest(
         shift_id=shift_id,
         volunteer_id=volunteer_id,
         role_id=call.role_id,

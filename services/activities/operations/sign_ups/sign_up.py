@@ -53,7 +53,7 @@ class PersonNotYet(NotYet):
 
 
 @dataclass(frozen=True, slots=True)
-class SignUp:
+class SignUpRequest:
     """A sign-up request. ``signed_up_by`` is the organiser acting for the volunteer, if any.
 
     A ``walk_in`` bypasses the sign-up window, team restriction and waitlist, but needs a free place
@@ -73,7 +73,7 @@ class SignUp:
     entered: str | None = None
 
 
-def sign_up(message: SignUp, *, context: Context) -> Document:
+def sign_up(message: SignUpRequest, *, context: Context) -> Document:
     """Create and return the sign-up.
 
     Raises NoSuchShift, PersonNotYet, Busy and the eligibility, capacity and overlap errors.
@@ -86,7 +86,9 @@ def sign_up(message: SignUp, *, context: Context) -> Document:
     return _promote_and_reload(row, context) if row["status"] == "waitlisted" else row
 
 
-def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSession) -> Document:
+def sign_up_in_transaction(
+    message: SignUpRequest, context: Context, session: ClientSession
+) -> Document:
     """Write the sign-up within the caller's transaction."""
     activity, now = _get_activity(message.shift_id, context.store, session), context.clock()
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
@@ -107,8 +109,8 @@ def sign_up_in_transaction(message: SignUp, context: Context, session: ClientSes
 
 
 def _other_lesson_requests(
-    message: SignUp, activity: Document, store: Store, now: datetime, session: ClientSession
-) -> list[SignUp]:
+    message: SignUpRequest, activity: Document, store: Store, now: datetime, session: ClientSession
+) -> list[SignUpRequest]:
     """Return requests for the course's other upcoming lessons.
 
     There are none for a walk-in or an enrolled learner. Raises ChooseRole, UnknownRole.
@@ -145,7 +147,7 @@ class _UnsavedSignUp:
 
 
 def _prepare_sign_up(
-    message: SignUp,
+    message: SignUpRequest,
     mode: PlacementMode,
     activity: Document,
     context: Context,
@@ -208,7 +210,7 @@ def _save(
 
 
 def _check_time(
-    message: SignUp,
+    message: SignUpRequest,
     activity: Document,
     shift: Mapping[str, Any],
     now: datetime,
@@ -234,7 +236,7 @@ def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Docume
 
 
 def _choose_placement_mode(
-    activity: Document, requests: list[SignUp], store: Store, session: ClientSession
+    activity: Document, requests: list[SignUpRequest], store: Store, session: ClientSession
 ) -> PlacementMode:
     """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
     message = requests[0]
