@@ -87,6 +87,9 @@ class Replica:
         rows = self.rows.find({"_id": {"$in": ids}}, session=session) if ids else ()
         return {row["_id"]: row for row in rows}
 
+    # Aliases for the names of earlier releases.
+    those = get_many
+
 
 class Copies:
     """The replicas of people, organisations and teams, held in ``kept`` by collection name."""
@@ -116,9 +119,19 @@ class Copies:
     ) -> dict[str, Document]:
         return self.kept["people"].get_many(volunteer_ids, session)
 
-    def numbered(self, number: str) -> Document | None:
+    def numbered(self, typed: str) -> Document | None:
         """Find a person by volunteer number."""
-        return self.kept["people"].rows.find_one({"number": {"$in": number_variants(number)}})
+        return self.kept["people"].rows.find_one({"number": {"$in": number_variants(typed)}})
+
+    def named(self, typed: str, paths: Iterable[str]) -> list[Document]:
+        """Find the person with this number, or else up to five with this name in the subtrees.
+
+        Kept for compatibility; new code uses ``shared.people``.
+        """
+        if person := self.numbered(typed):
+            return [person]
+        query = {"name": typed, "$or": subtree_conditions("organisation_path", paths)}
+        return list(self.kept["people"].rows.find(query, limit=5)) if query["$or"] else []
 
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
@@ -189,3 +202,7 @@ def keeps(keep: Callable[[list[State]], None]) -> Handler:
         keep([event["data"] for event in batch.events])
 
     return Handler(work)
+
+
+# Aliases for the names of earlier releases.
+Copy = Replica

@@ -53,19 +53,19 @@ class Handler:
     gathers: bool = False
 
 
-def settle(name: str, handler: Handler, events: list[Event]) -> list[Outcome]:
+def process_events(name: str, handler: Handler, events: list[Event]) -> list[Outcome]:
     """Validate and process events, returning one outcome each. Raises Hold to retry the batch."""
-    return settle_heard(handler, [validate_event(name, event) for event in events])
+    return process_received(handler, [validate_event(name, event) for event in events])
 
 
-def settle_heard(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
+def process_received(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
     """Process already validated events. Invalid ones become Poison. Raises Hold."""
     valid = [item for item in received if not item.fault]
-    outcomes = iter(_isolate(handler, valid) if valid else ())
+    outcomes = iter(_run_or_bisect(handler, valid) if valid else ())
     return [Poison(item.fault) if item.fault else next(outcomes) for item in received]
 
 
-def _isolate(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
+def _run_or_bisect(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
     """Run the handler, bisecting the batch on failure until the poison event is isolated.
 
     A batch that is too large for one transaction is split in the same way.
@@ -79,7 +79,7 @@ def _isolate(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
         if len(received) == 1 or not (_is_event_error(error) or isinstance(error, Busy)):
             raise Hold(f"{type(error).__name__}: {error}") from error
     half = len(received) // 2
-    return _isolate(handler, received[:half]) + _isolate(handler, received[half:])
+    return _run_or_bisect(handler, received[:half]) + _run_or_bisect(handler, received[half:])
 
 
 def _is_event_error(error: Exception) -> bool:
@@ -88,3 +88,15 @@ def _is_event_error(error: Exception) -> bool:
         return is_data_error(error)
     is_transient = isinstance(error, NotYet | TooMany | OSError)
     return isinstance(error, _EVENT_ERRORS) and not is_transient
+
+
+def settle(
+    name: str, handler: Handler, events: list[Event], database: object = None
+) -> list[Outcome]:
+    """Call ``process_events`` by its earlier name. ``database`` is ignored."""
+    return process_events(name, handler, events)
+
+
+def settle_heard(handler: Handler, heard: list[ReceivedEvent]) -> list[Outcome]:
+    """Call ``process_received`` by its earlier name."""
+    return process_received(handler, heard)

@@ -13,7 +13,7 @@ from nameko.extensions import Entrypoint
 
 from shared.contracts.envelope import Event
 from shared.logs import logger
-from shared.messaging.batch import Handler, settle_heard
+from shared.messaging.batch import Handler, process_received
 from shared.messaging.consumer import BatchConsumer, Launch
 from shared.messaging.incoming import ReceivedEvent, validate_event
 from shared.messaging.outcomes import Hold, Outcome, Poison
@@ -123,7 +123,7 @@ def consumer_method(
 
     def method(_: object, received: list[ReceivedEvent]) -> list[Outcome]:
         started = time.monotonic()
-        outcomes = settle_heard(handler, received)
+        outcomes = process_received(handler, received)
         settled()
         poison = sum(isinstance(item, Poison) for item in outcomes)
         EVENTS_PROCESSED.labels(name, "done").inc(len(outcomes) - poison)

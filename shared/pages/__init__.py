@@ -2,7 +2,7 @@
 
 from shared.pages.edit_forms import EditForm
 from shared.pages.forms import Form
-from shared.pages.registration import put_up
+from shared.pages.registration import put_up, register_pages
 from shared.pages.rendering import answer, done, fragment, show
 from shared.pages.routes import Pages
 from shared.pages.words import Both, now, t, zone
@@ -17,6 +17,7 @@ __all__ = [
     "fragment",
     "now",
     "put_up",
+    "register_pages",
     "show",
     "t",
     "zone",

@@ -13,7 +13,9 @@ from shared.web.access import policy_of
 _HERE = Path(__file__).parent
 
 
-def put_up(app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder: Path) -> None:
+def register_pages(
+    app: Flask, blueprints: Sequence[Blueprint], *, service: str, folder: Path
+) -> None:
     """Register ``blueprints`` with ``app``. ``folder`` holds the service's templates/ and static/.
 
     Raises RuntimeError if a page has no access policy.
@@ -41,3 +43,15 @@ def _require_access_policies(app: Flask, names: set[str]) -> None:
         for method in (rule.methods or set()) - {"HEAD", "OPTIONS"}:
             if not policy_of(app, rule.endpoint, method):
                 raise RuntimeError(f"{method} {rule.rule} has no access policy")
+
+
+def put_up(
+    app: Flask,
+    blueprints: Sequence[Blueprint] = (),
+    *,
+    service: str,
+    folder: Path,
+    rooms: Sequence[Blueprint] = (),
+) -> None:
+    """Call ``register_pages`` by its earlier name. ``rooms`` is an alias of ``blueprints``."""
+    register_pages(app, [*blueprints, *rooms], service=service, folder=folder)

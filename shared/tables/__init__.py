@@ -2,7 +2,11 @@
 
 from shared.tables.reading import read_sheets
 from shared.tables.sheets import Line, NotATable, Sheet, TableTooLarge
+from shared.tables.simple import Row, Table, read_table
 from shared.tables.writing import fill_sheet, workbook, write_csv, write_xlsx
 
 __all__ = ["Line", "NotATable", "Sheet", "TableTooLarge", "read_sheets"]
 __all__ += ["fill_sheet", "workbook", "write_csv", "write_xlsx"]
+__all__ += ["Row", "Table", "TooLarge", "read_table"]
+
+TooLarge = TableTooLarge  # its name in the first release

@@ -65,9 +65,9 @@ def create_app(
     return app
 
 
-def served(app: Flask, required_format: Format) -> Flask:
+def served(app: Flask, wanted: Format) -> Flask:
     """Prepare the application for gunicorn: serve requests only while the data has this format."""
-    app.extensions["kindhours"].gate.wanted = required_format
+    app.extensions["kindhours"].gate.wanted = wanted
     return app
 
 

@@ -36,19 +36,19 @@ _WEEK_BADGES: Mapping[str, tuple[Both, str]] = {
 }
 
 
-def outcome(week: WeekOutcome) -> dict[str, Any]:
+def outcome(one: WeekOutcome) -> dict[str, Any]:
     """Return the display values for one week of a series."""
-    label, kind = _WEEK_BADGES[week.status]
-    if week.status == "done" and week.activity and week.activity["status"] == "published":
+    label, kind = _WEEK_BADGES[one.status]
+    if one.status == "done" and one.activity and one.activity["status"] == "published":
         label = STATUS["published"][0]
-    reason = week.refusal.text(language()) if week.refusal else ""
-    if week.refusal and week.activity:
+    reason = one.refusal.text(language()) if one.refusal else ""
+    if one.refusal and one.activity:
         reason += t("（已存为草稿）", " (saved as a draft)")
     return {
-        "starts_at": week.starts_at,
+        "starts_at": one.starts_at,
         "text": label,
         "kind": kind,
-        "activity": week.activity,
+        "activity": one.activity,
         "reason": reason,
     }
 

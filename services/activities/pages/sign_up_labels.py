@@ -53,8 +53,11 @@ METHOD_LABELS: Mapping[str, Both] = {
 }
 
 
-def state(row: Row) -> Badge:
-    """Return the label and badge colour for a sign-up's status or attendance."""
+def state(row: Row, *, of_another: bool = False) -> Badge:
+    """Return the label and badge colour for a sign-up's status or attendance.
+
+    ``of_another`` is accepted for compatibility; the labels are the same for every reader.
+    """
     if row["open"]:
         return _CHECKED_IN
     if any(not interval["void"] for interval in row["intervals"]):

@@ -46,44 +46,44 @@ class Allocation(NamedTuple):
 
 def allocate(
     changes: Mapping[str, Claim | None],
-    active_claims: Claims,
+    standing: Claims,
     days: DailyLimits,
-    recount_ids: Collection[str] = (),
+    again: Collection[str] = (),
 ) -> Allocation:
     """Return the postings that apply ``changes`` (None removes a claim) and recount the attendances
-    in ``recount_ids``.
+    in ``again``.
 
-    ``active_claims`` must hold the volunteer's credited claims within twice REACH of all of these,
+    ``standing`` must hold the volunteer's credited claims within twice REACH of all of these,
     because a claim's count depends on the others within REACH of it.
     """
-    if not active_claims and len(changes) == 1:
+    if not standing and len(changes) == 1:
         [new] = changes.values()
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
             return _allocate_single(new)
-    after = {key: claim for key, claim in {**active_claims, **changes}.items() if claim is not None}
+    after = {key: claim for key, claim in {**standing, **changes}.items() if claim is not None}
     counts = count_all(after.values(), days)
     changed_claims = [
-        claim for key in changes for claim in (active_claims.get(key), changes[key]) if claim
+        claim for key in changes for claim in (standing.get(key), changes[key]) if claim
     ]
-    near = [*changed_claims, *(active_claims[key] for key in recount_ids if key in active_claims)]
+    near = [*changed_claims, *(standing[key] for key in again if key in standing)]
     postings = []
-    for key in {**active_claims, **changes}:
-        old, new = active_claims.get(key), after.get(key)
+    for key in {**standing, **changes}:
+        old, new = standing.get(key), after.get(key)
         if key in changes:
             if new or old:
                 postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
         elif new and counts[key] != new.count and _is_within_reach(new, near):
-            postings.append(Posting(key, new, counts[key], new, key in recount_ids))
+            postings.append(Posting(key, new, counts[key], new, key in again))
     sessions = {claim.session for claim in changed_claims}
     sessions_before, sessions_after = (
-        _attended_sessions(active_claims.values()),
+        _attended_sessions(standing.values()),
         _attended_sessions(after.values()),
     )
     turnouts = {
         session: (session in sessions_after) - (session in sessions_before) for session in sessions
     }
     deltas = {session: delta for session, delta in turnouts.items() if delta}
-    recounted = [after[key] for key in recount_ids if key in after]
+    recounted = [after[key] for key in again if key in after]
     return Allocation(
         postings, deltas, _affected_long_days(postings, recounted, after, counts, days)
     )

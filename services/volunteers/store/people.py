@@ -82,10 +82,10 @@ class People:
         grant = {"$elemMatch": {"role": "administrator", "organisation_path": starts_with("/")}}
         return self.collection.find_one({"grants": grant}, {"_id": 1}, session=session) is not None
 
-    def has_other_administrator(self, path: str, excluded_id: str, session: ClientSession) -> bool:
+    def has_other_administrator(self, path: str, than: str, session: ClientSession) -> bool:
         """Return whether another active volunteer is an administrator at ``path``."""
         grant = {"$elemMatch": {"role": "administrator", "organisation_path": path}}
-        query = {"grants": grant, "status": "active", "_id": {"$ne": excluded_id}}
+        query = {"grants": grant, "status": "active", "_id": {"$ne": than}}
         return self.collection.find_one(query, {"_id": 1}, session=session) is not None
 
     def find_by_phone(self, phone: str) -> list[Document]:
@@ -194,3 +194,13 @@ class People:
     ) -> Document:  # fmt: skip
         """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
         return save(self.collection, person, changes, events, session)
+
+    # Aliases for the names of earlier releases.
+    authority = get_actor
+    below = iter_in_subtree
+    of_number = find_by_number
+    of_phone = find_by_phone
+    registered = find_by_blind_indexes
+    reseal = save_reencrypted
+    sealed_with_other_keys = iter_with_outdated_keys
+    tell = append_event

@@ -1,0 +1,75 @@
+"""Python names that a release offered, in an ``__all__`` or in its documentation, keep working."""
+
+import json
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from shared.tables import NotATable, Row, read_table
+from tests.releases.python_names import accepts_old_calls, describe
+
+RELEASES = sorted(path.parent for path in Path(__file__).parent.glob("*/set.json"))
+# The first release's design notes mention these internals. The second release had already changed
+# or removed them, so only its form is checked. Do not add to this list.
+SUPERSEDED = {
+    "2026-12-18": {
+        "services.activities.http.hot:hot",
+        "services.activities.operations.check_out:leaving",
+        "services.activities.store.moves:Exit.is_in",
+        "services.hours.consumers:handlers",
+        "services.hours.operations.credit_attendance:credit_attendance",
+        "services.hours.operations.post_journals:post_journals",
+        "services.notifications.consumers:handlers",
+        "services.notifications.operations.tell_volunteer:tell_volunteer",
+        "shared.messaging.batch:settle_heard",
+        "shared.relay:Relay",
+    }
+}
+
+
+@pytest.mark.parametrize("release", RELEASES, ids=lambda release: release.name)
+def test_released_names_keep_their_module_parameters_and_members(release):
+    offered = json.loads((release / "python_names.json").read_text())
+    current, problems = {}, []
+    for name, parameters in offered.items():
+        if "." not in name.partition(":")[2]:
+            with suppress(ImportError, AttributeError):
+                current |= describe(name)
+        if name in SUPERSEDED.get(release.name, ()):
+            continue
+        if name not in current:
+            problems.append(f"{name} is missing")
+        elif not accepts_old_calls(parameters, current[name]):
+            problems.append(f"{name} took ({parameters}) and now takes ({current[name]})")
+    assert offered
+    assert not problems, "\n".join(problems)
+
+
+@pytest.mark.parametrize(
+    ("new", "compatible"),
+    [
+        ("a b? c=", True),
+        ("a? b? c? d=?", True),
+        ("x b? c=", False),
+        ("b? a? c=", False),
+        ("a b c=", False),
+        ("a b=? c=", False),
+        ("a b?", False),
+        ("a b? c= d=", False),
+        (None, False),
+    ],
+)
+def test_only_compatible_parameter_changes_are_accepted(new, compatible):
+    assert accepts_old_calls("a b? c=", new) is compatible
+
+
+def test_read_table_reads_as_in_the_first_release():
+    table = read_table("a.csv", b"name,,name\na,b,c,d\n\ne\n")
+    assert table.columns == ("name", "B", "name (2)")
+    assert table.rows == [
+        Row(2, {"name": "a", "B": "b", "name (2)": "c", "": "d"}),
+        Row(4, {"name": "e", "B": "", "name (2)": ""}),
+    ]
+    with pytest.raises(NotATable):
+        read_table("a.csv", b"name\n")
