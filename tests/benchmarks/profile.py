@@ -28,24 +28,49 @@ from tests.benchmarks.job import VOLUNTEERS, Db, attendance
 from tests.benchmarks.people import Keys
 from tests.benchmarks.shift import ORGANISATION, PATH, SECRET, Shift
 
-_DOOR = {"_identify": "token and its signature", "Schema.load": "contract of what came",
-         "Schema.dump": "contract of the answer", "Door._note": "figures and log",
-         "QuickJson.dumps": "JSON"}  # fmt: skip
+_REQUEST = {
+    "_identify": "token and its signature",
+    "Schema.load": "request schema",
+    "Schema.dump": "response schema",
+    "RequestMiddleware._log_request": "metrics and log",
+    "OrjsonProvider.dumps": "JSON",
+}
 PARTS = {
-    "check-in": _DOOR | {"prove_presence": "code", "_entry": "condition",
-        "Attendance.enter": "driver"},
-    "roster": _DOOR | {"Rosters.page": "driver, rows", "Rosters.counts": "driver, counts",
-        "Looks.record": "driver, note of the look", "line": "lines"},
-    "balance": _DOOR | {"Accounts.volunteer": "driver, account", "star_by_rules": "stars",
-        "balance_of": "balance"},
-    "credit": {"fault_of": "contract", "claim_of": "claims",
-        "newer": "overlaps", "touched": "overlaps", "allocate_all": "allocation",
-        "explain_in_all": "explanation", "_post": "journals", "_fold": "balances",
-        "Journals.glance": "driver, known journals", "Journals.append": "driver, journals",
-        "Accounts.of": "driver, accounts read", "Accounts.add": "driver, accounts written",
-        "Chain.page": "pages and hashes", "page_after": "pages and hashes", "packed": "outbox",
-        "written": "outbox", "_commit": "driver, commit", "tell_credit": "what she is told"},
-}  # fmt: skip
+    "check-in": _REQUEST
+    | {"prove_presence": "code", "_build_check_in": "condition", "Attendance.check_in": "driver"},
+    "roster": _REQUEST
+    | {
+        "Rosters.page": "driver, rows",
+        "Rosters.count_by_status": "driver, counts",
+        "AccessLog.record": "driver, access log",
+        "serialise_roster_row": "lines",
+    },
+    "balance": _REQUEST
+    | {
+        "Accounts.find_for_volunteer": "driver, account",
+        "get_star_rating": "stars",
+        "get_balance": "balance",
+    },
+    "credit": {
+        "find_event_error": "contract",
+        "build_claim": "claims",
+        "newer_claims": "overlaps",
+        "interacting_claims": "overlaps",
+        "allocate_all": "allocation",
+        "explain_in_all_languages": "explanation",
+        "_build_posting": "journals",
+        "_sum_by_account": "balances",
+        "Journals.nearby_summaries": "driver, known journals",
+        "Journals.append": "driver, journals",
+        "Accounts.get_many": "driver, accounts read",
+        "Accounts.add": "driver, accounts written",
+        "Chain.build_block": "blocks and hashes",
+        "compress_batch": "outbox",
+        "serialise_batch": "outbox",
+        "_commit": "driver, commit",
+        "hours_credited_event": "credit event",
+    },
+}
 Work = Callable[[int], object]
 
 

@@ -92,7 +92,7 @@ def plain(output: str) -> list[str]:
     text = re.sub(
         r"\b[0-9a-f]{24}\b", "ID", output.replace("\r", "").replace("\t", "").replace("\ufeff", "")
     )
-    text = re.sub(r"next day |次日 ", "", text.replace("minute counts", "minutes count"))
+    text = re.sub(r"next day |次日 ", "", text.replace("minute credited", "minutes credited"))
     return re.sub(r"\d+", "0", text).splitlines()
 
 
@@ -159,7 +159,7 @@ def test_a_list_comes_in_by_a_mapping_that_is_installed_too(installed: Installed
         "import", "volunteers", "theirs.csv", "--mapping", "teamkinetic-volunteers",
         KINDHOURS_PHONE=who["phone"], KINDHOURS_PASSWORD=who["password"],
     )  # fmt: skip
-    assert said.startswith("1 row came in")
+    assert said.startswith("1 row imported")
 
 
 def test_a_certificate_is_made_and_stands_without_a_network(installed: Installed) -> None:
