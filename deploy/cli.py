@@ -1,6 +1,7 @@
 """The ``kindhours`` command line. Each command has its own module in commands/."""
 
 import pkgutil
+import re
 import ssl
 import sys
 from importlib import import_module
@@ -10,6 +11,9 @@ import click
 
 from deploy import commands
 from shared.version import VERSION
+
+# pymongo appends its timeouts and a dump of the topology to the cause.
+_DRIVER_DETAILS = re.compile(r" \(configured timeouts: [^)]*\)|, Timeout: [\d.]+s, Topology .*")
 
 
 class Commands(click.Group):
@@ -42,7 +46,7 @@ def _reason(error: Exception) -> str:
             "it closed the TLS connection. Check that it trusts the issuer of the client "
             "certificate."
         )
-    return str(error)
+    return _DRIVER_DETAILS.sub("", str(error))
 
 
 def _connection_errors() -> tuple[type[Exception], ...]:

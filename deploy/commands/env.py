@@ -4,7 +4,7 @@ import shlex
 
 import click
 
-from deploy.local.discovery import get_endpoints
+from deploy.local.discovery import read_endpoints
 
 
 @click.command("env")
@@ -13,7 +13,7 @@ def command() -> None:
 
     Load them with: eval "$(./kindhours env)"
     """
-    endpoints = get_endpoints()
+    endpoints = read_endpoints()
     variables = {
         "KINDHOURS_URL": endpoints.url,
         "MONGO_URI": endpoints.mongo_uri,

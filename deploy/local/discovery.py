@@ -6,10 +6,13 @@ from pathlib import Path
 import click
 
 from deploy.local import run_file
+from deploy.local.ports import accepts
 from deploy.local.service_environment import ROOT
 from shared.settings import Settings
 from shared.storage import mongo
 from shared.storage.mongo import Db
+
+_NOT_RUNNING = "Kindhours is not running: use `kindhours run`, or set MONGO_URI and AMQP_URI"
 
 
 def _state_folder() -> Path:
@@ -27,14 +30,22 @@ STATE = _state_folder()
 
 
 def get_endpoints(folder: Path = STATE) -> run_file.RunFile:
+    """Return the endpoints to connect to. Raises ClickException if the local stack is stopped."""
+    endpoints = read_endpoints(folder)
+    if endpoints.uses_own_mongo() and not (
+        run_file.is_running(folder) or accepts(endpoints.ports["mongod"])
+    ):
+        raise click.ClickException(_NOT_RUNNING)
+    return endpoints
+
+
+def read_endpoints(folder: Path = STATE) -> run_file.RunFile:
     """Return the stack's recorded endpoints, overridden by ``MONGO_URI`` and ``AMQP_URI``."""
     endpoints = run_file.read(folder)
     endpoints.mongo_uri = os.environ.get("MONGO_URI") or endpoints.mongo_uri
     endpoints.amqp_uri = os.environ.get("AMQP_URI") or endpoints.amqp_uri
     if not endpoints.mongo_uri or not endpoints.amqp_uri:
-        raise click.ClickException(
-            "Kindhours is not running: use `kindhours run`, or set MONGO_URI and AMQP_URI"
-        )
+        raise click.ClickException(_NOT_RUNNING)
     return endpoints
 
 

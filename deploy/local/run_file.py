@@ -46,6 +46,10 @@ class RunFile:
             raise PortTaken(only)
         self.url = f"http://127.0.0.1:{self.ports['nginx']}"
 
+    def uses_own_mongo(self) -> bool:
+        """Check whether ``mongo_uri`` names the MongoDB that the stack itself starts."""
+        return f"@127.0.0.1:{self.ports.get('mongod')}/" in self.mongo_uri
+
     def release_ports(self) -> None:
         release(self.ports.values())
 
@@ -59,6 +63,18 @@ def write(folder: Path, run: RunFile) -> None:
     path = folder / "run.json"
     path.touch(mode=0o600)
     path.write_text(json.dumps(asdict(run), indent=1))
+
+
+def is_running(folder: Path) -> bool:
+    """Check whether a stack holds the folder's lock. ``run.json`` outlives the stack."""
+    try:
+        with (folder / "lock").open() as lock_file:
+            fcntl.flock(lock_file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return True
+    except FileNotFoundError:
+        pass
+    return False
 
 
 def has_stale_secrets(folder: Path) -> bool:

@@ -1,0 +1,72 @@
+"""Operator commands report a stopped installation in one line."""
+
+import socket
+import subprocess
+import sys
+
+import pytest
+from click.testing import CliRunner
+
+from deploy.cli import main
+from deploy.local import keys, mongo, run_file
+from deploy.local.discovery import get_endpoints
+from deploy.local.service_environment import ROOT
+
+
+@pytest.fixture
+def closed_port():
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield reserved.getsockname()[1]
+
+
+@pytest.fixture
+def folder(tmp_path, closed_port):
+    """Return a data folder as a stopped stack leaves it."""
+    keys.load_or_generate(tmp_path)
+    address = f"127.0.0.1:{closed_port}"
+    mongo_uri = mongo.uri(closed_port, user="root", password="secret")
+    run = run_file.RunFile(
+        {"mongod": closed_port}, f"http://{address}", mongo_uri, f"amqp://{address}"
+    )
+    run_file.write(tmp_path, run)
+    run_file.lock(tmp_path).close()
+    return tmp_path
+
+
+def kindhours(folder, command):
+    return subprocess.run(
+        [sys.executable, "-m", "deploy.cli", *command.split()],
+        cwd=ROOT,
+        env={"KINDHOURS_DATA": str(folder)},
+        capture_output=True,
+        text=True,
+    )
+
+
+@pytest.mark.parametrize("command", ["verify", "declare", "backup -"])
+def test_a_command_says_that_nothing_is_running(folder, command):
+    result = kindhours(folder, command)
+    assert (result.returncode, result.stdout) == (1, "")
+    [line] = result.stderr.splitlines()
+    assert line.startswith("Error: Kindhours is not running")
+
+
+def test_env_needs_no_server(folder):
+    assert run_file.read(folder).mongo_uri in kindhours(folder, "env").stdout
+
+
+def test_a_starting_stack_is_not_reported_as_stopped(folder):
+    with run_file.lock(folder):
+        assert get_endpoints(folder).url == run_file.read(folder).url
+
+
+def test_an_external_server_is_named_without_driver_details(closed_port):
+    address = f"127.0.0.1:{closed_port}"
+    env = {
+        "MONGO_URI": f"mongodb://{address}/?serverSelectionTimeoutMS=500",
+        "AMQP_URI": f"amqp://{address}",
+    }
+    assert CliRunner().invoke(main, ["verify"], env=env).output == (
+        f"Error: a server is not responding: {address}: [Errno 111] Connection refused\n"
+    )
