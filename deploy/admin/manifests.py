@@ -33,14 +33,14 @@ _REQUIRED = (
 )
 
 
-class Unfit(Exception):
+class InvalidSettings(Exception):
     """Raised when a setting is missing or cannot be written to a settings file."""
 
 
 def write(kind: str, folder: Path, values: Mapping[str, str]) -> None:
-    """Write the deployment files for ``kind`` to ``folder``. Idempotent. Raises Unfit."""
+    """Write the deployment files for ``kind`` to ``folder``. Idempotent. Raises InvalidSettings."""
     if missing := [name for name in _REQUIRED if not values.get(name)]:
-        raise Unfit(f"not set: {', '.join(missing)}")
+        raise InvalidSettings(f"not set: {', '.join(missing)}")
     files = {
         f"{name}/settings.env": _format_env_file(variables)
         for name, variables in settings(kind, values).items()
@@ -124,7 +124,9 @@ def _format_env_file(values: Mapping[str, str]) -> str:
     for name, value in sorted(values.items()):
         line = re.sub(r"(?<=-----)\n|\n(?=-----)", "", value.strip())  # still valid PEM
         if re.search(r"[\\\n]|^[\"']", line):
-            raise Unfit(f"{name} must not contain a line break or backslash, or start with a quote")
+            raise InvalidSettings(
+                f"{name} must not contain a line break or backslash, or start with a quote"
+            )
         lines.append(f"{name}={line}\n")
     return "".join(lines)
 

@@ -17,14 +17,14 @@ _DEFERRED_SECONDS = 30.0
 """Time allowed for events that a handler defers until their prerequisites arrive."""
 
 
-class NobodyHears(Exception):
+class QueuesStalled(Exception):
     """Raised when the queues stop draining."""
 
 
 def wait_until_drained(
     databases: Databases, amqp_uri: str, patience: float, on_progress: ProgressCallback
 ) -> None:
-    """Wait for the queues to drain. Raises NobodyHears after ``patience`` seconds of stalling."""
+    """Wait for the queues to drain. Raises QueuesStalled after ``patience`` seconds of stalling."""
     peak = lowest = _count_queued(amqp_uri)
     progressed_at = idle_since = time.monotonic()
     while time.monotonic() - idle_since < _IN_FLIGHT_SECONDS:
@@ -34,7 +34,7 @@ def wait_until_drained(
         if waiting < lowest or not waiting:
             lowest, progressed_at = waiting, time.monotonic()
         if time.monotonic() - progressed_at > patience:
-            raise NobodyHears
+            raise QueuesStalled
         peak = max(peak, waiting)
         on_progress(peak - waiting, peak)
         time.sleep(_POLL_SECONDS)

@@ -22,7 +22,7 @@ _DEFAULT_WINDOW = 300
 _TOO_OLD, _UNAVAILABLE = 239, 246
 
 
-class MomentLost(Exception):
+class SnapshotExpired(Exception):
     """Raised when the snapshot has expired on the server; the message says what to do."""
 
 
@@ -51,18 +51,18 @@ class Snapshot:
         return versions
 
     def parts(self) -> Iterator[DocumentBatch]:
-        """Yield all documents of all collections, in batches. Raises MomentLost."""
+        """Yield all documents of all collections, in batches. Raises SnapshotExpired."""
         try:
             for collection in self.collections:
                 rows = self._client[collection["database"]][collection["name"]]
                 batches = cast("Iterator[bytes]", rows.find_raw_batches({}, session=self._session))
                 for data in batches:
-                    self._history.keep()
+                    self._history.extend()
                     yield DocumentBatch(rows.full_name, data)
         except OperationFailure as error:
             if error.code not in (_TOO_OLD, _UNAVAILABLE):
                 raise
-            raise MomentLost(self._history.advice()) from None
+            raise SnapshotExpired(self._history.advice()) from None
         finally:
             self._history.reset()
 
@@ -106,7 +106,7 @@ class _HistoryWindow:
         self._before = self._seconds = self._read()
         self._can_extend = True
 
-    def keep(self) -> None:
+    def extend(self) -> None:
         if self._can_extend and time.monotonic() - self._started > self._seconds / 2:
             try:
                 self._set(self._seconds * 2)

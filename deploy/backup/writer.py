@@ -24,7 +24,7 @@ Progress = Callable[[int, int], object]
 def write(
     out: BinaryIO, client: Client, keys: Keys, secrets: Mapping[str, str], progress: Progress
 ) -> tuple[Manifest, int]:
-    """Write a backup; return its manifest and document count. Raises MomentLost, Unfit."""
+    """Write a backup; return its manifest and document count. Raises SnapshotExpired, Unfit."""
     with open_snapshot(client, DATABASES) as snapshot:
         size = sum(int(client[name].command("dbStats")["dataSize"]) for name in DATABASES)
         now, formats = system_clock(), snapshot.formats()

@@ -10,7 +10,7 @@ from rich.console import Console
 from deploy.admin.signals import interruptible
 from deploy.backup.contents import Document
 from deploy.backup.progress_bar import phase
-from deploy.backup.snapshot import MomentLost
+from deploy.backup.snapshot import SnapshotExpired
 from deploy.backup.writer import open_atomic, write
 from deploy.keys import secret_store
 from deploy.local.discovery import get_endpoints
@@ -41,7 +41,7 @@ def command(file: Path) -> None:
             manifest, documents = write(
                 out, client, keys, secret_store.fingerprints(secrets), on_progress
             )
-    except (MomentLost, Unfit, OSError) as error:
+    except (SnapshotExpired, Unfit, OSError) as error:
         raise click.ClickException(str(error)) from None
     size = "" if str(file) == "-" else f", {file.stat().st_size / 1e6:,.1f} MB"
     console.print(

@@ -47,7 +47,7 @@ def command(kind: str, folder: Path, settings: Path) -> None:
         raise click.ClickException(f"{settings}: {'; '.join(problems)}")
     try:
         manifests.write(kind, folder, values)
-    except manifests.Unfit as error:
+    except manifests.InvalidSettings as error:
         raise click.ClickException(f"{settings}: {error}") from None
     click.echo(f"{folder} is ready. Next: {_NEXT_COMMAND[kind].format(folder)}")
     click.echo(

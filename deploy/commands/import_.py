@@ -89,7 +89,7 @@ def _build_import_command(kind: str) -> click.Command:
             "dry_run": str(dry_run).lower(),
             "accept_valid": str(accept_valid).lower(),
         }
-        job = client.follow(kind, client.start(kind, file, mapping, form))
+        job = client.wait_for_job(kind, client.start(kind, file, mapping, form))
         _report(client, kind, job, problems or file.with_name(f"{file.stem}-problems.xlsx"))
 
     run.__doc__ = f"Import {kind} from FILE."
@@ -169,7 +169,7 @@ class Client:
         response = self._request("POST", f"imports/{kind}", data=form, files=files)
         return dict(response.json())
 
-    def follow(self, kind: str, job: dict[str, Any]) -> dict[str, Any]:
+    def wait_for_job(self, kind: str, job: dict[str, Any]) -> dict[str, Any]:
         """Show progress until the job ends. Gives up after a minute without progress."""
         columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn())
         with Progress(*columns, TimeElapsedColumn(), console=Console(stderr=True)) as progress:

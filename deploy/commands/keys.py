@@ -8,7 +8,14 @@ from deploy.admin.signals import interruptible
 from deploy.backup.progress_bar import phase
 from deploy.keys import secret_store
 from deploy.keys.key_usage import KeyUsage, count_key_usage, has_pending_import, reencrypt_all
-from deploy.keys.rotation import BEFORE, SETTINGS, NotYet, count_token_keys, is_rotating, next_step
+from deploy.keys.rotation import (
+    BEFORE,
+    SETTINGS,
+    RotationBlocked,
+    count_token_keys,
+    is_rotating,
+    next_step,
+)
 from deploy.local.discovery import database_of
 from services.hours.store.certificates.keys import MasterKeyMissing
 from services.notifications.store.encryption import KeyMissing
@@ -58,13 +65,13 @@ def rotate(key: str) -> None:
         secret_store.require_services_restarted()
     try:
         if key == "identity" and has_pending_import(database_of):
-            raise NotYet(
+            raise RotationBlocked(
                 "a running import is encrypted with the current key: try again when it ends"
             )
         step = next_step(
             key, secrets, count_key_usage(database_of) if setting in secret_store.DATA_KEYS else {}
         )
-    except NotYet as error:
+    except RotationBlocked as error:
         raise click.ClickException(str(error)) from None
     if secret_store.save_changes(step.secrets):
         click.echo("The secrets have changed: keep a copy of them elsewhere.", err=True)

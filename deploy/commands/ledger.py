@@ -88,7 +88,7 @@ def _rebuild(databases: Databases, dry: bool, console: Console) -> int:
             book.name: bars.add_task(f"余额 balances of the {book.name}", total=total)
             for book, total in totals.items()
         }
-        assert databases.session is not None  # noqa: S101 (at_one_moment gave it)
+        assert databases.session is not None  # noqa: S101 (set by snapshot_of)
         corrections = rebuild_balances(
             store=Store(databases.hours),
             session=databases.session,

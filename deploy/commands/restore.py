@@ -13,7 +13,7 @@ from deploy.backup.contents import Document, DocumentBatch, Manifest, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.loader import NotEmpty, load, require_empty, require_supported_format
 from deploy.backup.post_restore import (
-    NobodyHears,
+    QueuesStalled,
     oldest_message,
     verify_with_retries,
     wait_until_drained,
@@ -82,7 +82,7 @@ def _restore_local(manifest: Manifest, parts: Iterator[DocumentBatch], console: 
     def fill(mongo_uri: str) -> None:
         _load_databases(mongo_uri, stack.run.amqp_uri, manifest, parts, console)
 
-    stack = Stack(STATE, tell=console.print, before_services=fill)
+    stack = Stack(STATE, on_status=console.print, before_services=fill)
     with stack:
         is_consistent = _drain_and_verify(stack.run.mongo_uri, stack.run.amqp_uri, console)
     console.print("Start the installation with `kindhours run`.")
@@ -119,7 +119,7 @@ def _drain_and_verify(mongo_uri: str, amqp_uri: str, console: Console) -> bool:
     try:
         with phase(console, "processing replayed events") as on_progress:
             wait_until_drained(databases, amqp_uri, _TIMEOUT_SECONDS, on_progress)
-    except NobodyHears:
+    except QueuesStalled:
         raise click.ClickException(
             "all data is restored, but no service is consuming events: start the "
             "services, then run `kindhours verify`"

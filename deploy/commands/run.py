@@ -17,8 +17,8 @@ from deploy.admin.own_office import (
     mark_own_office,
     new_setup_link,
 )
-from deploy.demo.client import Unanswered
-from deploy.demo.waiting import NeverCame
+from deploy.demo.client import RequestFailed
+from deploy.demo.waiting import WaitTimeout
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.local.banner import print_banner
 from deploy.local.discovery import STATE
@@ -107,7 +107,7 @@ def command(example: bool, setup: bool) -> None:
         stop_requested.wait()
     except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
         raise click.ClickException(str(error)) from None
-    except (Unanswered, NeverCame) as error:
+    except (RequestFailed, WaitTimeout) as error:
         raise click.ClickException(f"{_NO_EXAMPLE}: {error}") from None
     except KeyboardInterrupt:
         raise SystemExit(130) from None
@@ -141,8 +141,8 @@ def _build_stack(prepare: Callable[[], Mapping[str, str]]) -> Stack:
         STATE,
         mongo_uri=os.environ.get("MONGO_URI"),
         amqp_uri=os.environ.get("AMQP_URI"),
-        rather=DEFAULT_HTTP_PORT,
-        only=_required_port(),
+        preferred_port=DEFAULT_HTTP_PORT,
+        required_port=_required_port(),
         prepare=prepare,
     )
 
@@ -176,10 +176,10 @@ def _show_progress(console: Console, stack: Stack) -> Iterator[Callable[[str], N
     restarts are printed as separate lines.
     """
     if not console.is_terminal:
-        stack.tell = console.print
+        stack.on_status = console.print
         yield lambda _: None
         return
     with console.status("starting …") as status:
-        stack.tell = lambda line: status.update(line + " …")
-        yield stack.tell
-    stack.tell = console.print
+        stack.on_status = lambda line: status.update(line + " …")
+        yield stack.on_status
+    stack.on_status = console.print

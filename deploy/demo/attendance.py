@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from random import Random
 
-from deploy.demo.client import Response, Unanswered
+from deploy.demo.client import RequestFailed, Response
 from deploy.demo.programme import LAUNCH, POINT
 from deploy.demo.sign_ups import roster
 from deploy.demo.state import Actor, DemoActivity, DemoState
@@ -116,7 +116,7 @@ class ShiftSimulation:
         log = self.stage.log
         for row, retried_row in zip(first["rows"], again["rows"], strict=True):
             if row["outcome"] == "refused":
-                raise Unanswered(f"roll call: {row['reason']}")
+                raise RequestFailed(f"roll call: {row['reason']}")
             attendance_id = row["attendance"]["attendance_id"]
             log.compare("roll call", attendance_id, retried_row["attendance"]["attendance_id"])
             (log.record_check_in if action == "in" else log.record_check_out)(attendance_id)
@@ -143,7 +143,7 @@ class ShiftSimulation:
                 break
             self.board.invalidate()
         if response is None or not response.ok:
-            raise Unanswered(f"{path} at {self.staged.planned.title}: {response}")
+            raise RequestFailed(f"{path} at {self.staged.planned.title}: {response}")
         attendance: JsonDict = response.data
         return attendance
 
@@ -170,7 +170,7 @@ def prepare_shift(stage: DemoState, staged: DemoActivity, shift: JsonDict) -> Sh
 def _make_attendee(stage: DemoState, staged: DemoActivity, row: JsonDict) -> Attendee:
     """Choose a behaviour that is deterministic for the volunteer and activity."""
     special = staged.planned.special
-    rng = Random(f"{staged.planned.title} {stage.by_id[row['volunteer_id']].made_up.index}")
+    rng = Random(f"{staged.planned.title} {stage.by_id[row['volunteer_id']].person.index}")
     by = "digits" if rng.random() < 0.12 else "qr"
     if special == "location" and rng.random() < 0.6:
         by = "location"

@@ -21,7 +21,7 @@ from shared.json_types import JsonDict
 _STILL_RUNNING = "/problems/still-running"
 
 
-class Unanswered(RuntimeError):
+class RequestFailed(RuntimeError):
     """Raised when a request times out or gets an unexpected response."""
 
 
@@ -75,19 +75,19 @@ class Client:
         self._pool.close()
 
     def get(self, path: str, token: str | None = None) -> JsonDict:
-        """Return the body of a successful GET. Raises Unanswered otherwise."""
+        """Return the body of a successful GET. Raises RequestFailed otherwise."""
         return self.send_ok("GET", path, token=token)
 
     def send_ok(self, method: str, path: str, body: Any = None, **options: Any) -> JsonDict:
-        """Return the body of a 2xx response. Raises Unanswered otherwise."""
+        """Return the body of a 2xx response. Raises RequestFailed otherwise."""
         response = self.send(method, path, body, **options)
         if not response.ok:
-            raise Unanswered(f"{method} {path}: {response.status} {response.data}")
+            raise RequestFailed(f"{method} {path}: {response.status} {response.data}")
         data: JsonDict = response.data
         return data
 
     def upload(self, path: str, file: tuple[str, bytes, str], *, token: str, key: str) -> JsonDict:
-        """Upload a file (name, content, media type) as multipart form data. Raises Unanswered."""
+        """Upload a file (name, content, media type) as a multipart form. Raises RequestFailed."""
         body, kind = urllib3.encode_multipart_formdata({"file": file}, boundary="demo")
         return self.send_ok(
             "POST", path, body, token=token, key=key, headers={"Content-Type": kind}
@@ -105,7 +105,7 @@ class Client:
     ) -> Response:
         """Send a request, retrying transient failures, and return the response even if it is a 4xx.
 
-        The ``Idempotency-Key`` is derived from ``key``, any text. Raises Unanswered on timeout.
+        The ``Idempotency-Key`` is derived from ``key``, any text. Raises RequestFailed on timeout.
         """
         request_headers = {"Accept-Language": "zh", **(headers or {})}
         if token:
@@ -123,7 +123,7 @@ class Client:
                 self._count(response, tries)
                 return replace(response, tries=tries)
             if time.monotonic() - began > self._patience:
-                raise Unanswered(f"{method} {path} after {tries} tries: {error}")
+                raise RequestFailed(f"{method} {path} after {tries} tries: {error}")
             time.sleep(random.uniform(pause / 2, pause))
             pause = min(pause * 2, 2.0)
 

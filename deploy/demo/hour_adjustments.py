@@ -6,7 +6,7 @@ from datetime import datetime
 import segno
 
 from deploy.demo.attendance import minutes
-from deploy.demo.client import Unanswered
+from deploy.demo.client import RequestFailed
 from deploy.demo.sign_ups import roster
 from deploy.demo.state import Actor, DemoActivity, DemoState
 from deploy.demo.waiting import wait_for
@@ -64,7 +64,7 @@ def _submit_back_entry(
     seen = {"proof_sha256": proven["proof"]["sha256"]}
     refused = stage.client.send("POST", f"{path}/approve", seen, token=token)
     if refused.ok:
-        raise Unanswered("an organiser approved their own back-entry")
+        raise RequestFailed("an organiser approved their own back-entry")
     stage.client.send_ok("POST", f"{path}/approve", seen, token=stage.coordinator, key=f"yes {key}")
     stage.log.count("back_entries")
 

@@ -10,12 +10,12 @@ import click
 from rich.console import Console
 
 from deploy.demo import report
-from deploy.demo.client import Unanswered
+from deploy.demo.client import RequestFailed
 from deploy.demo.memory import measure_memory
-from deploy.demo.results import ask
+from deploy.demo.results import print_results
 from deploy.demo.season import simulate_season
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
-from deploy.demo.waiting import NeverCame
+from deploy.demo.waiting import WaitTimeout
 from deploy.local.discovery import STATE
 from deploy.local.processes import StartFailed
 from deploy.verify.idle import verify_when_idle
@@ -54,7 +54,7 @@ def command(volunteers: int, out: Path) -> None:
     except KeyboardInterrupt:
         console.print("中断 · interrupted; nothing is left behind")
         raise SystemExit(130) from None
-    except (StartFailed, Unanswered, NeverCame, FileNotFoundError) as error:
+    except (StartFailed, RequestFailed, WaitTimeout, FileNotFoundError) as error:
         raise click.ClickException(str(error)) from None
     report.write(out, summary)
     console.print(_summary_line(summary), soft_wrap=True)
@@ -64,9 +64,9 @@ def command(volunteers: int, out: Path) -> None:
 
 
 def run(volunteers: int, console: Console) -> dict[str, Any]:
-    """Simulate and verify the season, and return the report. Raises Unanswered, NeverCame."""
+    """Simulate and verify the season, and return the report. Raises RequestFailed, WaitTimeout."""
     started = time.monotonic()
-    with open_demo_stack(volunteers, console, tell=console.print) as demo:
+    with open_demo_stack(volunteers, console, on_status=console.print) as demo:
         ready = time.monotonic()
         simulate_season(demo.stage, demo.first("administrator"), demo.stack.run.amqp_uri)
         summary = _verify_and_summarise(demo, console)
@@ -83,7 +83,7 @@ def _verify_and_summarise(demo: DemoStack, console: Console) -> dict[str, Any]:
         advance(7)
     memory = measure_memory(demo.stack)
     stage.phases.end()
-    sums = ask(stage, console)
+    sums = print_results(stage, console)
     print_verdict(verdict, console)
     summary = report.figures(stage, verdict, sums, memory)
     summary["findings"] += _verify_ledgers(demo, console)
@@ -96,7 +96,7 @@ def _verify_ledgers(demo: DemoStack, console: Console) -> list[str]:
     faults: list[str] = []
     with snapshot_of(demo.stage.databases) as databases:
         for step in ledger_checks(databases):
-            step_faults = [f"ledger {fault}" for fault in step.look(lambda _: None)]
+            step_faults = [f"ledger {fault}" for fault in step.run(lambda _: None)]
             faults += step_faults
             console.print(
                 f"{'[red]✗[/]' if step_faults else '[green]✓[/]'} 账本 · ledger: {step.name}"

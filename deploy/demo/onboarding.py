@@ -89,7 +89,7 @@ def sign_in(stage: DemoState, phone: str, password: str) -> str:
 
 def sign_in_actor(stage: DemoState, actor: Actor) -> None:
     """Sign the volunteer in, which also picks up newly granted roles."""
-    actor.token = sign_in(stage, actor.made_up.phone, actor.made_up.password)
+    actor.token = sign_in(stage, actor.person.phone, actor.person.password)
 
 
 def appoint_organisers(stage: DemoState) -> None:
@@ -106,7 +106,7 @@ def appoint_organisers(stage: DemoState) -> None:
                 for actor in stage.actors
                 if actor.town == town
                 and actor not in chosen
-                and "guardian" not in actor.made_up.registration
+                and "guardian" not in actor.person.registration
             )
         )
     stage.organisers = chosen

@@ -13,7 +13,7 @@ from shared.json_types import JsonDict
 _SAMPLE_ROWS = 8
 
 
-def ask(stage: DemoState, console: Console) -> JsonDict:
+def print_results(stage: DemoState, console: Console) -> JsonDict:
     """Print the result tables and return the totals for the report."""
     totals = _totals(stage)
     _show_organisations(console, totals)

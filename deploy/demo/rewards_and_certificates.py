@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from datetime import timedelta
 
-from deploy.demo.client import Unanswered
+from deploy.demo.client import RequestFailed
 from deploy.demo.hour_adjustments import list_credits
 from deploy.demo.state import Actor, DemoState
 from deploy.demo.waiting import LONG_TIMEOUT_SECONDS, wait_for
@@ -100,7 +100,7 @@ def _certify(stage: DemoState, actor: Actor) -> None:
     body = {
         "from": stage.first_day.date().isoformat(),
         "to": stage.clock.now().date().isoformat(),
-        "language": "en" if actor.made_up.index % 2 else "zh",
+        "language": "en" if actor.person.index % 2 else "zh",
     }
     path, key = "/api/v1/certificates", actor.volunteer_id
     certificates = stage.client.send_ok("POST", path, body, token=actor.token, key=key)["items"]
@@ -110,7 +110,7 @@ def _certify(stage: DemoState, actor: Actor) -> None:
         _expect_state(stage, certificate, "stands")
         pdf = stage.client.send("GET", f"{path}/{certificate['number']}.pdf", token=actor.token)
         if not pdf.data[:4] == b"%PDF":
-            raise Unanswered(f"certificate {certificate['number']} is not a PDF")
+            raise RequestFailed(f"certificate {certificate['number']} is not a PDF")
         stage.log.certificates.append((actor.volunteer_id, certificate))
 
 
@@ -127,7 +127,7 @@ def _expect_state(stage: DemoState, certificate: JsonDict, state: str) -> None:
     path = f"/api/v1/certificates/{certificate['number']}/check?c={certificate['code']}"
     actual = stage.client.get(path)["state"]
     if actual != state:
-        raise Unanswered(f"certificate {certificate['number']} is {actual}, not {state}")
+        raise RequestFailed(f"certificate {certificate['number']} is {actual}, not {state}")
 
 
 def _pick_volunteers(

@@ -19,7 +19,7 @@ from shared.json_types import JsonDict
 class Actor:
     """A registered, signed-in volunteer. ``town`` is an index into the demo's towns."""
 
-    made_up: FakePerson
+    person: FakePerson
     volunteer_id: str
     number: str
     organisation_id: str
@@ -28,7 +28,7 @@ class Actor:
 
     @property
     def name(self) -> str:
-        return self.made_up.name
+        return self.person.name
 
 
 @dataclass(slots=True)

@@ -51,7 +51,7 @@ def open_demo_stack(
     *,
     settings: Mapping[str, str] | None = None,
     patience: float = 60,
-    tell: Callable[[str], None] = lambda _: None,
+    on_status: Callable[[str], None] = lambda _: None,
 ) -> Iterator[DemoStack]:
     """Start a demo stack; on exit, stop its processes and remove its folder.
 
@@ -62,7 +62,7 @@ def open_demo_stack(
         folder = Path(name)
         clock = SimulatedClock(folder / "clock.json")
         environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
-        with Stack(folder, environment=environment, tell=tell) as stack:
+        with Stack(folder, environment=environment, on_status=on_status) as stack:
             people = ensure_initial_accounts(stack)
             today = clock.now().astimezone(_ZONE)
             midnight = today.replace(hour=0, minute=0, second=0, microsecond=0)

@@ -9,16 +9,16 @@ are triggered by the request count, so polling causes more of them.
 """
 
 
-class NeverCame(RuntimeError):
+class WaitTimeout(RuntimeError):
     """Raised when a condition did not come true in time."""
 
 
 def wait_for(condition: Callable[[], bool], what: str, *, seconds: float = 60) -> float:
-    """Poll until ``condition()`` is true and return the seconds elapsed. Raises NeverCame."""
+    """Poll until ``condition()`` is true and return the seconds elapsed. Raises WaitTimeout."""
     started, pause = time.monotonic(), 0.01
     while not condition():
         if time.monotonic() - started > seconds:
-            raise NeverCame(f"{what}: not within {seconds:.0f} s")
+            raise WaitTimeout(f"{what}: not within {seconds:.0f} s")
         time.sleep(pause)
         pause = min(pause * 1.5, 0.5)
     return time.monotonic() - started

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from itertools import cycle, islice
 
-from deploy.demo.client import Unanswered
+from deploy.demo.client import RequestFailed
 from deploy.demo.waiting import wait_for
 from deploy.example import county, programme
 from deploy.example.api_client import ExampleClient
@@ -90,11 +90,11 @@ def sign_up(cast: ExampleClient, shift: JsonDict, names: Iterable[str]) -> list[
 def roll_call(
     cast: ExampleClient, shift: JsonDict, action: str, rows: Sequence[JsonDict], organiser: str
 ) -> None:
-    """Check the sign-ups "in" or "out" by roll call. Raises Unanswered if any is rejected."""
+    """Check the sign-ups "in" or "out" by roll call. Raises RequestFailed if any is rejected."""
     calls = [{"sign_up_id": row["sign_up_id"], "action": action} for row in rows]
     response = cast.send(f"shifts/{shift['shift_id']}/roll-call", {"rows": calls}, organiser)
     if refused := [row["reason"] for row in response["rows"] if row["outcome"] == "refused"]:
-        raise Unanswered(f"roll call: {refused[0]}")
+        raise RequestFailed(f"roll call: {refused[0]}")
 
 
 def wait_for_credits(cast: ExampleClient, shift: JsonDict, people: int) -> None:

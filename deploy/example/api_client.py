@@ -81,7 +81,7 @@ class ExampleClient:
         return self.today + timedelta(days=day, hours=hour)
 
     def get(self, path: str, by: str) -> JsonDict:
-        """GET ``path`` as the person ``by``. Raises Unanswered, like every request here."""
+        """GET ``path`` as the person ``by``. Raises RequestFailed, like every request here."""
         return self.client.get(f"/api/v1/{path}", self.token(by))
 
     def send(self, path: str, body: Any, by: str | None, *, method: str = "POST") -> JsonDict:

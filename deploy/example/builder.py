@@ -13,7 +13,7 @@ from deploy.example.activity_steps import Rota
 from deploy.example.api_client import THREADS, ExampleClient
 from deploy.example.language import Language
 from deploy.example.manifest_file import ExampleManifest
-from deploy.example.office_work import ask
+from deploy.example.office_work import create_office_work
 from deploy.example.planning import create_plan, finish_last_year
 from deploy.example.population import populate_county
 from deploy.example.season import simulate_history
@@ -48,7 +48,7 @@ class ExampleBuilder:
     ) -> ExampleManifest:
         """Create all example data, reporting progress, and return its manifest.
 
-        Raises Unanswered or NeverCame.
+        Raises RequestFailed or WaitTimeout.
         """
         databases = open_databases(stack.run.mongo_uri)
         client = Client(stack.url, connections=THREADS)
@@ -63,7 +63,7 @@ class ExampleBuilder:
                 cast, turns, lambda day: on_progress(f"example data: {day:%d %B}")
             )
             self.clock.move_to(cast.at(-1, _EVENING))
-            ask(cast, shift, absent)
+            create_office_work(cast, shift, absent)
             publish_upcoming(cast, turns)
             current_shift = start_current_shift(cast, turns, self.now)
             finish_last_year(cast)

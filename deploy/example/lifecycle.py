@@ -66,10 +66,10 @@ class ExampleLifecycle:
     def complete(
         self, stack: Stack, accounts: Sequence[SignIn], on_progress: Callable[[str], None]
     ) -> None:
-        """Create the example if this start needs it. Raises Unanswered or NeverCame."""
+        """Create the example if this start needs it. Raises RequestFailed or WaitTimeout."""
         if self._builder is None:
             return
-        stack.tell("creating example data: a small county and its last three months")
+        stack.on_status("creating example data: a small county and its last three months")
         manifest_file.write(self._folder, self._builder.build(stack, accounts, on_progress))
         tour.enable(stack, accounts)
 

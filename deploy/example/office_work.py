@@ -12,7 +12,7 @@ from deploy.example.language import translate
 from shared.json_types import JsonDict
 
 
-def ask(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -> None:
+def create_office_work(cast: ExampleClient, shift: JsonDict, absent: JsonDict) -> None:
     """Create something for each role to act on, following yesterday's ``shift``."""
     cast.send("messages/read-all", None, "volunteer")
     _submit_back_entry(cast, shift, absent)

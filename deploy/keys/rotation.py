@@ -26,7 +26,7 @@ _DAY = re.compile(r"\d{4}-\d\d-\d\d(?=[.])")
 _PEM = re.compile("-----BEGIN PUBLIC KEY-----.+?-----END PUBLIC KEY-----", re.DOTALL)
 
 
-class NotYet(Exception):
+class RotationBlocked(Exception):
     """Raised when the next step would lose data; the message says what to wait for."""
 
 
@@ -41,7 +41,7 @@ class RotationStep:
 def next_step(
     purpose: str, secrets: Mapping[str, str], uses: Mapping[str, KeyUsage]
 ) -> RotationStep:
-    """Determine a key's next rotation step from the current secrets. Raises NotYet."""
+    """Determine a key's next rotation step from the current secrets. Raises RotationBlocked."""
     if purpose == "tokens":
         return _token_key_step(secrets)
     if purpose == "codes":
@@ -76,7 +76,9 @@ def _versioned_key_step(setting: str, value: str, usage: KeyUsage | None) -> Rot
         )
         return RotationStep({setting: f"{newest + 1}:{new_key()},{value}"}, instruction)
     if left := usage.left(keys):
-        raise NotYet(f"records still using an older key: {left:,}. Run `kindhours keys renew`")
+        raise RotationBlocked(
+            f"records still using an older key: {left:,}. Run `kindhours keys renew`"
+        )
     newest_entry = next(entry for entry in value.split(",") if int(entry.split(":")[0]) == newest)
     return RotationStep(
         {setting: newest_entry.strip()}, "The old key is removed. Rotation is done."
@@ -106,7 +108,9 @@ def _code_secret_step(secrets: Mapping[str, str]) -> RotationStep:
     if secrets.get(BEFORE):
         needed = _DAY.match(secrets["CODE_SECRET"])
         if needed and needed[0] > today.isoformat():
-            raise NotYet(f"phones may still hold offline check-ins: try again on {needed[0]}")
+            raise RotationBlocked(
+                f"phones may still hold offline check-ins: try again on {needed[0]}"
+            )
         instruction = "Rotation is done. Existing calendar subscriptions must be set up again."
         return RotationStep({BEFORE: None}, instruction)
     until = (today + _CODE_GRACE_PERIOD).isoformat()

@@ -30,10 +30,10 @@ def is_free(port: int) -> bool:
     return True
 
 
-def free_port(*, rather: int | None = None) -> int:
-    """Reserve a free port until ``release``, preferring the port ``rather``."""
-    preferred = [rather] if rather else []
-    for port in [*preferred, *random.sample(range(_LOWEST, _HIGHEST), 2_000)]:
+def free_port(*, preferred_port: int | None = None) -> int:
+    """Reserve a free port until ``release``, trying ``preferred_port`` first."""
+    candidates = [preferred_port] if preferred_port else []
+    for port in [*candidates, *random.sample(range(_LOWEST, _HIGHEST), 2_000)]:
         if port not in _reservations and is_free(port) and _reserve(port):
             return port
     raise OSError(f"no free port between {_LOWEST} and {_HIGHEST}")

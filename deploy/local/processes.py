@@ -39,7 +39,7 @@ class Process:
     """A command that can be started, stopped and restarted.
 
     The child gets only ``environment``, PATH, LANG and TZ. ``patience`` is the seconds between
-    ``polite_signal`` and SIGKILL. ``keep_open`` are file descriptors it inherits.
+    ``stop_signal`` and SIGKILL. ``keep_open`` are file descriptors it inherits.
     """
 
     name: str
@@ -47,7 +47,7 @@ class Process:
     log: Path
     environment: Mapping[str, str] = field(default_factory=dict)
     folder: Path | None = None
-    polite_signal: signal.Signals = signal.SIGTERM
+    stop_signal: signal.Signals = signal.SIGTERM
     patience: float = 15
     keep_open: tuple[int, ...] = ()
     _child: "Child | None" = field(default=None, repr=False)
@@ -98,7 +98,7 @@ class Process:
         """Send the shutdown signal without waiting."""
         if self.alive:
             with suppress(ProcessLookupError):  # it has just exited
-                os.kill(self.pid, self.polite_signal)
+                os.kill(self.pid, self.stop_signal)
 
     def end(self) -> None:
         """Stop the child and its process group, and wait for the child to exit."""

@@ -28,22 +28,23 @@ class RunFile:
     mongo_uri: str = ""
     amqp_uri: str = ""
 
-    def choose_ports(self, *, rather: int | None = None, only: int | None = None) -> None:
+    def choose_ports(
+        self, *, preferred_port: int | None = None, required_port: int | None = None
+    ) -> None:
         """Reserve ports until ``release_ports``, reusing the previous ones where they are free.
 
-        ``rather`` is the preferred HTTP port. ``only`` is a required one; raises PortTaken if it is
-        in use.
+        Both arguments are for the HTTP port. Raises PortTaken if ``required_port`` is in use.
         """
         names = ["nginx", "mongod", "amqp", "distribution", "epmd"]
         names += [f"{service}.web" for service in SERVICES]
-        preferred = {"nginx": rather, **self.ports}
-        if only:
-            preferred["nginx"] = only
+        candidates = {"nginx": preferred_port, **self.ports}
+        if required_port:
+            candidates["nginx"] = required_port
         self.ports, self.url = {}, ""
         for name in names:
-            self.ports[name] = free_port(rather=preferred.get(name))
-        if only and self.ports["nginx"] != only:
-            raise PortTaken(only)
+            self.ports[name] = free_port(preferred_port=candidates.get(name))
+        if required_port and self.ports["nginx"] != required_port:
+            raise PortTaken(required_port)
         self.url = f"http://127.0.0.1:{self.ports['nginx']}"
 
     def uses_own_mongo(self) -> bool:

@@ -26,65 +26,65 @@ class Servers:
 class ServerConfig:
     """The folder, ports and secrets for a stack's servers.
 
-    ``keep`` starts and supervises a process; ``handles`` are file descriptors it inherits.
+    ``supervise`` starts and supervises a process; ``handles`` are file descriptors it inherits.
     """
 
     folder: Path
     ports: Mapping[str, int]
     secrets: Mapping[str, str]
-    keep: Supervise
+    supervise: Supervise
     handles: tuple[int, ...]
 
     def log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"
 
 
-def start(site: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
+def start(config: ServerConfig, mongo_uri: str | None, amqp_uri: str | None) -> Servers:
     """Start each server that has no external URI. Waits for MongoDB, but not for RabbitMQ."""
     if not amqp_uri:
-        _start_rabbitmq(site)
+        _start_rabbitmq(config)
     if not mongo_uri:
-        _start_mongo(site)
-    root = _mongo_uri(site, _ROOT_USER, "MONGO_ROOT")
-    operator = _amqp_uri(site, users.OPERATOR, "BUS_OPERATOR")
+        _start_mongo(config)
+    root = _mongo_uri(config, _ROOT_USER, "MONGO_ROOT")
+    operator = _amqp_uri(config, users.OPERATOR, "BUS_OPERATOR")
     return Servers(
         mongo_uri=mongo_uri or root,
         amqp_uri=amqp_uri or operator,
-        mongo_uris={s: mongo_uri or _mongo_uri(site, s, f"MONGO_{s}") for s in SERVICES},
-        amqp_uris={s: amqp_uri or _amqp_uri(site, s, f"BUS_{s}") for s in SERVICES},
+        mongo_uris={s: mongo_uri or _mongo_uri(config, s, f"MONGO_{s}") for s in SERVICES},
+        amqp_uris={s: amqp_uri or _amqp_uri(config, s, f"BUS_{s}") for s in SERVICES},
     )
 
 
-def _start_rabbitmq(site: ServerConfig) -> None:
-    secrets = site.secrets
+def _start_rabbitmq(config: ServerConfig) -> None:
+    secrets = config.secrets
     broker_users = [users.operator(secrets["BUS_OPERATOR"])]
     broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
     definitions = users.definitions(broker_users)
-    folder, log = site.folder / "rabbitmq", site.log("rabbitmq")
-    broker = rabbitmq.process(folder, log, site.ports, definitions)
-    broker.keep_open = site.handles
-    site.keep(rabbitmq.port_mapper(site.log("epmd"), site.ports["epmd"]))
-    site.keep(broker)
+    folder, log = config.folder / "rabbitmq", config.log("rabbitmq")
+    broker = rabbitmq.process(folder, log, config.ports, definitions)
+    broker.keep_open = config.handles
+    config.supervise(rabbitmq.port_mapper(config.log("epmd"), config.ports["epmd"]))
+    config.supervise(broker)
 
 
-def _start_mongo(site: ServerConfig) -> None:
-    port, folder = site.ports["mongod"], site.folder / "mongo"
-    key_file = keys.key_file(folder, site.secrets["MONGO_KEY"])
-    root = (_ROOT_USER, site.secrets["MONGO_ROOT"])
-    mongo_data.upgrade(folder, site.log("mongod"), port, key_file, root)
-    server = mongo.process(folder, site.log("mongod"), port, key_file=key_file)
-    server.keep_open = site.handles
-    site.keep(server)
+def _start_mongo(config: ServerConfig) -> None:
+    port, folder = config.ports["mongod"], config.folder / "mongo"
+    key_file = keys.key_file(folder, config.secrets["MONGO_KEY"])
+    root = (_ROOT_USER, config.secrets["MONGO_ROOT"])
+    mongo_data.upgrade(folder, config.log("mongod"), port, key_file, root)
+    server = mongo.process(folder, config.log("mongod"), port, key_file=key_file)
+    server.keep_open = config.handles
+    config.supervise(server)
     mongo.make_ready(server, port, root=root)
     with mongo.connect_direct(port, root) as client:
         mongo.declare_users(
-            client, {service: site.secrets[f"MONGO_{service}"] for service in SERVICES}
+            client, {service: config.secrets[f"MONGO_{service}"] for service in SERVICES}
         )
 
 
-def _mongo_uri(site: ServerConfig, user: str, secret: str) -> str:
-    return mongo.uri(site.ports["mongod"], user=user, password=site.secrets[secret])
+def _mongo_uri(config: ServerConfig, user: str, secret: str) -> str:
+    return mongo.uri(config.ports["mongod"], user=user, password=config.secrets[secret])
 
 
-def _amqp_uri(site: ServerConfig, user: str, secret: str) -> str:
-    return f"amqp://{user}:{site.secrets[secret]}@127.0.0.1:{site.ports['amqp']}//"
+def _amqp_uri(config: ServerConfig, user: str, secret: str) -> str:
+    return f"amqp://{user}:{config.secrets[secret]}@127.0.0.1:{config.ports['amqp']}//"

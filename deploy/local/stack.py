@@ -30,8 +30,9 @@ class Stack:
 
     mongo_uri, amqp_uri  external servers to use instead of starting local ones
     environment          extra variables for the services
-    rather, only         the preferred or the required HTTP port
-    tell                 receives progress messages
+    preferred_port       the HTTP port to use if it is free
+    required_port        the HTTP port to use, or else fail
+    on_status            receives progress messages
     prepare              called once the folder is locked; returns more variables
     before_services      called with the operator's MongoDB URI once MongoDB is ready
     """
@@ -43,9 +44,9 @@ class Stack:
         mongo_uri: str | None = None,
         amqp_uri: str | None = None,
         environment: Mapping[str, str] | None = None,
-        rather: int | None = None,
-        only: int | None = None,
-        tell: TextCallback = lambda _: None,
+        preferred_port: int | None = None,
+        required_port: int | None = None,
+        on_status: TextCallback = lambda _: None,
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
     ) -> None:
@@ -53,8 +54,8 @@ class Stack:
         self.run = RunFile()
         self._external_uris = (mongo_uri, amqp_uri)
         self._extra_env = dict(environment or {})
-        self._rather, self._only = rather, only
-        self.tell = tell
+        self._preferred_port, self._required_port = preferred_port, required_port
+        self.on_status = on_status
         self._prepare, self._before_services = prepare, before_services
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
@@ -138,30 +139,36 @@ class Stack:
 
     def _start(self, lock: int) -> None:
         self.run = run_file.read(self.folder)
-        self.run.choose_ports(rather=self._rather, only=self._only)
+        self.run.choose_ports(
+            preferred_port=self._preferred_port, required_port=self._required_port
+        )
         secrets = keys.load_or_generate(self.folder)
-        self.tell("starting MongoDB and RabbitMQ")
+        self.on_status("starting MongoDB and RabbitMQ")
         webs, workers = (
-            self._running.keep(Template(kind, self._log(f"{kind}.template")))
+            self._running.supervise(Template(kind, self._log(f"{kind}.template")))
             for kind in ("web", "worker")
         )
-        site = ServerConfig(self.folder, self.run.ports, secrets, self._running.keep, (lock,))
-        uris = servers.start(site, *self._external_uris)
+        config = ServerConfig(
+            self.folder, self.run.ports, secrets, self._running.supervise, (lock,)
+        )
+        uris = servers.start(config, *self._external_uris)
         self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri
         run_file.write(self.folder, self.run)
         self._before_services(uris.mongo_uri)
-        self.tell("starting the services")
+        self.on_status("starting the services")
         shutil.rmtree(self.folder / "tmp", ignore_errors=True)
         (self.folder / "tmp").mkdir()
         environments = self._environments = ServiceEnvironments(
             secrets, uris.mongo_uris, uris.amqp_uris, self.url, self._extra_env
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
-            self._running.keep(self._web(service, webs, environments.for_service(service)))
+            self._running.supervise(self._web(service, webs, environments.for_service(service)))
         migrate(uris, self._log("migrate"))
         for service in SERVICES:
-            self._running.keep(self._worker(service, workers, environments.for_service(service)))
-        proxy = self._running.keep(self._nginx())
+            self._running.supervise(
+                self._worker(service, workers, environments.for_service(service))
+            )
+        proxy = self._running.supervise(self._nginx())
         nginx.wait_for_port(proxy, self.folder / "nginx", self.run.ports["nginx"])
         self._wait_for_services()
 
@@ -196,7 +203,7 @@ class Stack:
         return not readiness.queues_without_consumer(self.run.amqp_uri, service)
 
     def _report_restart(self, name: str, times: int) -> None:
-        self.tell(f"{name} exited and is being restarted (restart {times})")
+        self.on_status(f"{name} exited and is being restarted (restart {times})")
 
     def _log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"

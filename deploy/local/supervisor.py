@@ -48,7 +48,7 @@ class Supervisor:
         self._thread = threading.Thread(target=self._watch, name="supervisor", daemon=True)
         self._thread.start()
 
-    def keep(self, process: ProcessT) -> ProcessT:
+    def supervise(self, process: ProcessT) -> ProcessT:
         """Start ``process`` and keep it running until ``stop``.
 
         Raises OSError if the program does not exist.

@@ -120,8 +120,8 @@ def _step(number: int, start: int, end: int, y: int) -> Iterator[str]:
 
 
 def _legend(labels: DiagramLabels) -> Iterator[str]:
-    yield _text(10, _BOTTOM + 20, labels.road_title, "name")
-    for number, line in enumerate(labels.road, start=1):
+    yield _text(10, _BOTTOM + 20, labels.steps_title, "name")
+    for number, line in enumerate(labels.steps, start=1):
         y = _BOTTOM + 20 + number * 22
         yield f'<circle class="dot" cx="18" cy="{y - 4}" r="7.5"/>'
         yield f'<text class="number" x="18" y="{y}">{number}</text>'

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 
 class DiagramLabels(NamedTuple):
-    """Labels in one language. ``owns`` has a line per service, ``road`` one per check-out step."""
+    """Labels in one language. ``owns`` has a line per service, ``steps`` one per check-out step."""
 
     people: str
     one_address: str
@@ -14,8 +14,8 @@ class DiagramLabels(NamedTuple):
     worker: str
     bus: str
     owns: tuple[str, str, str, str, str]
-    road_title: str
-    road: tuple[str, str, str, str, str, str]
+    steps_title: str
+    steps: tuple[str, str, str, str, str, str]
 
 
 SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
@@ -35,8 +35,8 @@ LABELS = {
             "inbox and email",
             "statistics, work reports",
         ),
-        road_title="How a check-out is processed",
-        road=(
+        steps_title="How a check-out is processed",
+        steps=(
             "the phone submits the code on the screen",
             "one write stores the attendance and its event",
             "the relay publishes it; the broker confirms",
@@ -60,8 +60,8 @@ LABELS = {
             "消息与邮件",
             "台账、统计、工作总结",
         ),
-        road_title="一次签退的处理流程",
-        road=(
+        steps_title="一次签退的处理流程",
+        steps=(
             "手机提交现场屏幕上的签到码",
             "一次写入：考勤与事件在同一条记录里",
             "中继发布事件，等到确认为止",

@@ -33,10 +33,10 @@ def find_chain_faults(
     book: Ledger,
     advance: Callable[[int], object] = lambda _: None,
     *,
-    heads_too: bool = True,
+    check_heads: bool = True,
 ) -> Iterator[str]:
     """Yield the faults in one ledger's hash chains, calling ``advance`` for each record read."""
-    stored_heads = heads(databases.hours, book, databases.session) if heads_too else {}
+    stored_heads = heads(databases.hours, book, databases.session) if check_heads else {}
     proof = LedgerVerifier(
         group_expected_digests(
             *_expected_by_heads(stored_heads), *_expected_by_seals(databases, book)
@@ -49,7 +49,7 @@ def find_chain_faults(
             proof.add_journal(entry["_id"], digest)
         advance(1)
     yield from proof.finish()
-    for chain, last in proof.last_block_numbers().items() if heads_too else ():
+    for chain, last in proof.last_block_numbers().items() if check_heads else ():
         head_number = stored_heads.get(chain, Head()).number
         if head_number < last:
             yield f"chain {chain} goes on to block {last}, but its head is at {head_number}"

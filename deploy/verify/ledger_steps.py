@@ -13,16 +13,16 @@ Advance = Callable[[int], object]
 
 
 class LedgerCheck(NamedTuple):
-    """A named check. ``look`` runs it; ``total`` estimates the records to read, if known."""
+    """A named check. ``run`` yields its faults; ``total`` estimates the records to read."""
 
     name: str
     total: int | None
-    look: Callable[[Advance], Iterable[str]]
+    run: Callable[[Advance], Iterable[str]]
 
 
 def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
     """Yield the checks of hash chains, signatures, sums, balances and evidence."""
-    yield from _chains(databases, heads_too=True)
+    yield from _chains(databases, check_heads=True)
     yield _checks("借贷平衡 sums", databases, ledger.check_zero_sums, currency.check_zero_sums)
     yield _checks("余额 balances", databases, ledger.check_balances, currency.check_balances)
     evidence = (
@@ -35,16 +35,16 @@ def ledger_checks(databases: Databases) -> Iterator[LedgerCheck]:
 
 def pre_rebuild_checks(databases: Databases) -> Iterator[LedgerCheck]:
     """Yield the journal integrity checks that must pass before balances are rebuilt."""
-    yield from _chains(databases, heads_too=False)
+    yield from _chains(databases, check_heads=False)
 
 
-def _chains(databases: Databases, *, heads_too: bool) -> Iterator[LedgerCheck]:
+def _chains(databases: Databases, *, check_heads: bool) -> Iterator[LedgerCheck]:
     def step(name: str, book: Ledger) -> LedgerCheck:
         total = databases.hours[book.journals].estimated_document_count()
         return LedgerCheck(
             name,
             total,
-            lambda advance: find_chain_faults(databases, book, advance, heads_too=heads_too),
+            lambda advance: find_chain_faults(databases, book, advance, check_heads=check_heads),
         )
 
     yield step("服务记录 hours ledger blocks", RECORD)

@@ -15,7 +15,7 @@ from deploy.backup import loader, snapshot
 from deploy.backup.contents import Document, DocumentBatch, read
 from deploy.backup.encryption import Unreadable, decrypt_blocks
 from deploy.backup.loader import NotEmpty, load, require_empty
-from deploy.backup.snapshot import MomentLost, open_snapshot
+from deploy.backup.snapshot import SnapshotExpired, open_snapshot
 from deploy.backup.writer import DATABASES, open_atomic, write
 from shared.clock import system_clock
 from shared.storage import kernel
@@ -116,7 +116,9 @@ def test_a_moment_that_is_lost_is_told_with_what_to_do(
     with (
         short_past(office),
         moving_minutes(office),
-        pytest.raises(MomentLost, match="--setParameter minSnapshotHistoryWindowInSeconds=7200"),
+        pytest.raises(
+            SnapshotExpired, match="--setParameter minSnapshotHistoryWindowInSeconds=7200"
+        ),
     ):
         list(slowly(office))
 

@@ -12,12 +12,12 @@ from deploy.local.ports import PortTaken
 from deploy.local.run_file import RunFile
 from shared.contracts.catalogue import SERVICES
 
-CHOOSE = "import sys; from deploy.local.ports import free_port; print(free_port(rather={}))"
+CHOOSE = "import sys; from deploy.local.ports import free_port; print(free_port(preferred_port={}))"
 
 
-def chosen_elsewhere(rather: int) -> int:
+def chosen_elsewhere(preferred_port: int) -> int:
     """What another process gets that would like the same port."""
-    command = [sys.executable, "-c", CHOOSE.format(rather)]
+    command = [sys.executable, "-c", CHOOSE.format(preferred_port)]
     return int(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
 
 
@@ -47,7 +47,7 @@ def test_a_port_that_was_asked_for_and_is_taken_is_named() -> None:
         port = other.getsockname()[1]
         run = RunFile()
         with pytest.raises(PortTaken, match=f"port {port} is in use by another program"):
-            run.choose_ports(only=port)
+            run.choose_ports(required_port=port)
         run.release_ports()
 
 

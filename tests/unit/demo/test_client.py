@@ -7,7 +7,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from deploy.demo.client import Client, Unanswered
+from deploy.demo.client import Client, RequestFailed
 
 OK, AWAY, NO = (201, {"ok": True}), (503, {}), (409, {"type": "/problems/wrong-status"})
 RUNNING = (409, {"type": "/problems/still-running"})
@@ -78,12 +78,12 @@ def test_a_refusal_is_an_answer(serve: type[Server]) -> None:
 
 def test_a_refusal_is_no_answer_to_what_must_be_done(serve: type[Server]) -> None:
     server = serve([HANG_UP, NO])
-    with pytest.raises(Unanswered, match="409"):
+    with pytest.raises(RequestFailed, match="409"):
         server.client.send_ok("POST", "/x", {}, key="签到 1")
 
 
 def test_patience_ends(serve: type[Server]) -> None:
     server = serve([AWAY] * 3)
     server.client.close()  # gives up at once
-    with pytest.raises(Unanswered, match="after 1 tries"):
+    with pytest.raises(RequestFailed, match="after 1 tries"):
         server.client.send("POST", "/x", {})
