@@ -40,7 +40,15 @@ ENVELOPE: JsonSchema = {
     "type": "object",
     "description": "CloudEvents 1.0, structured JSON.",
     "required": [
-        "id", "source", "type", "specversion", "time", "subject", "dataversion", "requestid", "data"
+        "id",
+        "source",
+        "type",
+        "specversion",
+        "time",
+        "subject",
+        "dataversion",
+        "requestid",
+        "data",
     ],
     "properties": {
         "id": {"type": "string", "description": "The event ID, used for deduplication."},
@@ -53,7 +61,7 @@ ENVELOPE: JsonSchema = {
         "requestid": {"type": "string", "description": "The request that caused the event."},
         "data": {"type": "object"},
     },
-}  # fmt: skip
+}
 
 
 def _type_channel(name: str) -> Part:

@@ -35,10 +35,18 @@ def _screenshot(url: str, width: int, height: int) -> bytes:
     with tempfile.TemporaryDirectory(prefix="kindhours-") as folder:
         file = Path(folder) / "page.png"
         command = [
-            browser, "--headless", "--no-sandbox", "--disable-gpu", "--hide-scrollbars",
-            "--lang=zh-CN", "--accept-lang=zh-CN", f"--user-data-dir={folder}/profile",
-            f"--window-size={width},{height}", f"--screenshot={file}", url,
-        ]  # fmt: skip
+            browser,
+            "--headless",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--hide-scrollbars",
+            "--lang=zh-CN",
+            "--accept-lang=zh-CN",
+            f"--user-data-dir={folder}/profile",
+            f"--window-size={width},{height}",
+            f"--screenshot={file}",
+            url,
+        ]
         subprocess.run(command, check=True, capture_output=True, timeout=120)
         return small_png(_crop_bottom(Image.open(file)))
 

@@ -131,42 +131,78 @@ def _keys() -> tuple[str, str]:
 def _unit(key: str, name: str) -> dict[str, Any]:
     level, parent = ("county", None) if key == _COUNTY else ("town", _COUNTY)
     return {
-        "organisation_id": key, "name": name, "level": level, "code": None, "parent_id": parent,
-        "path": _PATHS[key], "status": "active", "revision": 1,
-    }  # fmt: skip
+        "organisation_id": key,
+        "name": name,
+        "level": level,
+        "code": None,
+        "parent_id": parent,
+        "path": _PATHS[key],
+        "status": "active",
+        "revision": 1,
+    }
 
 
 def _person(key: str, name: str, number: str) -> dict[str, Any]:
     return {
-        "volunteer_id": key, "number": number, "name": name, "pinyin": [], "sex": "female",
-        "birth_date": "1970-05-05", "phone": None, "email": None, "wants_email": False,
-        "language": "zh", "status": "active", "organisation_id": _TOWN,
-        "organisation_path": _PATHS[_TOWN], "team_ids": [], "qualifications": [], "revision": 1,
-    }  # fmt: skip
+        "volunteer_id": key,
+        "number": number,
+        "name": name,
+        "pinyin": [],
+        "sex": "female",
+        "birth_date": "1970-05-05",
+        "phone": None,
+        "email": None,
+        "wants_email": False,
+        "language": "zh",
+        "status": "active",
+        "organisation_id": _TOWN,
+        "organisation_path": _PATHS[_TOWN],
+        "team_ids": [],
+        "qualifications": [],
+        "revision": 1,
+    }
 
 
 def _activity(day: int, title: str, role: str, address: str, minutes: int) -> dict[str, Any]:
     start, end = _times(day, minutes)
     return {
-        "activity_id": id_from("activity", str(day)), "title": title, "kind": "elderly",
-        "organisation_id": _TOWN, "organisation_path": _PATHS[_TOWN],
-        "person_in_charge_id": _LEADER, "address": address, "status": "published",
+        "activity_id": id_from("activity", str(day)),
+        "title": title,
+        "kind": "elderly",
+        "organisation_id": _TOWN,
+        "organisation_path": _PATHS[_TOWN],
+        "person_in_charge_id": _LEADER,
+        "address": address,
+        "status": "published",
         "shifts": [{"shift_id": id_from("shift", str(day)), "start": start, "end": end}],
         "revision": 1,
-    }  # fmt: skip
+    }
 
 
 def _attendance(day: int, title: str, role: str, address: str, minutes: int) -> dict[str, Any]:
     start, end = _times(day, minutes)
     return {
-        "attendance_id": id_from("attendance", str(day)), "sign_up_id": id_from("place", str(day)),
-        "activity_id": id_from("activity", str(day)), "activity_title": title, "kind": "elderly",
-        "organisation_id": _TOWN, "organisation_path": _PATHS[_TOWN],
-        "shift_id": id_from("shift", str(day)), "role": role, "volunteer_id": _VOLUNTEER,
-        "shift_start": start, "shift_end": end, "check_in_at": start, "check_out_at": end,
-        "checked_in_by": "qr", "checked_out_by": "qr", "recorded_by": None, "reason": None,
-        "void": False, "revision": 1,
-    }  # fmt: skip
+        "attendance_id": id_from("attendance", str(day)),
+        "sign_up_id": id_from("place", str(day)),
+        "activity_id": id_from("activity", str(day)),
+        "activity_title": title,
+        "kind": "elderly",
+        "organisation_id": _TOWN,
+        "organisation_path": _PATHS[_TOWN],
+        "shift_id": id_from("shift", str(day)),
+        "role": role,
+        "volunteer_id": _VOLUNTEER,
+        "shift_start": start,
+        "shift_end": end,
+        "check_in_at": start,
+        "check_out_at": end,
+        "checked_in_by": "qr",
+        "checked_out_by": "qr",
+        "recorded_by": None,
+        "reason": None,
+        "void": False,
+        "revision": 1,
+    }
 
 
 def _times(day: int, minutes: int) -> tuple[str, str]:

@@ -20,10 +20,24 @@ _REPLICAS = {
 # Replicated fields; each replica has a subset. Revisions also count unpublished changes, so they
 # are not compared.
 _REPLICATED_FIELDS = (
-    "name", "status", "number", "pinyin", "birth_date", "phone", "email", "wants_email",
-    "language", "organisation_id", "organisation_path", "team_ids", "qualifications", "path",
-    "parent_id", "level", "leader_ids",
-)  # fmt: skip
+    "name",
+    "status",
+    "number",
+    "pinyin",
+    "birth_date",
+    "phone",
+    "email",
+    "wants_email",
+    "language",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "qualifications",
+    "path",
+    "parent_id",
+    "level",
+    "leader_ids",
+)
 
 
 @check("I7")

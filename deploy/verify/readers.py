@@ -28,9 +28,21 @@ JOURNALS_ONLY = {"kind": {"$ne": "page"}}
 """A filter that excludes the hash-chain blocks stored among the journals."""
 _BATCH = 2_000
 _JOURNAL_FIELDS = (
-    "attendance_id", "attendance_revision", "volunteer_id", "shift_id", "day", "kind", "reverses",
-    "void", "check_in_at", "check_out_at", "window", "lines", "checked_in_by", "evidence",
-)  # fmt: skip
+    "attendance_id",
+    "attendance_revision",
+    "volunteer_id",
+    "shift_id",
+    "day",
+    "kind",
+    "reverses",
+    "void",
+    "check_in_at",
+    "check_out_at",
+    "window",
+    "lines",
+    "checked_in_by",
+    "evidence",
+)
 
 
 @dataclass(frozen=True, slots=True)

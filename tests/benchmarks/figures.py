@@ -46,9 +46,12 @@ def lines(count: int) -> Iterator[Line]:
         activity = id_from("activity", str(number // 40))
         where = f"/{COUNTY}/{town}/" if away else f"/{COUNTY}/{town}/{village}/"
         line = {
-            "_id": id_from("line", str(number)), "kind": KINDS[number // 40 % 5],
-            "day": day.isoformat(), "path": where, "ids": [activity],
-        }  # fmt: skip
+            "_id": id_from("line", str(number)),
+            "kind": KINDS[number // 40 % 5],
+            "day": day.isoformat(),
+            "path": where,
+            "ids": [activity],
+        }
         if number % 40 == 0:
             yield {**line, "what": "session", "people": 60, "goods": {"宣传册": 50}, "fen": 100_00}
         else:
@@ -61,10 +64,14 @@ def plan(store: Store, planted: list[Line]) -> None:
     """A plan to which each activity of the year belongs."""
     items = [id_from("item", str(number)) for number in range(_ITEMS)]
     common = {"organisation_id": COUNTY, "year": YEAR, "first_month": 1, "last_month": 12}
-    _insert(store, "tasks", [
-        {"_id": key, "title": key, "status": "open", **common, "sessions": 100, "people": 5_000}
-        for key in items
-    ])  # fmt: skip
+    _insert(
+        store,
+        "tasks",
+        [
+            {"_id": key, "title": key, "status": "open", **common, "sessions": 100, "people": 5_000}
+            for key in items
+        ],
+    )
     held = [line for line in planted if line["what"] == "session" and line["day"] > str(YEAR)]
     rows = []
     for number, line in enumerate(held):

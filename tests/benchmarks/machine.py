@@ -10,9 +10,18 @@ from pathlib import Path
 import psutil
 
 _PARTS = (
-    "nameko", "kombu", "eventlet", "pymongo", "gunicorn", "flask", "celery", "celery-batches",
-    "dramatiq", "faststream", "taskiq",
-)  # fmt: skip
+    "nameko",
+    "kombu",
+    "eventlet",
+    "pymongo",
+    "gunicorn",
+    "flask",
+    "celery",
+    "celery-batches",
+    "dramatiq",
+    "faststream",
+    "taskiq",
+)
 
 
 def description() -> dict[str, str]:

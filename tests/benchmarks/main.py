@@ -36,13 +36,21 @@ from tests.benchmarks.screen import Screen
 @click.option("--var", default=ROOT / "var", type=click.Path(path_type=Path), hidden=True)
 @click.option("--docs/--no-docs", "docs", default=True, help="Write the page of benchmarks.")
 @click.option(
-    "--compare", "other", type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    "--compare",
+    "other",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
     help="Another run's bench.json: print both ratios side by side.",
-)  # fmt: skip
+)
 def main(
-    only: str, events: int, rounds: int, again: bool, measure: bool, docs: bool, var: Path,
+    only: str,
+    events: int,
+    rounds: int,
+    again: bool,
+    measure: bool,
+    docs: bool,
+    var: Path,
     other: Path | None,
-) -> None:  # fmt: skip
+) -> None:
     """Measure, side by side."""
     notes = Notebook(var / "bench.json")
     asked = {"only": only, "events": events, "rounds": rounds}

@@ -5,10 +5,16 @@ from kombu import Connection
 from tests.benchmarks.bank import HANDLER
 
 NAMES = (
-    HANDLER, "evt-activities-attendance_recorded--bank.credit", "celery_peer",
-    "celery_batches_peer", "dramatiq_peer", "faststream_peer", "taskiq_peer", "kombu_batches",
+    HANDLER,
+    "evt-activities-attendance_recorded--bank.credit",
+    "celery_peer",
+    "celery_batches_peer",
+    "dramatiq_peer",
+    "faststream_peer",
+    "taskiq_peer",
+    "kombu_batches",
     "bare_limit",
-)  # fmt: skip
+)
 
 
 def delete_all(amqp_uri: str) -> None:

@@ -98,10 +98,17 @@ def _watch(
     _wait(_Silence(books), consumer)
     if look:
         look(books)
-    return Lap(name, choice, count, round(seconds, 3), round(count / seconds, 1),
-               round(used / count * 1000, 4), round(memory / 2**20, 1),
-               faults_in(books, count),
-               round((_aborted(books) - aborted) / count * 1000, 2))  # fmt: skip
+    return Lap(
+        name,
+        choice,
+        count,
+        round(seconds, 3),
+        round(count / seconds, 1),
+        round(used / count * 1000, 4),
+        round(memory / 2**20, 1),
+        faults_in(books, count),
+        round((_aborted(books) - aborted) / count * 1000, 2),
+    )
 
 
 def _aborted(books: Db) -> int:

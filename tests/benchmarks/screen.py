@@ -13,10 +13,14 @@ class Screen:
     def __init__(self) -> None:
         self._console = Console(highlight=False, soft_wrap=True)
         self._bars = Progress(
-            TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(),
-            TimeElapsedColumn(), console=self._console, transient=True,
+            TextColumn("{task.description}"),
+            BarColumn(),
+            MofNCompleteColumn(),
+            TimeElapsedColumn(),
+            console=self._console,
+            transient=True,
             disable=not self._console.is_terminal,
-        )  # fmt: skip
+        )
         self._all = self._bars.add_task("bench", total=None)
         self._one = self._bars.add_task("", total=None, visible=False)
         self._name = "bench"

@@ -34,8 +34,20 @@ async def credit(event: dict[str, Any]) -> None:
 def consume() -> None:
     module = "tests.benchmarks.contenders.taskiq_peer:broker"
     workers, tasks = str(CHOICE["workers"]), str(CHOICE["tasks"])
-    command = ["-m", "taskiq", "worker", module, "--workers", workers, "--max-async-tasks", tasks,
-               "--ack-type", "when_executed", "--log-level", "WARNING"]  # fmt: skip
+    command = [
+        "-m",
+        "taskiq",
+        "worker",
+        module,
+        "--workers",
+        workers,
+        "--max-async-tasks",
+        tasks,
+        "--ack-type",
+        "when_executed",
+        "--log-level",
+        "WARNING",
+    ]
     os.execv(sys.executable, [sys.executable, *command])  # noqa: S606
 
 

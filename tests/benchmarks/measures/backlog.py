@@ -50,11 +50,17 @@ def measure(plan: Plan) -> list[Result]:
     exact = not any(one["faults"] for one in rounds)
     return [
         Result(
-            "P13", "≥ 0.8", "times", round(value, 3),
-            middle([one["ours"] for one in rounds]), middle([one["other"] for one in rounds]),
-            rounds, exact, f"{many:,} events waiting against {few:,}",
+            "P13",
+            "≥ 0.8",
+            "times",
+            round(value, 3),
+            middle([one["ours"] for one in rounds]),
+            middle([one["other"] for one in rounds]),
+            rounds,
+            exact,
+            f"{many:,} events waiting against {few:,}",
         )
-    ]  # fmt: skip
+    ]
 
 
 def _pour(plan: Plan, amqp_uri: str, first: int, count: int) -> None:

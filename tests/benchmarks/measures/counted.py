@@ -79,12 +79,16 @@ def _hot(plan: Plan) -> Result:
         plan.screen.step()
     ratio = middle([one["ours"]["rate"] / one["other"]["rate"] for one in rounds])
     return Result(
-        "P9", "≥ 0.9", "times", round(ratio, 3),
+        "P9",
+        "≥ 0.9",
+        "times",
+        round(ratio, 3),
         middle([one["ours"]["rate"] for one in rounds]),
         middle([one["other"]["rate"] for one in rounds]),
-        rounds, not any(one[side]["faults"] for one in rounds for side in one),
+        rounds,
+        not any(one[side]["faults"] for one in rounds for side in one),
         "other: the same credits spread over twelve organisations",
-    )  # fmt: skip
+    )
 
 
 def _bytes(plan: Plan) -> Result:
@@ -94,9 +98,16 @@ def _bytes(plan: Plan) -> Result:
     lap = run_lap(plan.parts, OURS, {}, count, look=lambda books: weights.update(_weigh(books)))
     each = sum(one["storage"] + one["indexes"] for one in weights.values()) / count
     plan.say(f"{each:.0f} bytes a credit")
-    return Result("P11", "≤ 743", "bytes a credit", round(each), each, exact=not lap.faults,
-                  note="after all was told, is in the outbox's history and in public notice",
-                  details={"collections": weights, "credits": count})  # fmt: skip
+    return Result(
+        "P11",
+        "≤ 743",
+        "bytes a credit",
+        round(each),
+        each,
+        exact=not lap.faults,
+        note="after all was told, is in the outbox's history and in public notice",
+        details={"collections": weights, "credits": count},
+    )
 
 
 def _weigh(books: Db) -> dict[str, dict[str, int]]:

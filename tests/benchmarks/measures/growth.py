@@ -57,11 +57,18 @@ def _ledger(plan: Plan) -> list[Result]:
     note += f"{marks[0]:,} that was credited in turn with it"
     details = {"cpu_us": cost, "beside_us": small, "times": times, "journals": credited}
     return [
-        Result("P10", "≤ 5", "ms at p99", balance, balance, exact=exact,
-               note=f"over HTTP, {credited:,} journals behind it",
-               details={"p50": round(middle(taken), 2), "journals": credited}),
+        Result(
+            "P10",
+            "≤ 5",
+            "ms at p99",
+            balance,
+            balance,
+            exact=exact,
+            note=f"over HTTP, {credited:,} journals behind it",
+            details={"p50": round(middle(taken), 2), "journals": credited},
+        ),
         Result("P14", "≤ 1.10", "times", worst, worst, exact=exact, note=note, details=details),
-    ]  # fmt: skip
+    ]
 
 
 def _fill(bank: Bank, marks: list[int], plan: Plan) -> tuple[Cost, Cost, int]:
@@ -86,8 +93,10 @@ def _fill(bank: Bank, marks: list[int], plan: Plan) -> tuple[Cost, Cost, int]:
                     found[side].append(_credit(one, start + lot * _LOT, plan))
         done += _LOTS * _LOT
         cost[f"{mark}"], small[f"{mark}"] = (round(middle(one), 1) for one in found)
-        plan.say(f"{mark:,} journals: {cost[f'{mark}']} µs of CPU a credit, "
-                   f"in turn with {marks[0]:,}: {small[f'{mark}']}")  # fmt: skip
+        plan.say(
+            f"{mark:,} journals: {cost[f'{mark}']} µs of CPU a credit, "
+            f"in turn with {marks[0]:,}: {small[f'{mark}']}"
+        )
     return cost, small, done
 
 
@@ -142,9 +151,17 @@ def _balances(plan: Plan, name: str, times: int) -> list[float]:
 def _rosters(plan: Plan) -> Result:
     """The dearest page of a roster at each size against the cheapest, as p50."""
     found = pages(plan, marks_of(plan))
-    worst = round(max(one["p50"] for one in found.values())
-                  / min(one["p50"] for one in found.values()), 3)  # fmt: skip
+    worst = round(
+        max(one["p50"] for one in found.values()) / min(one["p50"] for one in found.values()), 3
+    )
     exact = all(one["rows"] for one in found.values())
-    return Result("P14-roster", "", "times", worst, worst, exact=exact,
-                  note="a page of 100 at random places of the roster, the median time",
-                  details=found)  # fmt: skip
+    return Result(
+        "P14-roster",
+        "",
+        "times",
+        worst,
+        worst,
+        exact=exact,
+        note="a page of 100 at random places of the roster, the median time",
+        details=found,
+    )

@@ -65,8 +65,10 @@ def measure(plan: Plan) -> list[Result]:
     """At one a second, at half load and at full load."""
     keys = Keys()
     environment = {
-        "TOKEN_PUBLIC_KEY": keys.public, "CODE_SECRET": SECRET, "CODE_SECONDS": "3600",
-    }  # fmt: skip
+        "TOKEN_PUBLIC_KEY": keys.public,
+        "CODE_SECRET": SECRET,
+        "CODE_SECONDS": "3600",
+    }
     with (
         tempfile.TemporaryDirectory(prefix="kindhours-bench-") as folder,
         Stack(Path(folder), environment=environment) as stack,
@@ -93,11 +95,27 @@ def measure(plan: Plan) -> list[Result]:
     exact &= not slow["sent_away"] and not half["sent_away"]
     details = {"capacity": capacity, **found}
     return [
-        Result("P7", "≤ 200", "ms at p99", half["p99"], half["p99"], exact=exact,
-               note=f"half load is {half['rate']:,.0f} check-outs a second", details=details),
-        Result("P7-calm", "≤ 100", "ms at p99", slow["p99"], slow["p99"], exact=exact,
-               note="one check-out a second", details={"1/s": slow}),
-    ]  # fmt: skip
+        Result(
+            "P7",
+            "≤ 200",
+            "ms at p99",
+            half["p99"],
+            half["p99"],
+            exact=exact,
+            note=f"half load is {half['rate']:,.0f} check-outs a second",
+            details=details,
+        ),
+        Result(
+            "P7-calm",
+            "≤ 100",
+            "ms at p99",
+            slow["p99"],
+            slow["p99"],
+            exact=exact,
+            note="one check-out a second",
+            details={"1/s": slow},
+        ),
+    ]
 
 
 def _settled(databases: Databases, amqp_uri: str) -> bool:

@@ -65,9 +65,10 @@ def measure(plan: Plan) -> list[Result]:
     result.note = f"medici with {in_words(choice)}"
     result.details = {
         "lines": lines,
-        "balance_ms": {side: middle([one[side]["balance_ms"] for one in rounds])
-                       for side in ("ours", "other")},
-    }  # fmt: skip
+        "balance_ms": {
+            side: middle([one[side]["balance_ms"] for one in rounds]) for side in ("ours", "other")
+        },
+    }
     return [result]
 
 
@@ -122,8 +123,10 @@ def _medici(plan: Plan, choice: dict[str, int], count: int, lines: int) -> Found
         words = [str(choice["entries_a_transaction"]), str(choice["transactions_at_a_time"])]
         child = plan.parts.run(
             ["node", str(PROGRAM), str(Path(file.name)), *words],
-            spoken=True, NODE_PATH=str(MODULES), MONGO_DATABASE=books.name,
-        )  # fmt: skip
+            spoken=True,
+            NODE_PATH=str(MODULES),
+            MONGO_DATABASE=books.name,
+        )
         try:
             if plan.parts.line_of(child) != "ready":
                 raise Missing("it does not start; its log says why")

@@ -32,7 +32,8 @@ def measure(plan: Plan) -> list[Result]:
         "fdatasync of 900 bytes": (_fdatasync, plan.size(500, 50)),
         "publish without confirms": (lambda n: _publish(uri, n, window=0), many),
         "publish with a thousand confirms on the way": (
-            lambda n: _publish(uri, n, window=1_000), many,
+            lambda n: _publish(uri, n, window=1_000),
+            many,
         ),
         "publish and wait for each confirm": (lambda n: _publish(uri, n, window=1), few),
         "drain a quorum queue": (lambda n: _drain(uri, n), many),
@@ -41,9 +42,10 @@ def measure(plan: Plan) -> list[Result]:
             rows,
         ),
         f"insert journals like ours, {_BULK} at once, majority": (
-            lambda n: _bulk(plan.parts.mongo_uri, _journals(books, n)), rows,
+            lambda n: _bulk(plan.parts.mongo_uri, _journals(books, n)),
+            rows,
         ),
-    }  # fmt: skip
+    }
     plan.screen.expect(plan.rounds * len(sizes))
     rounds: list[dict[str, Any]] = []
     for _ in range(plan.rounds):
@@ -110,9 +112,12 @@ def _drain(uri: str, count: int) -> float:
         taken: list[Any] = []
         started = time.perf_counter()
         with Consumer(
-            connection, [Queue(QUEUE, no_declare=True)], on_message=taken.append,
-            prefetch_count=1_000, auto_declare=False,
-        ):  # fmt: skip
+            connection,
+            [Queue(QUEUE, no_declare=True)],
+            on_message=taken.append,
+            prefetch_count=1_000,
+            auto_declare=False,
+        ):
             while len(taken) < count:
                 connection.drain_events(timeout=30)
                 if len(taken) % 500 == 0:

@@ -46,11 +46,27 @@ def _at_rest(plan: Plan) -> list[Result]:
         plan.parts.end(child)
     cpu, size = round(sum(shares.values()), 2), round(sum(memory.values()))
     return [
-        Result("S1", "≤ 3", "% of a core", cpu, cpu, exact=True, details=shares,
-               note="CPU seconds of all its processes, MongoDB, RabbitMQ and nginx among them"),
-        Result("S2", "≤ 600", "MiB", size, size, exact=True, details=memory,
-               note="pages that several processes share count once"),
-    ]  # fmt: skip
+        Result(
+            "S1",
+            "≤ 3",
+            "% of a core",
+            cpu,
+            cpu,
+            exact=True,
+            details=shares,
+            note="CPU seconds of all its processes, MongoDB, RabbitMQ and nginx among them",
+        ),
+        Result(
+            "S2",
+            "≤ 600",
+            "MiB",
+            size,
+            size,
+            exact=True,
+            details=memory,
+            note="pages that several processes share count once",
+        ),
+    ]
 
 
 def _by_program(pid: int, what: Callable[[psutil.Process], float]) -> dict[str, float]:
@@ -78,11 +94,18 @@ def _certificate() -> Result:
     """One service, on one page; the first of a process also reads the font."""
     key = Ed25519PrivateKey.generate()
     more = {
-        "code": "ABCDEFGHJKLM", "at": datetime(2026, 11, 21, tzinfo=UTC), "key_id": "k" * 16,
-        "left_out": 0, "revoked": None,
-        "issuer": {"name": "城东街道妇女联合会", "responsible": "陈月华", "handler": "李敏",
-                   "contact": "0575-8000000"},
-    }  # fmt: skip
+        "code": "ABCDEFGHJKLM",
+        "at": datetime(2026, 11, 21, tzinfo=UTC),
+        "key_id": "k" * 16,
+        "left_out": 0,
+        "revoked": None,
+        "issuer": {
+            "name": "城东街道妇女联合会",
+            "responsible": "陈月华",
+            "handler": "李敏",
+            "contact": "0575-8000000",
+        },
+    }
     paper = certificate(**more, text=signed(key))
     taken = []
     for _ in range(_CERTIFICATES):
@@ -97,5 +120,12 @@ def _certificate() -> Result:
         )
         taken.append(time.process_time() - started)
     value = round(middle(taken[1:]), 3)
-    return Result("S6", "≤ 0.2", "s of CPU", value, value, exact=True,
-                  note=f"the first of a process {taken[0]:.1f} s: it reads the font")  # fmt: skip
+    return Result(
+        "S6",
+        "≤ 0.2",
+        "s of CPU",
+        value,
+        value,
+        exact=True,
+        note=f"the first of a process {taken[0]:.1f} s: it reads the font",
+    )

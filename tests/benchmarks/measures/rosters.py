@@ -52,9 +52,12 @@ def _pages(plan: Plan, size: int) -> dict[str, Any]:
         raise RuntimeError(f"rosters were answered with {outcome.statuses}")
     taken = [one * 1000 for one in outcome.taken]
     return {
-        "rows": size, "p50": round(middle(taken), 2), "p99": round(percentile(taken, 0.99), 2),
-        "cpu_ms": round(used / len(asked) * 1000, 2), "rate": round(len(asked) / seconds, 1),
-    }  # fmt: skip
+        "rows": size,
+        "p50": round(middle(taken), 2),
+        "p99": round(percentile(taken, 0.99), 2),
+        "cpu_ms": round(used / len(asked) * 1000, 2),
+        "rate": round(len(asked) / seconds, 1),
+    }
 
 
 def _address(row: dict[str, Any]) -> str:

@@ -90,10 +90,15 @@ def _rate(rounds: Sequence[dict[str, Any]]) -> float:
 def _whole(rounds: list[dict[str, Any]]) -> Result:
     capacity = _rate(rounds)
     return Result(
-        "P6-whole", "≥ 900", "check-ins/s", round(capacity, 1), capacity,
-        rounds=rounds, exact=all(one["exact"] for one in rounds),
+        "P6-whole",
+        "≥ 900",
+        "check-ins/s",
+        round(capacity, 1),
+        capacity,
+        rounds=rounds,
+        exact=all(one["exact"] for one in rounds),
         note="every service, MongoDB, RabbitMQ, nginx and the load on this machine",
-    )  # fmt: skip
+    )
 
 
 def _flood(
@@ -112,12 +117,17 @@ def _goodput(plan: Plan, flood: Outcome, crowd: Shift, capacity: float) -> Resul
     told = not flood.without_retry_after and flood.good + turned == crowd.people
     plan.say(f"of a capacity of {capacity:,.0f}/s {goodput:.2f} is served, {turned} sent away")
     return Result(
-        "P12", "≥ 0.9", "of the capacity", round(goodput, 3), flood.good / flood.seconds,
-        capacity, exact=told and crowd.inside() == flood.good,
+        "P12",
+        "≥ 0.9",
+        "of the capacity",
+        round(goodput, 3),
+        flood.good / flood.seconds,
+        capacity,
+        exact=told and crowd.inside() == flood.good,
         note=f"goodput over {flood.seconds:.0f} s; {turned:,} of {crowd.people:,} sent away with "
-             "Retry-After",
+        "Retry-After",
         details=_row(flood),
-    )  # fmt: skip
+    )
 
 
 def _row(flood: Outcome) -> dict[str, Any]:

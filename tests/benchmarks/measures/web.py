@@ -34,8 +34,14 @@ def measure(plan: Plan) -> list[Result]:
             client.drop_database(name)
     worst = percentile(taken, 0.99)
     plan.say(f"roster page p99 {worst:.1f} ms over {rows} rows")
-    found = Result("P10-roster", "≤ 30", "ms, roster page at p99", round(worst, 2),
-                   middle(taken), exact=rows == people)  # fmt: skip
+    found = Result(
+        "P10-roster",
+        "≤ 30",
+        "ms, roster page at p99",
+        round(worst, 2),
+        middle(taken),
+        exact=rows == people,
+    )
     return [found]
 
 
@@ -46,10 +52,17 @@ def serve(plan: Plan, app: str, database: str, keys: Keys) -> tuple[Any, int]:
     """
     port = free_port()
     server = plan.parts.start(
-        "gunicorn", "-c", "deploy/gunicorn.conf.py", app,
-        MONGO_DATABASE=database, BIND=f"127.0.0.1:{port}", WEB_WORKERS="2", CODE_SECRET=SECRET,
-        CODE_SECONDS="3600", TOKEN_PUBLIC_KEY=keys.public,
-    )  # fmt: skip
+        "gunicorn",
+        "-c",
+        "deploy/gunicorn.conf.py",
+        app,
+        MONGO_DATABASE=database,
+        BIND=f"127.0.0.1:{port}",
+        WEB_WORKERS="2",
+        CODE_SECRET=SECRET,
+        CODE_SECONDS="3600",
+        TOKEN_PUBLIC_KEY=keys.public,
+    )
     probe = request("GET", "/activities/healthz", {})
     for _ in range(600):
         if closed_loop(port, [probe], 1).statuses.get(0) is None:
