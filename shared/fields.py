@@ -10,9 +10,23 @@ from typing import Any, Literal
 Words = tuple[str, str]
 """A label in Chinese and English."""
 Kind = Literal[
-    "text", "prose", "texts", "number", "measure", "minutes", "date", "moment", "yes", "choice",
-    "id", "ids", "key", "person", "organisation", "other",
-]  # fmt: skip
+    "text",
+    "prose",
+    "texts",
+    "number",
+    "measure",
+    "minutes",
+    "date",
+    "moment",
+    "yes",
+    "choice",
+    "id",
+    "ids",
+    "key",
+    "person",
+    "organisation",
+    "other",
+]
 """Field types. ``text`` is normalised and ``prose`` is stored as entered. ``number`` is an integer
 and ``measure`` a decimal. ``date`` is stored as YYYY-MM-DD. ``person`` and ``organisation`` are
 ids, ``key`` is a composite id, and ``other`` has a hand-written schema.

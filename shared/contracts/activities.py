@@ -7,8 +7,15 @@ from shared.contracts.envelope import Contract, Instant, integer, text
 
 # ``offline``: recorded on an organiser's phone without a connection and uploaded later.
 CHECK_METHODS = (
-    "code", "qr", "roll_call", "location", "system", "correction", "walk_in", "offline",
-)  # fmt: skip
+    "code",
+    "qr",
+    "roll_call",
+    "location",
+    "system",
+    "correction",
+    "walk_in",
+    "offline",
+)
 
 
 class ShiftTimes(Schema):

@@ -104,8 +104,33 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
     name = importer.name
     routes = Routes(f"imports_{name}", __name__, url_prefix=f"/api/v1/imports/{name}")
-    routes.before_request(_raise_upload_limit)
-    _add_read_routes(routes, importer, database)
+    routes.before_request(raise_upload_limit)
+
+    @routes.get("/template")
+    @allow("coordinator")
+    @routes.arguments(Format(), location="query")
+    @sends(routes, sheets.CSV, sheets.XLSX)
+    def template(args: dict[str, str]) -> Response:
+        """Download the import template."""
+        data = sheets.template(importer.columns, language(), args["format"])
+        return file_response(data, importer.name, args["format"])
+
+    @routes.get("/<job_id>")
+    @allow("coordinator")
+    @routes.response(200, Job())
+    def one(job_id: str) -> Document:
+        """Get the progress and result of an import."""
+        return _get_authorised_job(database, importer.name, job_id)
+
+    @routes.get("/<job_id>/problems")
+    @allow("coordinator")
+    @routes.arguments(Format(), location="query")
+    @sends(routes, sheets.CSV, sheets.XLSX)
+    def problems(args: dict[str, str], job_id: str) -> Response:
+        """Download the error report."""
+        job = _get_authorised_job(database, importer.name, job_id)
+        data = sheets.build_error_report(job["problems"], args["format"])
+        return file_response(data, f"{importer.name}-problems", args["format"])
 
     @routes.post("")
     @allow("coordinator")
@@ -141,38 +166,8 @@ def blueprint(importer: Importer, scope_of: ScopeOf, *, database: Db, clock: Clo
     return routes
 
 
-def _raise_upload_limit() -> None:
+def raise_upload_limit() -> None:
     request.max_content_length = MAX_UPLOAD_BYTES
-
-
-def _add_read_routes(routes: Blueprint, importer: Importer, database: Db) -> None:
-    """Add the read-only routes: template, job status and error report."""
-
-    @routes.get("/template")
-    @allow("coordinator")
-    @routes.arguments(Format(), location="query")
-    @sends(routes, sheets.CSV, sheets.XLSX)
-    def template(args: dict[str, str]) -> Response:
-        """Download the import template."""
-        data = sheets.template(importer.columns, language(), args["format"])
-        return _file_response(data, importer.name, args["format"])
-
-    @routes.get("/<job_id>")
-    @allow("coordinator")
-    @routes.response(200, Job())
-    def one(job_id: str) -> Document:
-        """Get the progress and result of an import."""
-        return _get_authorised_job(database, importer.name, job_id)
-
-    @routes.get("/<job_id>/problems")
-    @allow("coordinator")
-    @routes.arguments(Format(), location="query")
-    @sends(routes, sheets.CSV, sheets.XLSX)
-    def problems(args: dict[str, str], job_id: str) -> Response:
-        """Download the error report."""
-        job = _get_authorised_job(database, importer.name, job_id)
-        data = sheets.build_error_report(job["problems"], args["format"])
-        return _file_response(data, f"{importer.name}-problems", args["format"])
 
 
 def _get_authorised_job(database: Db, name: str, job_id: str) -> Document:
@@ -182,7 +177,7 @@ def _get_authorised_job(database: Db, name: str, job_id: str) -> Document:
     return job
 
 
-def _file_response(data: bytes, name: str, kind: str) -> Response:
+def file_response(data: bytes, name: str, kind: str) -> Response:
     response = Response(data, mimetype=sheets.CSV if kind == "csv" else sheets.XLSX)
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
     return response

@@ -8,13 +8,13 @@ from flask import Response, request
 
 from shared.clock import Clock
 from shared.imports import jobs, sheets
+from shared.imports.http import file_response, raise_upload_limit
 from shared.imports.importer import Importer
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
 from shared.pages.words import Both, t
 from shared.storage.mongo import Db, Document
-from shared.tables.sheets import MAX_UPLOAD_BYTES
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Id, Input
@@ -79,17 +79,8 @@ def pages(config: ImportPageConfig) -> Pages:
     """Build the upload page at ``href`` and the template, job and error report pages below it."""
     routes = Pages(f"imports_{config.importer.name}", __name__, url_prefix=config.href)
     # Must run before the CSRF check, which reads the form.
-    routes.before_request_funcs.setdefault(None, []).insert(0, _raise_upload_limit)
-    _add_upload_routes(routes, config)
-    _add_job_routes(routes, config)
-    return routes
+    routes.before_request_funcs.setdefault(None, []).insert(0, raise_upload_limit)
 
-
-def _raise_upload_limit() -> None:
-    request.max_content_length = MAX_UPLOAD_BYTES
-
-
-def _add_upload_routes(routes: Pages, config: ImportPageConfig) -> None:
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def begin() -> Response:
@@ -109,7 +100,7 @@ def _add_upload_routes(routes: Pages, config: ImportPageConfig) -> None:
             form=form,
             units=organisations,
             jobs=latest,
-            desk=config,
+            href=config.href,
             states=STATES,
             back=_back_link(config.back),
         )
@@ -119,10 +110,8 @@ def _add_upload_routes(routes: Pages, config: ImportPageConfig) -> None:
     def template(kind: str) -> Response:
         kind = kind if kind in _FORMATS else "xlsx"
         data = sheets.template(config.importer.columns, language(), kind)
-        return _file_response(data, config.importer.name, kind)
+        return file_response(data, config.importer.name, kind)
 
-
-def _add_job_routes(routes: Pages, config: ImportPageConfig) -> None:
     @routes.get("/<string:job_id>")
     @allow("coordinator")
     def one(job_id: str) -> Response:
@@ -130,7 +119,11 @@ def _add_job_routes(routes: Pages, config: ImportPageConfig) -> None:
         running = job["state"] in ("waiting", "writing")
         undecided = bool(job.get("kept_until", config.clock()) > config.clock())
         view: dict[str, Any] = {"running": running, "undecided": undecided, "states": STATES}
-        view |= {"mistakes": sheets.group_problems(job["problems"]), "job": job, "desk": config}
+        view |= {
+            "mistakes": sheets.group_problems(job["problems"]),
+            "job": job,
+            "href": config.href,
+        }
         title, back = f"{config.title}：{job['file_name']}", _back_link((config.href, config.title))
         return show("imports/job.html", title=title, back=back, **view)
 
@@ -154,14 +147,10 @@ def _add_job_routes(routes: Pages, config: ImportPageConfig) -> None:
         job = config.job(job_id)
         kind = kind if kind in _FORMATS else "xlsx"
         data = sheets.build_error_report(job["problems"], kind)
-        return _file_response(data, f"{config.importer.name}-problems", kind)
+        return file_response(data, f"{config.importer.name}-problems", kind)
+
+    return routes
 
 
 def _back_link(link: tuple[str, Both]) -> tuple[str, str]:
     return link[0], str(link[1])
-
-
-def _file_response(data: bytes, name: str, kind: str) -> Response:
-    response = Response(data, mimetype=sheets.CSV if kind == "csv" else sheets.XLSX)
-    response.headers["Content-Disposition"] = f'attachment; filename="{name}.{kind}"'
-    return response

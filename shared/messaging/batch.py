@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from bson.errors import BSONError
 from pymongo.errors import PyMongoError
 
+from shared.contracts.catalogue import find_event_error
 from shared.contracts.envelope import Event
-from shared.messaging.incoming import ReceivedEvent, validate_event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import NotYet, Refusal, TooMany
 from shared.storage.faults import is_data_error
@@ -51,6 +51,19 @@ class Handler:
 
     work: Work
     gathers: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ReceivedEvent:
+    """A received event. ``fault`` is its validation error, or None if it is valid."""
+
+    event: Event
+    fault: str | None
+
+
+def validate_event(name: str, event: Event) -> ReceivedEvent:
+    """Validate an event for the handler ``name``."""
+    return ReceivedEvent(event, find_event_error(name, event))
 
 
 def process_events(name: str, handler: Handler, events: list[Event]) -> list[Outcome]:

@@ -13,9 +13,8 @@ from nameko.extensions import Entrypoint
 
 from shared.contracts.envelope import Event
 from shared.logs import logger
-from shared.messaging.batch import Handler, process_received
+from shared.messaging.batch import Handler, ReceivedEvent, process_received, validate_event
 from shared.messaging.consumer import BatchConsumer, Launch
-from shared.messaging.incoming import ReceivedEvent, validate_event
 from shared.messaging.outcomes import Hold, Outcome, Poison
 from shared.metrics import BATCH, BATCH_RETRIES, EVENTS_PROCESSED, STOPPED
 

@@ -19,7 +19,7 @@ from kombu.mixins import ConsumerMixin
 from shared.contracts.envelope import Event, parse_body
 from shared.logs import logger
 from shared.messaging import dead_letters
-from shared.messaging.incoming import ReceivedEvent
+from shared.messaging.batch import ReceivedEvent
 from shared.messaging.outcomes import Outcome, Poison
 from shared.messaging.topology import queue_of
 
@@ -80,10 +80,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         self._waiting.clear()
         return [
             Consumer(
-                channel, [queue_of(self.handler)], on_message=self._hear,
-                prefetch_count=_PREFETCH_MESSAGES, auto_declare=False,
+                channel,
+                [queue_of(self.handler)],
+                on_message=self._hear,
+                prefetch_count=_PREFETCH_MESSAGES,
+                auto_declare=False,
             )
-        ]  # fmt: skip
+        ]
 
     def _hear(self, message: Message) -> None:
         try:

@@ -79,7 +79,7 @@ _REASONS: Sequence[tuple[str, Both]] = (
     ("rejected by", Both("多次投递均未处理成功", "failed after repeated deliveries")),
     ("breaks its contract", Both("消息格式不符", "invalid message format")),
     ("not an event", Both("消息格式不符", "invalid message format")),
-)  # fmt: skip
+)
 _FAILED = Both("处理时出错", "processing failed")
 
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Event, new_event
 from shared.ids import new_id
-from shared.messaging.incoming import validate_event
+from shared.messaging.batch import validate_event
 
 NAME = "notifications.tell_volunteer"
 
