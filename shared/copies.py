@@ -4,7 +4,7 @@ A service lists the person fields it needs in its store, adds ``INDEXES`` to its
 and registers a handler for each replica in its consumers and in the catalogue:
 
     Copies(database, people=("name", "phone"))
-    "hours.keep_team": replication_handler(context.store.copies.kept["teams"].replicate)
+    "hours.keep_team": replication_handler(context.store.copies.kept["teams"].keep)
 """
 
 import re

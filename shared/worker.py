@@ -27,7 +27,7 @@ from prometheus_client import start_http_server  # noqa: E402
 from shared import logs, settings  # noqa: E402
 from shared.jobs import Job, JobRunner  # noqa: E402
 from shared.messaging.batch import Handler  # noqa: E402
-from shared.messaging.batch_handler import BackgroundLoop, Runs, consumer_method, health  # noqa: E402
+from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consumer_method, health  # noqa: E402
 from shared.messaging.connection import connection_to  # noqa: E402
 from shared.relay import Relay  # noqa: E402
 from shared.settings import Settings  # noqa: E402
@@ -142,7 +142,7 @@ def service_class(
     loops: dict[str, BackgroundLoop] = {"relay": relay, "beat": heartbeat}
     loops |= {f"job_{loop.job.name}": loop for loop in jobs}
     body: dict[str, Any] = {"name": config.service}
-    body |= {name: Runs.decorator(loop)(lambda _: None) for name, loop in loops.items()}
+    body |= {name: LoopEntrypoint.decorator(loop)(lambda _: None) for name, loop in loops.items()}
     for name, handler in parts.handlers.items():
         method = consumer_method(name, handler, connect, config.batch_events, relay.wake)
         body[method.__name__] = method

@@ -52,7 +52,7 @@ class BackgroundLoop(Protocol):
         """Stop accepting new work."""
 
 
-class Runs(Entrypoint):  # type: ignore[misc]
+class LoopEntrypoint(Entrypoint):  # type: ignore[misc]
     """An entrypoint that runs a loop in a green thread. ``stop`` waits for work in progress."""
 
     def __init__(self, what: BackgroundLoop | None = None, **kwargs: Any) -> None:
@@ -74,7 +74,7 @@ class Runs(Entrypoint):  # type: ignore[misc]
         self._thread.kill()
 
 
-class Hears(Runs):
+class ConsumerEntrypoint(LoopEntrypoint):
     """An entrypoint that calls its method with each batch and applies the returned outcomes."""
 
     def __init__(self, make: Callable[[Launch], BatchConsumer], **kwargs: Any) -> None:
@@ -93,9 +93,9 @@ class Hears(Runs):
             STOPPED.labels(self._consumer.handler).set(1)
 
     def _launch(self, received: list[ReceivedEvent]) -> None:
-        self.container.spawn_worker(self, (received,), {}, handle_result=self._settle)
+        self.container.spawn_worker(self, (received,), {}, handle_result=self._handle_result)
 
-    def _settle(self, _: Any, outcomes: Any, failure: Any) -> tuple[Any, Any]:
+    def _handle_result(self, _: Any, outcomes: Any, failure: Any) -> tuple[Any, Any]:
         """Acknowledge or retry the batch. Must not raise, as that would kill the container."""
         if failure:
             BATCH_RETRIES.labels(self._consumer.handler).set(self._consumer.holds + 1)
@@ -103,7 +103,7 @@ class Hears(Runs):
                 self._launch(received)
         else:
             BATCH_RETRIES.labels(self._consumer.handler).set(0)
-            self._consumer.settle(outcomes)
+            self._consumer.acknowledge(outcomes)
         return outcomes, None
 
 
@@ -111,7 +111,7 @@ def consumer_method(
     name: str,
     handler: Handler,
     connect: Callable[[], Connection],
-    most_events: int,
+    max_events: int,
     settled: Callable[[], None],
 ) -> Any:
     """Build the nameko service method that processes batches for the handler ``name``.
@@ -141,11 +141,11 @@ def consumer_method(
 
     def make(launch: Launch) -> BatchConsumer:
         read = partial(validate_event, name)
-        return BatchConsumer(connect(), name, read, launch, most_events=most_events)
+        return BatchConsumer(connect(), name, read, launch, max_events=max_events)
 
     method.__name__ = name.split(".", 1)[1]
     # Pass ``make`` by keyword, or nameko would treat it as the decorated method.
-    return Hears.decorator(make=make, expected_exceptions=Hold)(method)
+    return ConsumerEntrypoint.decorator(make=make, expected_exceptions=Hold)(method)
 
 
 def _request_ids(events: list[Event]) -> list[str]:

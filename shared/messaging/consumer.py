@@ -58,13 +58,13 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         validate: Validate,
         launch: Launch,
         *,
-        most_events: int,
+        max_events: int,
     ) -> None:
         self.connection = connection
         self.handler = handler
         self._validate = validate
         self._launch = launch
-        self._max_events = most_events
+        self._max_events = max_events
         self._waiting: deque[Delivery] = deque()
         self._current_batch: list[Delivery] = []
         self._dead_letter_times: deque[float] = deque()
@@ -82,24 +82,24 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             Consumer(
                 channel,
                 [queue_of(self.handler)],
-                on_message=self._hear,
+                on_message=self._on_message,
                 prefetch_count=_PREFETCH_MESSAGES,
                 auto_declare=False,
             )
         ]
 
-    def _hear(self, message: Message) -> None:
+    def _on_message(self, message: Message) -> None:
         try:
             payload = parse_body(message.body)
         except ValueError as error:
-            self._bury([(message.body, f"not JSON: {error}")])
+            self._dead_letter([(message.body, f"not JSON: {error}")])
             message.ack()
             return
         events = payload if isinstance(payload, list) else [payload]
         self._waiting.append(Delivery(message, [self._validate(event) for event in events]))
-        self._next()
+        self._start_next_batch()
 
-    def _next(self) -> None:
+    def _start_next_batch(self) -> None:
         if self._current_batch or self._finishing:
             return
         received: list[ReceivedEvent] = []
@@ -125,7 +125,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
             self._current_batch = []
         return [item for delivery in self._current_batch for item in delivery.heard]
 
-    def settle(self, outcomes: Sequence[Outcome]) -> None:
+    def acknowledge(self, outcomes: Sequence[Outcome]) -> None:
         """Dead-letter the poison events, acknowledge the batch and start the next one."""
         self.holds = 0
         deliveries = self._current_batch
@@ -137,14 +137,14 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         ]
         try:
             if dead:
-                self._bury(dead)
+                self._dead_letter(dead)
             if deliveries:
                 deliveries[-1].message.ack(multiple=True)
         except Exception as error:  # redelivered after reconnecting; handlers are idempotent
             self._log.warning("batch not acknowledged", reason=str(error)[:300])
             self._must_reconnect = True
         self._current_batch = []
-        self._next()
+        self._start_next_batch()
 
     @property
     def idle(self) -> bool:
@@ -186,7 +186,7 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         self.connected = False
         self._log.warning("broker away", reason=str(exc)[:300], seconds=interval)
 
-    def _bury(self, dead: Sequence[tuple[bytes | str, str]]) -> None:
+    def _dead_letter(self, dead: Sequence[tuple[bytes | str, str]]) -> None:
         for _, reason in dead:
             self._log.error("dead letter", reason=reason)
         dead_letters.publish_dead_letters(self.connection.clone(), self.handler, dead)

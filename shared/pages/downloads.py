@@ -62,7 +62,7 @@ def serve_link() -> Response | None:
     owner = Identity(
         download.owner, "", session_id=download.session_id, since=download.token_issued_at
     )
-    if kernel.endings.over(owner):
+    if kernel.revocations.is_revoked(owner):
         raise DownloadExpired(minutes=downloads.LINK_MINUTES)
     if _is_wechat() and cookies.get(cookies.SESSION) and "direct" not in request.args:
         title = t("文件已准备好", "Your file is ready")

@@ -74,7 +74,7 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
     }
     title = titles.get(status, t("操作未完成", "There is a problem"))
     response = show(
-        "refused.html", title=title, status=status, text=text, wait=wait, name=request_id.get()
+        "error.html", title=title, status=status, text=text, wait=wait, name=request_id.get()
     )
     if wait:
         response.headers["Retry-After"] = str(wait)

@@ -106,7 +106,7 @@ def template_globals() -> dict[str, Any]:
         "dial": words.dial,
         "asset": asset,
         "site": current_site,
-        "office_ways": navigation.build_menu(request.path, g.get("identity")),
+        "office_menu": navigation.build_menu(request.path, g.get("identity")),
         "part": include_fragment,
         "tour": current_tour(),
         "csrf": csrf,

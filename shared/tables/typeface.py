@@ -17,7 +17,7 @@ from fpdf.syntax import Name
 FONT = "sc"
 
 
-class ByCid(SubsetMap):
+class CidSubsetMap(SubsetMap):
     """A subset map that keeps each glyph's original CID, as "Identity-H" requires.
 
     By default fpdf2 renumbers glyphs through a custom table, which many text extractors ignore.
@@ -54,7 +54,7 @@ def typeface() -> TTFFont:
     """Return a per-document copy of the font that tracks the glyphs used."""
     face = copy(_load_metrics())
     face.desc, face.missing_glyphs = copy(face.desc), []
-    face.subset = ByCid(face)
+    face.subset = CidSubsetMap(face)
     return face
 
 

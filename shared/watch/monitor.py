@@ -67,9 +67,9 @@ class QueueMonitor:
         except Exception as error:
             logger().warning("request waits", request=request["_id"], reason=str(error)[:300])
             if now - request["at"] > _REQUEST_TIMEOUT:
-                store.settle(self._database, request, "failed", 0, now)
+                store.finish_request(self._database, request, "failed", 0, now)
             return
-        store.settle(self._database, request, "done", count, now)
+        store.finish_request(self._database, request, "done", count, now)
 
     def _resend(self, request: Document) -> int:
         handler, key = request["handler"], request["key"]

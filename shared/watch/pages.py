@@ -70,7 +70,7 @@ def pages(service: str, title: Both, work: Mapping[str, Both], database: Db) -> 
         if action not in _CONFIRMATIONS or handler not in work:
             raise NoSuchWish
         key = request.form.get("key", "")[:64] or None
-        store.ask(database, action, handler, key, current(), system_clock())
+        store.add_request(database, action, handler, key, current(), system_clock())
         return done(HEALTH, *_CONFIRMATIONS[action])
 
     return routes

@@ -46,7 +46,7 @@ def save_snapshot(database: Db, snapshot: Mapping[str, Any], at: datetime) -> No
     database[BUS_STATUS].replace_one({"_id": "bus"}, {**snapshot, "at": at}, upsert=True)
 
 
-def ask(
+def add_request(
     database: Db, action: str, handler: str, key: str | None, by: Identity, at: datetime
 ) -> None:
     """Queue a dead-letter request for the worker. A retried command adds no duplicate."""
@@ -68,7 +68,7 @@ def pending_requests(database: Db) -> list[Document]:
     return list(database[REQUESTS].find({"state": "waiting"}).sort("at", ASCENDING))
 
 
-def settle(database: Db, request: Document, state: str, count: int, at: datetime) -> None:
+def finish_request(database: Db, request: Document, state: str, count: int, at: datetime) -> None:
     changes = {"state": state, "count": count, "settled_at": at}
     database[REQUESTS].update_one({"_id": request["_id"]}, {"$set": changes})
 

@@ -90,7 +90,7 @@ def authenticate_token(token: str, kernel: Any, environ: Mapping[str, Any]) -> I
         if key
         else ""
     )
-    if kernel.endings.over(identity, command):
+    if kernel.revocations.is_revoked(identity, command):
         raise NotSignedIn
     return identity
 

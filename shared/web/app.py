@@ -15,8 +15,8 @@ from shared.storage.mongo import Db
 from shared.web import access, docs, health, problems, revisions
 from shared.web.format_guard import FormatGuard
 from shared.web.middleware import MAX_BODY_BYTES, RequestMiddleware
-from shared.web.openapi import Documented
-from shared.web.quick_json import QuickJson
+from shared.web.openapi import DocumentedApi
+from shared.web.quick_json import OrjsonProvider
 from shared.web.revocation_cache import RevocationCache
 
 
@@ -28,7 +28,7 @@ class Kernel:
     database: Db
     clock: Clock
     gate: FormatGuard
-    endings: RevocationCache
+    revocations: RevocationCache
 
 
 def create_app(
@@ -46,14 +46,14 @@ def create_app(
     logs.configure(settings.service)
     app = Flask(settings.service, static_folder=None)
     app.config.update(_config(settings.service, title))
-    app.json = QuickJson(app)
+    app.json = OrjsonProvider(app)
     gate = FormatGuard(database)
     app.extensions["kindhours"] = Kernel(
         settings, database, clock, gate, RevocationCache(database, clock)
     )
     app.before_request(gate.check)
     app.teardown_request(revisions.release_edit_lock)
-    api = Documented(app)
+    api = DocumentedApi(app)
     for blueprint in blueprints:
         _refuse_unknown_filters(blueprint)
         api.register_blueprint(blueprint)

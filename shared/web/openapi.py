@@ -57,13 +57,13 @@ class Problem(Schema):
     errors = fields.List(fields.Nested(FieldProblem()))
 
 
-class Documented(Api):  # type: ignore[misc]
+class DocumentedApi(Api):  # type: ignore[misc]
     """A flask-smorest API that documents problem+json errors and required roles."""
 
     ERROR_SCHEMA = Problem
 
     def __init__(self, app: Flask) -> None:
-        super().__init__(app, spec_kwargs={"extra_plugins": [_Truth(app)]})
+        super().__init__(app, spec_kwargs={"extra_plugins": [_OperationPlugin(app)]})
 
     def _init_spec(self, **kwargs: Any) -> None:
         super()._init_spec(**kwargs)
@@ -76,7 +76,7 @@ class Documented(Api):  # type: ignore[misc]
         self.DEFAULT_RESPONSE_CONTENT_TYPE = Api.DEFAULT_RESPONSE_CONTENT_TYPE
 
 
-class _Truth(BasePlugin):
+class _OperationPlugin(BasePlugin):
     """An apispec plugin that adds access rules and corrects each operation's parameters."""
 
     def __init__(self, app: Flask) -> None:
@@ -99,14 +99,16 @@ class _Truth(BasePlugin):
             if operation.pop("if_match", False):
                 operation["parameters"] = [*operation.get("parameters", ()), dict(_IF_MATCH)]
             if "requestBody" in operation:
-                operation["requestBody"]["required"] = self._must_be_sent(operation["requestBody"])
+                operation["requestBody"]["required"] = self._is_body_required(
+                    operation["requestBody"]
+                )
 
-    def _must_be_sent(self, body: JsonDict) -> bool:
+    def _is_body_required(self, body: JsonDict) -> bool:
         """Return whether the body has required fields. A missing body counts as empty."""
         schemas = (media["schema"] for media in body["content"].values())
-        return any(self._found(schema).get("required") for schema in schemas)
+        return any(self._resolve_schema(schema).get("required") for schema in schemas)
 
-    def _found(self, schema: JsonDict) -> JsonDict:
+    def _resolve_schema(self, schema: JsonDict) -> JsonDict:
         name = schema.get("$ref", "").rpartition("/")[2]
         resolved: JsonDict = self._spec.components.schemas[name] if name else schema
         return resolved

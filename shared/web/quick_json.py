@@ -8,7 +8,7 @@ from flask.json.provider import DefaultJSONProvider
 _DUMP_OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_NON_STR_KEYS
 
 
-class QuickJson(DefaultJSONProvider):
+class OrjsonProvider(DefaultJSONProvider):
     """An orjson provider that falls back to Flask's encoding for dates and huge integers."""
 
     def dumps(self, obj: Any, **kwargs: Any) -> str:

@@ -20,7 +20,7 @@ class RevocationCache:
         self._revoked: dict[str, tuple[float, str]] = {}
         self._checked_at = float("-inf")
 
-    def over(self, identity: Identity, command: str = "") -> bool:
+    def is_revoked(self, identity: Identity, command: str = "") -> bool:
         """Return whether the token is revoked. A retry of the revoking ``command`` is exempt."""
         if time.monotonic() - self._checked_at >= RELOAD_SECONDS:
             self._reload()

@@ -20,7 +20,7 @@ class Input(Schema):
         unknown = RAISE
 
     @pre_load
-    def _count_first(self, data: Any, **_: Any) -> Any:
+    def _check_list_lengths(self, data: Any, **_: Any) -> Any:
         """Reject an overlong list before validating its items, which could number 100,000."""
         for name, field in self.load_fields.items() if isinstance(data, dict) else ():
             value = data.get(key := field.data_key or name)

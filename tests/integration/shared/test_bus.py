@@ -215,7 +215,7 @@ def test_a_worker_writes_down_what_it_sees_and_does_what_is_wished(
     assert found["queues"][0]["letters"][0]["key"] == bad["id"]
     assert database["worker_beats"].find_one({})["relayed_at"]
     by = Identity("a" * 24, "KH0001")
-    store.ask(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
+    store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
     until(lambda: store.list_set_aside(database))
     until(lambda: store.recent_requests(database)[0]["state"] == "done")
     until(lambda: (seen := store.load_snapshot(database)) and seen["queues"][0]["dead"] == 0)

@@ -172,7 +172,7 @@ def test_what_was_set_aside_and_who_did_it_is_listed(administrator: Any, databas
     assert "Set aside (1)" in page.text
     page.forms[0].submit()
     [one] = store.pending_requests(database)
-    store.settle(database, one, "done", 1, system_clock())
+    store.finish_request(database, one, "done", 1, system_clock())
     assert "retried: Notifying volunteers" in administrator.get(f"{HERE}?lang=en").text.replace(
         "\n", ""
     )

@@ -72,7 +72,7 @@ def waiting(broker: str) -> int:
 
 
 def ask(database: Db, wish: str, key: str | None = None) -> None:
-    store.ask(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
+    store.add_request(database, wish, HANDLER, key, ADMINISTRATOR, system_clock())
 
 
 def queue(database: Db) -> Any:
