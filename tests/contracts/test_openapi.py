@@ -26,7 +26,9 @@ def test_who_needs_no_sign_in_and_no_body_is_told(documents: dict[str, Plain]) -
     paths = documents["volunteers"]["paths"]
     assert paths["/api/v1/volunteers/terms"]["get"]["security"] == []
     assert "security" not in paths["/api/v1/volunteers/me"]["get"]
-    assert paths["/api/v1/volunteers/enter"]["post"]["description"].startswith("For coordinators")
+    assert paths["/api/v1/volunteers/enter"]["post"]["description"].startswith(
+        "Requires the coordinator role"
+    )
     assert paths["/api/v1/sessions"]["post"]["requestBody"]["required"]
     check_in = documents["activities"]["paths"]["/api/v1/check-ins"]["post"]
     assert not check_in["requestBody"]["required"]

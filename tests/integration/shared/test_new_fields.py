@@ -22,7 +22,7 @@ OF_AN_ACTIVITY: Edits = {
 }
 OF_A_VOLUNTEER: Edits = {
     "shared/contracts/volunteer_fields.py": (
-        ")  # fmt: skip",
+        ")\nON_ROSTER",
         '    RecordField(name="dialect", zh="方言", en="dialect", on_roster=True),',
     ),
     "services/volunteers/operations/people/register_volunteer.py": (

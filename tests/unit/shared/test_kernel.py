@@ -121,7 +121,7 @@ def test_the_quick_look_accepts_nothing_that_marshmallow_refuses(data: st.DataOb
     contract = data.draw(st.sampled_from(list(CONTRACTS.values())))
     names = data.draw(st.sets(st.sampled_from(sorted(contract.fields))))
     values = {name: data.draw(ODD) for name in sorted(contract.fields) if name not in names}
-    if contract._looks_right(values):
+    if contract._fast_check(values):
         assert contract.validate(values) == {}
 
 
@@ -132,8 +132,8 @@ def test_the_quick_look_knows_a_plain_attendance() -> None:
     data |= dict.fromkeys(("shift_start", "shift_end", "check_in_at", "check_out_at"), moment)
     data |= {"checked_in_by": "qr", "checked_out_by": "code", "void": False, "revision": 1}
     data |= {"distance": 12, "identified": True, "gives": "service", "team_ids": ["x"]}
-    assert contract._looks_right({**data, "recorded_by": None})
-    assert contract._looks_right({key: data[key] for key in data.keys() - {"device", "distance"}})
-    assert not contract._looks_right({**data, "device": 5})
-    assert not contract._looks_right({**data, "distance": None})
-    assert not contract._looks_right({**data, "revision": 1.0})
+    assert contract._fast_check({**data, "recorded_by": None})
+    assert contract._fast_check({key: data[key] for key in data.keys() - {"device", "distance"}})
+    assert not contract._fast_check({**data, "device": 5})
+    assert not contract._fast_check({**data, "distance": None})
+    assert not contract._fast_check({**data, "revision": 1.0})

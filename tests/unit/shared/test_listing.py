@@ -81,7 +81,7 @@ def test_a_row_in_doubt_is_a_record() -> None:
 def test_a_header_repeated_on_each_page_is_no_record() -> None:
     found = read(HEAD, ANN, HEAD, BEA)
     assert names(found) == ["周兰", "李梅"]
-    assert "row 3 “姓名”: the header again" in left_out(found)
+    assert "row 3 “姓名”: repeated header" in left_out(found)
 
 
 def test_two_lines_may_be_one_header() -> None:
@@ -160,13 +160,13 @@ MAPPING = '[fields]\nname = "{A}"\nphone = "{B}"'
 def test_a_mapping_finds_its_header_too() -> None:
     found = read(["List"], ["A", "B", "C"], ["Ann", "1", "x"], mapping=MAPPING)
     assert (names(found), found.ignored) == (["Ann"], ["C"])
-    with pytest.raises(BadMapping, match="lacks B"):
+    with pytest.raises(BadMapping, match="has no column B"):
         read(["A", "C"], ["Ann", "1"], mapping=MAPPING)
 
 
 @pytest.mark.parametrize("data", [b"", b"\xef\xbb\xbf", b"\r\n \r\n", "姓名,手机号\n".encode()])
 def test_no_row_is_no_list(data: bytes) -> None:
-    with pytest.raises(NotATable, match="no row"):
+    with pytest.raises(NotATable, match="no data rows"):
         extract_table(COLUMNS, None, ("x.csv", data))
 
 

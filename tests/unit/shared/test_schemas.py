@@ -62,7 +62,7 @@ def test_what_no_document_can_hold_is_refused(sign: str) -> None:
     """One such sign in a title, and no plan could be downloaded as Word."""
     with pytest.raises(ValidationError) as no:
         Text().deserialize(f"a{sign}b")
-    assert no.value.messages == ["Not plain text."]
+    assert no.value.messages == ["Contains characters that cannot be saved."]
 
 
 def test_a_line_pasted_from_word_breaks_where_it_did() -> None:

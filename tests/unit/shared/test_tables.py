@@ -80,18 +80,18 @@ def test_columns_of_one_name_stay_apart_and_a_nameless_one_has_its_letter() -> N
 @pytest.mark.parametrize(
     ("data", "reason"),
     [
-        (b"\x89PNG\r\n\x1a\n\x00\x00", "a picture"),
+        (b"\x89PNG\r\n\x1a\n\x00\x00", "an image"),
         (b"\xd0\xcf\x11\xe0 an old workbook", "save it as .xlsx"),
         (b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), "password"),
         (b"<html><table>", "saved as a web page"),
-        (archive("content.xml", "mimetype"), "another kind of workbook"),
+        (archive("content.xml", "mimetype"), "unsupported spreadsheet format"),
         (archive("word/document.xml"), "a Word document"),
-        (archive("list.csv"), "unpack it"),
+        (archive("list.csv"), "extract it"),
         ("José,Andr\xe9a\n1,2\n".encode("cp1252"), "encoding"),  # GB18030 would take it
         ('姓名,电话\n"李小,1\n王芳,2\n'.encode(), "from line 2"),
-        (b"a,b\x00\n1,2\n", "no text"),
+        (b"a,b\x00\n1,2\n", "binary data"),
         ("姓名,电话\n李小,王小\n".encode() + b"\xe6\x9d,1\n", "encoding"),  # GB18030 would take it
-        (b'a,b\n"' + b"x" * 140_000, "quotes"),
+        (b'a,b\n"' + b"x" * 140_000, "unmatched quote"),
         (b"PK\x03\x04 and then nothing of the kind", "damaged"),
         (book(["a"], ["x"])[:-200], "damaged"),
     ],
