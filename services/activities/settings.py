@@ -1,12 +1,11 @@
 """Settings of the activities service, read from environment variables."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.eligibility import Record, Requirements
+from services.activities.domain.eligibility import Requirements
+from services.activities.domain.records import Activity, Shift
 from services.activities.domain.reminder_times import remind_at
 from shared.settings import environment
 
@@ -79,7 +78,7 @@ class ActivitySettings:
         """The check-in window, as minutes before and after a shift."""
         return self.check_in_opens_minutes, self.check_out_closes_minutes
 
-    def requirements_of(self, activity: Record) -> Requirements:
+    def requirements_of(self, activity: Activity) -> Requirements:
         return Requirements(activity, self.zone, self.youngest_age)
 
     def remind_at(self, start: datetime, withdrawal_minutes: int) -> datetime | None:
@@ -95,13 +94,13 @@ class ActivitySettings:
         """The valid check-in code keys, newest first."""
         return [secret.encode() for secret in (self.code_secret, self.code_secret_before) if secret]
 
-    def window_of(self, shift: Mapping[str, Any]) -> tuple[datetime, datetime]:
+    def window_of(self, shift: Shift) -> tuple[datetime, datetime]:
         """Return when check-in opens and check-out closes for a shift."""
         early = timedelta(minutes=self.check_in_opens_minutes)
         late = timedelta(minutes=self.check_out_closes_minutes)
         return shift["start"] - early, shift["end"] + late
 
-    def offline_deadline(self, shift: Mapping[str, Any]) -> datetime:
+    def offline_deadline(self, shift: Shift) -> datetime:
         """Return the deadline for uploading a shift's offline taps."""
         end: datetime = shift["end"]
         return end + timedelta(hours=self.offline_hours)

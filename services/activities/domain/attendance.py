@@ -1,17 +1,17 @@
 """Attendance intervals, which open at check-in and close at check-out by the server's clock."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 
-from services.activities.domain.check_in_rules import Row
 from services.activities.domain.payloads import format_timestamp
+from services.activities.domain.records import Interval, OpenCheckIn, SignUp, required
 from services.activities.domain.role_credits import get_credit_type
 from shared.refusal import Conflict, Forbidden
 
 FORGOTTEN = "forgotten_check_out"
-Interval = dict[str, Any]
-_DEVICE_FIELDS = ("device", "distance")
+
+_DEVICE_FIELDS: Final = ("device", "distance")
 
 
 class NotCheckedIn(Conflict):
@@ -48,7 +48,7 @@ def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
         raise OwnAttendance()
 
 
-def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None) -> dict[str, Any]:
+def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None) -> OpenCheckIn:
     """Build the open check-in stored in a sign-up's ``open`` field.
 
     ``by`` is the check-in method (CHECK_WAYS). ``recorder`` is the organiser who recorded it, or
@@ -57,13 +57,19 @@ def new_check_in(attendance_id: str, at: datetime, by: str, recorder: str | None
     return {"attendance_id": attendance_id, "at": at, "by": by, "recorded_by": recorder}
 
 
-def check_in_from_interval(interval: Mapping[str, Any]) -> dict[str, Any]:
+def check_in_from_interval(interval: Interval) -> OpenCheckIn:
     """Rebuild the open check-in from which a closed interval was made."""
     at, by = interval["check_in_at"], interval["checked_in_by"]
     return new_check_in(interval["attendance_id"], at, by, interval["recorded_by"])
 
 
-def may_check_out(row: Row, now: datetime) -> bool:
+def check_can_still_check_out(row: SignUp, at: datetime) -> None:
+    """Raise CheckOutForgotten if check-out has closed by ``at``."""
+    if at > row["closes_at"]:
+        raise CheckOutForgotten()
+
+
+def may_check_out(row: SignUp, now: datetime) -> bool:
     """Return True if there is an open interval to close, False if it is already closed.
 
     An interval closed by a cancellation has a reason and does not count as forgotten.
@@ -71,8 +77,7 @@ def may_check_out(row: Row, now: datetime) -> bool:
     Raises NotCheckedIn, CheckOutForgotten.
     """
     if row["open"]:
-        if now > row["closes_at"]:
-            raise CheckOutForgotten()
+        check_can_still_check_out(row, now)
         return True
     if not row["intervals"]:
         raise NotCheckedIn()
@@ -82,7 +87,7 @@ def may_check_out(row: Row, now: datetime) -> bool:
     return False
 
 
-def closed(opened: Mapping[str, Any], at: datetime, by: str, recorder: str | None) -> Interval:
+def closed(opened: OpenCheckIn, at: datetime, by: str, recorder: str | None) -> Interval:
     """Close an open check-in at ``at``, or at its check-in time if that is later."""
     return {
         "attendance_id": opened["attendance_id"],
@@ -97,17 +102,18 @@ def closed(opened: Mapping[str, Any], at: datetime, by: str, recorder: str | Non
     }
 
 
-def auto_close_interval(row: Row) -> Interval:
+def auto_close_interval(row: SignUp) -> Interval:
     """Close a forgotten check-in at the end of the shift.
 
     The end is capped at the shift's end as of check-in. Otherwise organisers could gain hours by
     extending the shift and not checking out.
     """
-    end = min(row["end"], row["open"].get("until", row["end"]))
-    return closed(row["open"], end, "system", None)
+    opened = required(row["open"])
+    end = min(row["end"], opened.get("until", row["end"]))
+    return closed(opened, end, "system", None)
 
 
-def first_check_in_time(row: Row, intervals: Iterable[Interval]) -> datetime | None:
+def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
     """Return the earliest check-in time, ignoring void intervals, or None."""
     check_in_times = [interval["check_in_at"] for interval in intervals if not interval["void"]]
     return min(
@@ -115,7 +121,7 @@ def first_check_in_time(row: Row, intervals: Iterable[Interval]) -> datetime | N
     )
 
 
-def interval_minutes(interval: Mapping[str, Any]) -> int:
+def interval_minutes(interval: Interval) -> int:
     """Return the interval's length, truncating both ends to the minute as the hours service does.
 
     For example, 11:46:46 to 11:50:04 is 4 minutes.
@@ -126,7 +132,7 @@ def interval_minutes(interval: Mapping[str, Any]) -> int:
     return int(end_minute - start_minute)
 
 
-def get_device_data(opened: Mapping[str, Any]) -> dict[str, Any]:
+def get_device_data(opened: OpenCheckIn) -> dict[str, Any]:
     """Return the device and distance stored with an open check-in.
 
     They are published once, when the interval closes, and then discarded by this service.
@@ -134,7 +140,7 @@ def get_device_data(opened: Mapping[str, Any]) -> dict[str, Any]:
     return {name: opened[name] for name in _DEVICE_FIELDS if name in opened}
 
 
-def attendance_data(row: Row, interval: Mapping[str, Any]) -> dict[str, Any]:
+def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
     """Build the ``attendance_recorded`` event payload for an interval."""
     unidentified_flag = {"identified": False} if row.get("identified") is False else {}
     return unidentified_flag | {

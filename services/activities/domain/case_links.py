@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from services.activities.domain.records import Activity, GeoPoint
 from shared.refusal import Invalid
 
 Record = Mapping[str, Any]
@@ -44,7 +45,7 @@ def check_case(case: Record | None, kinds: Iterable[str], paths: Iterable[str], 
         raise UnknownCase(field=field)
 
 
-def apply_venue(venue: Record, fields: Record, before: Record) -> dict[str, Any]:
+def apply_venue(venue: Record, fields: Record, before: Activity) -> dict[str, Any]:
     """Copy a newly chosen venue's address, point and radius into ``fields``.
 
     Only values that are blank or unchanged from ``before`` are replaced. A point is {latitude,
@@ -62,7 +63,7 @@ def apply_venue(venue: Record, fields: Record, before: Record) -> dict[str, Any]
     return merged
 
 
-def to_coordinates(point: Record | None) -> dict[str, float] | None:
+def to_coordinates(point: GeoPoint | None) -> dict[str, float] | None:
     if not point:
         return None
     longitude, latitude = point["coordinates"]

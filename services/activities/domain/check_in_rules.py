@@ -4,16 +4,14 @@ A row is a stored sign-up. The store enforces the same rules in the filter of on
 these functions explain why that write was refused. A test keeps the two consistent.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from services.activities.domain.eligibility import format_local_time
+from services.activities.domain.records import Shift, SignUp
 from shared.refusal import Conflict, Forbidden, Refusal, TooMany
-
-Row = Mapping[str, Any]
 
 
 class NotSignedUp(Conflict):
@@ -97,7 +95,7 @@ STATUS_ZH = {
 
 
 def check_in_refusal(
-    row: Row | None, now: datetime, rules: CheckInRules, *, pairs: int | None = None
+    row: SignUp | None, now: datetime, rules: CheckInRules, *, pairs: int | None = None
 ) -> Refusal | None:
     """Return the error that prevents check-in, or None if it is allowed or already done.
 
@@ -122,12 +120,12 @@ def check_in_refusal(
     return None
 
 
-def own_code_refusal(row: Row) -> Refusal | None:
+def own_code_refusal(row: SignUp) -> Refusal | None:
     """Return OwnCode if this volunteer has displayed the shift's check-in code."""
     return OwnCode() if row.get("shows_code") else None
 
 
-def lockout_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | None:
+def lockout_refusal(row: SignUp, now: datetime, rules: CheckInRules) -> Refusal | None:
     """Return TooManyTries while the volunteer is locked out of this shift for guessing codes."""
     tries = row.get("tries")
     if not tries or tries["count"] < rules.tries:
@@ -140,13 +138,13 @@ def lockout_refusal(row: Row, now: datetime, rules: CheckInRules) -> Refusal | N
     )
 
 
-def count_check_ins(row: Row, day: str) -> int:
+def count_check_ins(row: SignUp, day: str) -> int:
     """Count the sign-up's check-ins on a local date."""
     return int(row.get("pairs", {}).get(day, 0))
 
 
 def shares_a_day(
-    shift_id: str, shifts: Iterable[Row], early: timedelta, rules: CheckInRules
+    shift_id: str, shifts: Iterable[Shift], early: timedelta, rules: CheckInRules
 ) -> bool:
     """Return whether another shift accepts check-ins on the same local date as this one.
 

@@ -1,42 +1,45 @@
 """The effect of closing and reopening an organisation on its published activities."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from services.activities.domain.drafting import span
+from services.activities.domain.records import Activity, ActivityChanges, Shift, required
 
-Record = Mapping[str, Any]
 REASON = "主办单位已停用 · the organisation was closed"
 
 
-def is_recruiting(activity: Record, now: datetime) -> bool:
+def is_recruiting(activity: Activity, now: datetime) -> bool:
     """Return whether a shift has yet to start. A last shift under way may finish."""
     return activity["status"] == "published" and _has_shift_ahead(activity, now)
 
 
-def cancellation(activity: Record, now: datetime) -> dict[str, Any]:
+def cancellation(activity: Activity, now: datetime) -> ActivityChanges:
     """Return the fields to change when the organisation is closed, if any."""
     if not is_recruiting(activity, now):
         return {}
     return {"status": "cancelled", "reason": REASON, "cancelled_at": now, "by_closure": True}
 
 
-def restoration(activity: Record, now: datetime) -> dict[str, Any]:
+def restoration(activity: Activity, now: datetime) -> ActivityChanges:
     """Return the fields to change when it is open again. Shifts missed meanwhile stay cancelled."""
     is_restorable = activity.get("by_closure") and activity["reason"] == REASON
     if not is_restorable or not _has_shift_ahead(activity, now):
         return {}
-    since = activity["cancelled_at"]
-    shifts = [
+    since = required(activity["cancelled_at"])
+    shifts: list[Shift] = [
         {**shift, "cancelled": REASON, "cancelled_at": since}
         if shift["cancelled"] is None and since < shift["end"] <= now
         else shift
         for shift in activity["shifts"]
     ]
-    restored = {"status": "published", "reason": None, "cancelled_at": None, "by_closure": False}
+    restored: ActivityChanges = {
+        "status": "published",
+        "reason": None,
+        "cancelled_at": None,
+        "by_closure": False,
+    }
     return {**restored, "shifts": shifts, **span(shifts)}
 
 
-def _has_shift_ahead(activity: Record, now: datetime) -> bool:
+def _has_shift_ahead(activity: Activity, now: datetime) -> bool:
     return any(shift["cancelled"] is None and shift["start"] > now for shift in activity["shifts"])

@@ -5,19 +5,18 @@ check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions st
 ``history``.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import Final
 from zoneinfo import ZoneInfo
 
-from services.activities.domain.attendance import Interval, check_not_own_attendance
-from services.activities.domain.check_in_rules import Row
+from services.activities.domain.attendance import check_not_own_attendance
 from services.activities.domain.credits import BACK_ENTRY
 from services.activities.domain.eligibility import format_local_time
+from services.activities.domain.records import Interval, SignUp
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
-_HISTORY_FIELDS = (
+_HISTORY_FIELDS: Final = (
     "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "recorded_by", "reason",
     "void", "revision",
 )  # fmt: skip
@@ -83,16 +82,16 @@ class Correction:
     revision: int | None = None  # expected revision; None skips the check
 
 
-def find_interval(row: Row, attendance_id: str) -> Interval:
+def find_interval(row: SignUp, attendance_id: str) -> Interval:
     """Return a copy of the interval with this id. Raises NoSuchAttendance."""
     for interval in row["intervals"]:
         if interval["attendance_id"] == attendance_id:
-            return dict(interval)
+            return interval.copy()
     raise NoSuchAttendance()
 
 
 def apply_correction(
-    row: Row,
+    row: SignUp,
     attendance_id: str,
     correction: Correction,
     *,
@@ -113,8 +112,8 @@ def apply_correction(
         raise EnteredAfterwards()
     begin = correction.check_in_at or interval["check_in_at"]
     end = correction.check_out_at or interval["check_out_at"]
-    new = {"check_in_at": begin, "check_out_at": end, "void": correction.void}
-    if all(interval[field] == value for field, value in new.items()):
+    new: Interval = {**interval, "check_in_at": begin, "check_out_at": end, "void": correction.void}
+    if new == interval:
         return None
     if correction.revision not in (None, interval["revision"]):
         raise Changed()
@@ -125,12 +124,15 @@ def apply_correction(
 
 
 def _check_within_window(
-    row: Row, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
+    row: SignUp, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
 ) -> None:
     """Check changed times only, because the shift may have moved since the others were recorded."""
     opens, closes = row["opens_at"], row["closes_at"]
-    for field, time in (("check_in_at", begin), ("check_out_at", end)):
-        if time != interval[field] and not opens <= time <= closes:
+    for field, time, recorded in (
+        ("check_in_at", begin, interval["check_in_at"]),
+        ("check_out_at", end, interval["check_out_at"]),
+    ):
+        if time != recorded and not opens <= time <= closes:
             raise OutsideShift(
                 field=field,
                 opens=format_local_time(opens, zone),
@@ -139,7 +141,13 @@ def _check_within_window(
 
 
 def _check_order_and_overlap(
-    row: Row, attendance_id: str, begin: datetime, end: datetime, *, now: datetime, zone: ZoneInfo
+    row: SignUp,
+    attendance_id: str,
+    begin: datetime,
+    end: datetime,
+    *,
+    now: datetime,
+    zone: ZoneInfo,
 ) -> None:
     if end < begin:
         raise CheckOutBeforeCheckIn(field="check_out_at")
@@ -159,23 +167,16 @@ def _check_order_and_overlap(
 
 
 def revise_interval(
-    interval: Interval, new: Mapping[str, Any], by: str, reason: str, now: datetime
+    interval: Interval, new: Interval, by: str | None, reason: str, now: datetime
 ) -> Interval:
     """Return the next revision of an interval, with the current one in its history."""
-    before = {field: interval[field] for field in _HISTORY_FIELDS}
-    methods = {
-        method_field: "correction"
-        if new[time_field] != interval[time_field]
-        else interval[method_field]
-        for method_field, time_field in (
-            ("checked_in_by", "check_in_at"),
-            ("checked_out_by", "check_out_at"),
-        )
-    }
+    before: dict[str, object] = {field: interval[field] for field in _HISTORY_FIELDS}
+    in_changed = new["check_in_at"] != interval["check_in_at"]
+    out_changed = new["check_out_at"] != interval["check_out_at"]
     return {
-        **interval,
         **new,
-        **methods,
+        "checked_in_by": "correction" if in_changed else interval["checked_in_by"],
+        "checked_out_by": "correction" if out_changed else interval["checked_out_by"],
         "recorded_by": by,
         "reason": reason,
         "revision": interval["revision"] + 1,

@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta, tzinfo
 from operator import itemgetter
 from typing import Any
 
+from services.activities.domain.records import Activity, Role, RoleView, Shift, ShiftView, SignUp
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 
 Record = Mapping[str, Any]
@@ -19,7 +20,7 @@ is valid; None means indefinitely.
 """
 
 
-def lessons(activity: Record) -> list[Record]:
+def lessons(activity: Activity) -> list[Shift]:
     """Return the uncancelled shifts that have a training role, in start order."""
     return [
         shift
@@ -29,7 +30,7 @@ def lessons(activity: Record) -> list[Record]:
     ]
 
 
-def get_course_terms(activity: Record) -> dict[str, Any] | None:
+def get_course_terms(activity: Activity) -> dict[str, Any] | None:
     """Return the course's pass mark and qualification, or None if the activity is not a course."""
     return dict(activity.get("course") or DEFAULT_TERMS) if lessons(activity) else None
 
@@ -40,7 +41,7 @@ def required_lesson_count(terms: Record, lesson_count: int) -> int:
 
 
 def other_upcoming_lessons(
-    activity: Record, shift_id: str, role: Record, now: datetime
+    activity: Activity, shift_id: str, role: Role, now: datetime
 ) -> list[tuple[str, str]]:
     """Return (shift id, role id) for the other upcoming lessons with the same role."""
     if get_credit_type(role) != TRAINING:
@@ -54,11 +55,11 @@ def other_upcoming_lessons(
     ]
 
 
-def upcoming_lesson_ids(activity: Record, now: datetime) -> list[str]:
+def upcoming_lesson_ids(activity: Activity, now: datetime) -> list[str]:
     return [shift["shift_id"] for shift in lessons(activity) if shift["start"] > now]
 
 
-def enrolment_status(rows: Iterable[Record], now: datetime) -> str:
+def enrolment_status(rows: Iterable[SignUp], now: datetime) -> str:
     """Return the learner's best status in the upcoming lessons, or else in the last lesson.
 
     The result is "accepted", "waitlisted", "applied", or "" for a walk-in or a learner who has
@@ -77,39 +78,37 @@ def enrolment_status(rows: Iterable[Record], now: datetime) -> str:
     )
 
 
-def with_course_availability(shifts: Sequence[Record], now: datetime) -> list[dict[str, Any]]:
-    """Return the shifts with each training role's free places set to its minimum in upcoming
-    lessons.
-    """
+def with_course_availability(shifts: Sequence[ShiftView], now: datetime) -> list[ShiftView]:
+    """Return the shifts, limiting a training role's free places to its fullest upcoming lesson."""
     free: dict[str, int] = {}
-    for lesson in lessons({"shifts": shifts}):
+    for lesson in (shift for shift in shifts if shift["cancelled"] is None):
         for role in lesson["roles"]:
             if lesson["start"] > now and get_credit_type(role) == TRAINING:
                 free[role["name"]] = min(role["free"], free.get(role["name"], role["free"]))
 
-    def offered(role: Record) -> Record:
+    def offered(role: RoleView) -> RoleView:
         is_course = get_credit_type(role) == TRAINING and role["name"] in free
         return {**role, "free": free[role["name"]]} if is_course else role
 
     return [{**shift, "roles": [*map(offered, shift["roles"])]} for shift in shifts]
 
 
-def count_accepted_lessons(rows: Iterable[Record]) -> int:
+def count_accepted_lessons(rows: Iterable[SignUp]) -> int:
     """Count a learner's accepted lessons, past and future, excluding walk-ins."""
     return sum(
         row["status"] in ("accepted", "no_show") and "walk_in" not in row["marks"] for row in rows
     )
 
 
-def _status_before_cancellation(row: Record) -> str:
+def _status_before_cancellation(row: SignUp) -> str:
     """Return the sign-up's status, or its previous status if the lesson was cancelled."""
     cancellation = row["status"] == "cancelled" and row.get("ended")
     return str(cancellation["was"] if cancellation else row["status"])
 
 
 def lessons_added_since_enrolment(
-    activity: Record, rows: Collection[Record], now: datetime
-) -> list[tuple[Record, Record]]:
+    activity: Activity, rows: Collection[SignUp], now: datetime
+) -> list[tuple[Shift, Role]]:
     """Return (lesson, role) for upcoming lessons added since the learner enrolled.
 
     The list is empty if the learner has left the course.
@@ -126,7 +125,7 @@ def lessons_added_since_enrolment(
     ]
 
 
-def lessons_per_notification(rows: Iterable[Record], *, apart: bool = False) -> dict[str, int]:
+def lessons_per_notification(rows: Iterable[SignUp], *, apart: bool = False) -> dict[str, int]:
     """Map each sign-up id to the number of lessons its notification covers.
 
     A learner is notified once per course, through the first sign-up; the others map to 0. With
@@ -144,7 +143,7 @@ def lessons_per_notification(rows: Iterable[Record], *, apart: bool = False) -> 
     return counts
 
 
-def minutes_attended(lesson: Record, row: Record) -> int:
+def minutes_attended(lesson: Shift, row: SignUp) -> int:
     """Return the minutes for which the learner was present during the lesson."""
     overlaps = (
         (
@@ -157,13 +156,13 @@ def minutes_attended(lesson: Record, row: Record) -> int:
     return sum(int((end - start).total_seconds() // 60) for start, end in overlaps if end > start)
 
 
-def has_attended(lesson: Record, row: Record, min_percent: int) -> bool:
+def has_attended(lesson: Shift, row: SignUp, min_percent: int) -> bool:
     """Return whether the learner was present for at least ``min_percent`` of the lesson."""
     lesson_minutes = (lesson["end"] - lesson["start"]).total_seconds() / 60
     return bool(minutes_attended(lesson, row) * 100 >= min_percent * lesson_minutes)
 
 
-def attendance_status(lesson: Record, row: Record, now: datetime, grace: timedelta) -> str:
+def attendance_status(lesson: Shift, row: SignUp, now: datetime, grace: timedelta) -> str:
     """Return "present", "late", "early", "excused", "absent", or "" if not yet known.
 
     A learner who cancelled the sign-up is excused.
@@ -180,7 +179,7 @@ def attendance_status(lesson: Record, row: Record, now: datetime, grace: timedel
     return "early" if last_check_out < lesson["end"] - grace and not row["open"] else "present"
 
 
-def has_missed_lesson(row: Record, now: datetime) -> bool:
+def has_missed_lesson(row: SignUp, now: datetime) -> bool:
     """Return whether an accepted learner failed to attend a lesson that has ended."""
     is_training, was_present = (
         get_credit_type(row) == TRAINING,
@@ -191,7 +190,7 @@ def has_missed_lesson(row: Record, now: datetime) -> bool:
 
 
 def course_result(
-    activity: Record, rows: Iterable[Record], min_percent: int, zone: tzinfo
+    activity: Activity, rows: Iterable[SignUp], min_percent: int, zone: tzinfo
 ) -> dict[str, Any] | None:
     """Return a learner's course result, or None if the activity is not a course.
 

@@ -6,9 +6,8 @@ service, so their credit is also how the roster learns of the attendance.
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
-from services.activities.domain.check_in_rules import Row
+from services.activities.domain.records import Interval, SignUp, SignUpChanges
 
 BACK_ENTRY = "back_entry"
 """The check-in and check-out method of a back-entry."""
@@ -32,7 +31,7 @@ class Credit:
     stands: bool
 
 
-def back_entry_interval(credit: Credit) -> dict[str, Any]:
+def back_entry_interval(credit: Credit) -> Interval:
     """Build the attendance interval for a back-entry."""
     return {
         "attendance_id": credit.attendance_id,
@@ -49,7 +48,7 @@ def back_entry_interval(credit: Credit) -> dict[str, Any]:
     }
 
 
-def back_entry_changes(row: Row, credit: Credit) -> dict[str, Any] | None:
+def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:
     """Return the sign-up fields that a back-entry changes, or None if the event is stale."""
     intervals = {interval["attendance_id"]: interval for interval in row["intervals"]}
     before = intervals.get(credit.attendance_id)
@@ -57,5 +56,7 @@ def back_entry_changes(row: Row, credit: Credit) -> dict[str, Any] | None:
         return None
     intervals[credit.attendance_id] = back_entry_interval(credit)
     marks = [mark for mark in row["marks"] if mark != BACK_ENTRY]
-    changes = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
-    return changes | ({"status": "accepted"} if credit.stands and not row.get("voided") else {})
+    changes: SignUpChanges = {"intervals": list(intervals.values()), "marks": [*marks, BACK_ENTRY]}
+    if credit.stands and not row.get("voided"):
+        changes["status"] = "accepted"
+    return changes

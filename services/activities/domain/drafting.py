@@ -1,14 +1,15 @@
 """Normalise and validate an activity's fields.
 
-The fields are those of the stored activity (see ``store/activities.py``). Shifts and roles may not
+The fields are those of the stored activity (see ``records.Activity``). Shifts and roles may not
 have ids yet.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime, timedelta
-from typing import Any
+from datetime import timedelta
+from typing import Any, cast
 
 from services.activities.domain import role_credits
+from services.activities.domain.records import Activity, ActivityChanges, Shift
 from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 from shared.refusal import Invalid
 
@@ -67,16 +68,16 @@ class TooFewForLocation(Invalid):
     en = "Check-in by location is for large activities with at least {people} places."
 
 
-def compose(fields: Record, new_id: Callable[[], str]) -> dict[str, Any]:
+def compose(fields: Record, new_id: Callable[[], str]) -> Activity:
     """Prepare fields for storage: assign ids, sort the shifts and set the overall start and end."""
-    composed = dict(fields)
+    composed = cast(Activity, dict(fields))  # validated by the input schema
     shifts = [_normalise_shift(shift, new_id) for shift in fields.get("shifts", ())]
     composed["shifts"] = sorted(shifts, key=lambda shift: (shift["start"], shift["shift_id"]))
     return composed | span(composed["shifts"])
 
 
-def _normalise_shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]:
-    return {
+def _normalise_shift(shift: Record, new_id: Callable[[], str]) -> Shift:
+    normalised = {
         "shift_id": shift.get("shift_id") or new_id(),
         "start": shift["start"],
         "end": shift["end"],
@@ -88,6 +89,7 @@ def _normalise_shift(shift: Record, new_id: Callable[[], str]) -> dict[str, Any]
             for role in shift["roles"]
         ],
     }
+    return cast(Shift, normalised)
 
 
 def role_without_id(role: Record) -> dict[str, Any]:
@@ -96,7 +98,7 @@ def role_without_id(role: Record) -> dict[str, Any]:
     return {"name": role["name"], "places": role["places"], **minimum, **role_credits.said(role)}
 
 
-def span(shifts: Sequence[Record]) -> dict[str, datetime | None]:
+def span(shifts: Sequence[Shift]) -> ActivityChanges:
     """Return ``starts_at`` and ``ends_at`` across the shifts that are not cancelled."""
     active_shifts = [shift for shift in shifts if shift["cancelled"] is None]
     return {
@@ -105,7 +107,7 @@ def span(shifts: Sequence[Record]) -> dict[str, datetime | None]:
     }
 
 
-def check(activity: Record, longest_hours: int, location_people: int) -> None:
+def check(activity: Activity, longest_hours: int, location_people: int) -> None:
     """Raise an error for the first inconsistent field."""
     opens, closes = activity["opens_at"], activity["closes_at"]
     if opens is not None and closes is not None and closes <= opens:
@@ -120,7 +122,7 @@ def check(activity: Record, longest_hours: int, location_people: int) -> None:
         _check_location(activity, location_people)
 
 
-def _check_shift(shift: Record, field: str, longest_hours: int) -> None:
+def _check_shift(shift: Shift, field: str, longest_hours: int) -> None:
     if shift["end"] <= shift["start"]:
         raise EndBeforeStart(field=f"{field}.end")
     if shift["end"] - shift["start"] > timedelta(hours=longest_hours):
@@ -134,14 +136,14 @@ def _check_shift(shift: Record, field: str, longest_hours: int) -> None:
         names.add(role["name"])
 
 
-def _check_ids(shifts: Sequence[Record]) -> None:
+def _check_ids(shifts: Sequence[Shift]) -> None:
     ids = [shift["shift_id"] for shift in shifts]
     ids += [role["role_id"] for shift in shifts for role in shift["roles"]]
     if len(set(ids)) != len(ids):
         raise ShiftTwice(field="shifts")
 
 
-def _check_location(activity: Record, location_people: int) -> None:
+def _check_location(activity: Activity, location_people: int) -> None:
     if activity["point"] is None or activity["check_in"]["radius"] is None:
         raise NoPoint(field="check_in")
     places = sum(
@@ -154,7 +156,7 @@ def _check_location(activity: Record, location_people: int) -> None:
         raise TooFewForLocation(field="check_in", people=location_people)
 
 
-def fields_for_copy(activity: Record) -> dict[str, Any]:
+def fields_for_copy(activity: Activity) -> dict[str, Any]:
     """Return the fields for a duplicate draft, without ids or a sign-up window."""
     fields = {
         name: value for name, value in with_defaults(activity).items() if name in FIELDS_BY_NAME

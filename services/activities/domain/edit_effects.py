@@ -6,6 +6,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from services.activities.domain import sign_up_rules
+from services.activities.domain.records import Activity, Shift, SignUp, SignUpChanges
 from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import said
 
@@ -24,13 +25,15 @@ _NOTIFIED_FIELDS = {
 }
 
 
-def changes_to_notify(row: Record, target: Record) -> list[str]:
+def changes_to_notify(row: SignUp, target: SignUpChanges) -> list[str]:
     """Return the names of the changes that the volunteer should be notified of.
 
     A later cancellation deadline and a typo fix in the title are left out.
     """
-    names = [name for field, name in _NOTIFIED_FIELDS.items() if row[field] != target[field]]
-    names += [name for name, value in said(ON_ROSTER, row).items() if value != target[name]]
+    names = [
+        name for field, name in _NOTIFIED_FIELDS.items() if row.get(field) != target.get(field)
+    ]
+    names += [name for name, value in said(ON_ROSTER, row).items() if value != target.get(name)]
     if "title" in names and _is_typo_fix(row["activity_title"], target["activity_title"]):
         names.remove("title")
     before = row.get("withdrawal_minutes", target["withdrawal_minutes"])
@@ -38,7 +41,7 @@ def changes_to_notify(row: Record, target: Record) -> list[str]:
     return [*names, "withdrawal_minutes"] if earlier else names
 
 
-def affects_all_lessons(row: Record, target: Record) -> bool:
+def affects_all_lessons(row: SignUp, target: SignUpChanges) -> bool:
     """Return whether the changes apply equally to every lesson of a course."""
     names = changes_to_notify(row, target)
     return bool(names) and not {"start", "end"} & {*names}
@@ -49,23 +52,23 @@ def _is_typo_fix(old: str, new: str) -> bool:
     return SequenceMatcher(None, old, new).ratio() >= _TYPO_SIMILARITY
 
 
-def is_postponed_after_check_in(row: Record, target: Record, now: datetime) -> bool:
+def is_postponed_after_check_in(row: SignUp, target: SignUpChanges, now: datetime) -> bool:
     """Return whether the volunteer is checked in to a shift that has since been postponed."""
     return row["open"] is not None and now < target["opens_at"]
 
 
-def preserve_original_end(row: Record, target: Record) -> dict[str, Any]:
-    """Return the update that records the shift's original end on an open check-in.
+def original_end(row: SignUp, target: SignUpChanges) -> datetime | None:
+    """Return the shift's original end if it has to be recorded on an open check-in.
 
     ``open.until`` is set only the first time the end moves, so check-in need not write it.
     """
     opened = row["open"]
     if not opened or "until" in opened or row["end"] == target["end"]:
-        return {}
-    return {"open.until": row["end"]}
+        return None
+    return row["end"]
 
 
-def reschedule_busy_times(busy: Sequence[Record], activity: Record) -> list[Record]:
+def reschedule_busy_times(busy: Sequence[Record], activity: Activity) -> list[Record]:
     """Return a volunteer's busy times, updated to the activity's current shift times."""
     times = {
         shift["shift_id"]: {"start": shift["start"], "end": shift["end"]}
@@ -74,7 +77,7 @@ def reschedule_busy_times(busy: Sequence[Record], activity: Record) -> list[Reco
     return [{**entry, **times.get(entry["shift_id"], {})} for entry in busy]
 
 
-def get_cancellation(activity: Record, shift: Record) -> tuple[str, datetime | None] | None:
+def get_cancellation(activity: Activity, shift: Shift) -> tuple[str | None, datetime | None] | None:
     """Return the reason and time of a shift's cancellation, or None if it is going ahead."""
     if shift["cancelled"] is not None:
         return shift["cancelled"], shift.get("cancelled_at")
@@ -83,7 +86,7 @@ def get_cancellation(activity: Record, shift: Record) -> tuple[str, datetime | N
     return None
 
 
-def active_shift_ids(activity: Record) -> list[str]:
+def active_shift_ids(activity: Activity) -> list[str]:
     """Return the ids of the shifts that are not cancelled."""
     return [
         shift["shift_id"]
@@ -92,7 +95,9 @@ def active_shift_ids(activity: Record) -> list[str]:
     ]
 
 
-def decide_outcome(row: Record, activity: Record, target: Record, person: Record | None) -> str:
+def decide_outcome(
+    row: SignUp, activity: Activity, target: SignUpChanges, person: Record | None
+) -> str:
     """Decide whether to update, cancel, restore or retry a sign-up.
 
     ``person`` is the current volunteer record, given for accepted sign-ups. A shift that ended
@@ -118,7 +123,7 @@ def decide_outcome(row: Record, activity: Record, target: Record, person: Record
     return UPDATED
 
 
-def overlap_event_data(row: Record, target: Record, person: Record | None) -> dict[str, Any]:
+def overlap_event_data(row: SignUp, target: SignUpChanges, person: Record | None) -> dict[str, Any]:
     """Return ``{"overlaps": title}`` if the shift now clashes with another of the volunteer's.
 
     Both sign-ups are kept, and the volunteer is asked to choose.

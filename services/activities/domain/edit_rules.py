@@ -7,6 +7,7 @@ from typing import Any
 from services.activities.domain import role_credits
 from services.activities.domain.drafting import compose
 from services.activities.domain.lifecycle import InThePast, check_complete
+from services.activities.domain.records import Activity, ActivityChanges, Role, Shift
 from services.activities.domain.sign_up_rules import count_active_sign_ups, counter_id
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.refusal import Conflict, Invalid
@@ -43,7 +44,7 @@ class UnknownShift(Invalid):
     en = "This activity has no such shift or role. To add one, leave out the ID."
 
 
-def merge(old: Record, changes: Record, new_id: Callable[[], str]) -> dict[str, Any]:
+def merge(old: Activity, changes: Record, new_id: Callable[[], str]) -> Activity:
     """Apply ``changes`` to ``old``. A list of shifts replaces all but the cancelled shifts.
 
     Raises UnknownShift for ids that ``old`` does not have.
@@ -75,7 +76,7 @@ def _with_stored_values(shift: Record, before: Mapping[str, Record]) -> Record:
     return {"origin": old_shift.get("origin"), **shift, "roles": roles}
 
 
-def _check_ids_exist(shift: Record, before: Mapping[str, Record], field: str) -> None:
+def _check_ids_exist(shift: Record, before: Mapping[str, Shift], field: str) -> None:
     shift_id = shift.get("shift_id")
     if shift_id is not None and shift_id not in before:
         raise UnknownShift(field=f"{field}.shift_id")
@@ -85,7 +86,7 @@ def _check_ids_exist(shift: Record, before: Mapping[str, Record], field: str) ->
             raise UnknownShift(field=f"{field}.roles.{index}.role_id")
 
 
-def move_sign_up_window(old: Record, new: Record, now: datetime) -> dict[str, datetime]:
+def move_sign_up_window(old: Activity, new: Activity, now: datetime) -> ActivityChanges:
     """Move the sign-up window with a rescheduled activity, unless the edit sets the window itself.
 
     If the activity is postponed, the window closes later by the same amount; if it is brought
@@ -94,16 +95,16 @@ def move_sign_up_window(old: Record, new: Record, now: datetime) -> dict[str, da
     if old["status"] != "published" or not (old["starts_at"] and new["starts_at"]):
         return {}
     offset = new["starts_at"] - old["starts_at"]
-    name = "closes_at" if offset > timedelta(0) else "opens_at"
-    if not offset or not old[name] or new[name] != old[name]:
-        return {}
-    if name == "opens_at" and old[name] <= now:
-        return {}
-    return {name: old[name] + offset}
+    opens, closes = old["opens_at"], old["closes_at"]
+    if offset > timedelta(0) and closes and new["closes_at"] == closes:
+        return {"closes_at": closes + offset}
+    if offset < timedelta(0) and opens and new["opens_at"] == opens and opens > now:
+        return {"opens_at": opens + offset}
+    return {}
 
 
 def check_change(
-    old: Record, new: Record, counters: Mapping[str, Record], now: datetime
+    old: Activity, new: Activity, counters: Mapping[str, Record], now: datetime
 ) -> list[str]:
     """Validate an edit to a published activity and return the names of the changed fields.
 
@@ -121,12 +122,12 @@ def check_change(
     return [name for name in FIELDS_BY_NAME if old.get(name) != new.get(name)]
 
 
-def removed_counter_ids(new: Record, counters: Mapping[str, Record]) -> list[str]:
+def removed_counter_ids(new: Activity, counters: Mapping[str, Record]) -> list[str]:
     """Return the ids of the counters whose shift or role is missing from ``new``."""
     return sorted(set(counters) - set(_roles_by_counter(new)))
 
 
-def _check_times(old: Record, new: Record, now: datetime) -> None:
+def _check_times(old: Activity, new: Activity, now: datetime) -> None:
     """Raise InThePast if a start or end time moves from or into the past."""
     before = {shift["shift_id"]: shift for shift in old["shifts"]}
     for index, shift in enumerate(new["shifts"]):
@@ -138,7 +139,7 @@ def _check_times(old: Record, new: Record, now: datetime) -> None:
                     raise InThePast(field=f"shifts.{index}.{name}")
 
 
-def _check_credit_types(old: Record, new: Record) -> None:
+def _check_credit_types(old: Activity, new: Activity) -> None:
     """Raise Fixed if a role's credit type (service, training or none) changes."""
     old_credit_types = {
         key: role_credits.get_credit_type(role) for key, (_, role) in _roles_by_counter(old).items()
@@ -150,7 +151,7 @@ def _check_credit_types(old: Record, new: Record) -> None:
             raise Fixed(field=f"{field}.gives")
 
 
-def check_places(new: Record, counters: Mapping[str, Record]) -> None:
+def check_places(new: Activity, counters: Mapping[str, Record]) -> None:
     """Check the new capacities against existing sign-ups. Raises ShiftInUse, PlacesTaken."""
     roles = _roles_by_counter(new)
     for place_id, counter in counters.items():
@@ -163,7 +164,7 @@ def check_places(new: Record, counters: Mapping[str, Record]) -> None:
             raise PlacesTaken(field=f"{field}.places", role=role["name"], taken=taken)
 
 
-def _roles_by_counter(activity: Record) -> dict[str, tuple[str, Record]]:
+def _roles_by_counter(activity: Activity) -> dict[str, tuple[str, Role]]:
     """Map each counter id to the role's input field path and the role."""
     return {
         counter_id(shift["shift_id"], role["role_id"]): (

@@ -1,12 +1,17 @@
 """Rules for undoing an activity's last edit or cancellation within a time limit."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import datetime, timedelta
-from typing import Any
 
+from services.activities.domain.records import (
+    Activity,
+    ActivityChanges,
+    Shift,
+    required,
+    select_fields,
+)
 from shared.refusal import Conflict
 
-Record = Mapping[str, Any]
 _ADDED_SHIFT_REASON = "增加的场次已撤回 · the shift was added by a slip"
 
 
@@ -20,14 +25,16 @@ class NothingToTakeBack(Conflict):
     )
 
 
-def undo_snapshot(old: Record, changes: Record, now: datetime, minutes: int) -> dict[str, Any]:
+def undo_snapshot(
+    old: Activity, changes: ActivityChanges, now: datetime, minutes: int
+) -> ActivityChanges:
     """Return the undo snapshot to store with ``changes``: the old values and their expiry."""
-    before = {name: old.get(name) for name in changes}
+    before = select_fields(old, changes)
     until = now + timedelta(minutes=minutes)
     return {"before": {"fields": before, "revision": old["revision"] + 1, "until": until}}
 
 
-def undo_deadline(activity: Record, now: datetime) -> datetime | None:
+def undo_deadline(activity: Activity, now: datetime) -> datetime | None:
     """Return the deadline for undoing the last edit, or None if it cannot be undone."""
     before = activity.get("before")
     if not before or before["revision"] != activity["revision"] or before["until"] < now:
@@ -37,30 +44,30 @@ def undo_deadline(activity: Record, now: datetime) -> datetime | None:
     return until if ends_at and ends_at > now else None
 
 
-def is_over(activity: Record, now: datetime) -> bool:
+def is_over(activity: Activity, now: datetime) -> bool:
     """Return whether the last shift has ended and no undo could restore a later one."""
     ends_at = activity["ends_at"]
     return bool(ends_at and ends_at <= now) and undo_deadline(activity, now) is None
 
 
-def fields_before(activity: Record, now: datetime, minutes: int) -> dict[str, Any]:
+def fields_before(activity: Activity, now: datetime, minutes: int) -> ActivityChanges:
     """Return the field values from before the last edit. Raises NothingToTakeBack."""
     if undo_deadline(activity, now) is None:
         raise NothingToTakeBack(minutes=minutes)
-    return dict(activity["before"]["fields"])
+    return required(activity["before"])["fields"].copy()
 
 
 def cancel_added_shifts(
-    before: Record, activity: Record, booked_shift_ids: Collection[str], now: datetime
-) -> dict[str, Any]:
+    before: ActivityChanges, activity: Activity, booked_shift_ids: Collection[str], now: datetime
+) -> ActivityChanges:
     """Return the fields to restore, keeping newly added shifts as cancelled if they have sign-ups.
 
     Cancelling rather than deleting them ensures that their volunteers are notified.
     """
     if "shifts" not in before:
-        return dict(before)
+        return before.copy()
     old_shift_ids = {shift["shift_id"] for shift in before["shifts"]}
-    cancelled_shifts = [
+    cancelled_shifts: list[Shift] = [
         {**shift, "cancelled": _ADDED_SHIFT_REASON, "cancelled_at": now}
         for shift in activity["shifts"]
         if shift["shift_id"] not in old_shift_ids and shift["shift_id"] in booked_shift_ids

@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.courses import qualifications_on
+from services.activities.domain.records import Activity, Role, Shift, SignUp
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 
 Record = Mapping[str, Any]
@@ -86,7 +87,7 @@ class UnknownRole(Invalid):
     en = "This shift has no such role."
 
 
-def check_window(activity: Record, shift: Record, now: datetime, zone: tzinfo) -> None:
+def check_window(activity: Activity, shift: Shift, now: datetime, zone: tzinfo) -> None:
     """Check that sign-up is open. Raises NotOpen, WindowNotOpen, ShiftBegun, WindowClosed."""
     if activity["opens_at"] is not None and now < activity["opens_at"]:
         raise WindowNotOpen(opens_at=format_local_time(activity["opens_at"], zone))
@@ -96,7 +97,7 @@ def check_window(activity: Record, shift: Record, now: datetime, zone: tzinfo) -
         raise WindowClosed()
 
 
-def check_walk_in(activity: Record, shift: Record, now: datetime, early: timedelta) -> None:
+def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timedelta) -> None:
     """Allow walk-ins from ``early`` before the shift starts until it ends.
 
     They are not allowed sooner because they bypass the sign-up window and waitlist. A walk-in
@@ -110,19 +111,19 @@ def check_walk_in(activity: Record, shift: Record, now: datetime, early: timedel
         raise NotOpen()
 
 
-def check_not_ended(shift: Record, now: datetime) -> None:
+def check_not_ended(shift: Shift, now: datetime) -> None:
     """Raises ShiftOver."""
     if shift["end"] <= now:
         raise ShiftOver()
 
 
-def check_shift_active(activity: Record, shift: Record) -> None:
+def check_shift_active(activity: Activity, shift: Shift) -> None:
     """Raise NotOpen unless the activity is published and the shift is not cancelled."""
     if activity["status"] != "published" or shift["cancelled"] is not None:
         raise NotOpen()
 
 
-def check_not_started(shift: Record, now: datetime) -> None:
+def check_not_started(shift: Shift, now: datetime) -> None:
     """Raises ShiftBegun."""
     if shift["start"] <= now:
         raise ShiftBegun()
@@ -143,28 +144,28 @@ class Requirements:
     ``row`` is the sign-up being checked; ``youngest`` is the installation's minimum age.
     """
 
-    activity: Record
+    activity: Activity
     zone: tzinfo
     youngest: int
 
-    def check(self, person: Record, row: Record) -> None:
+    def check(self, person: Record, row: SignUp) -> None:
         """Raises NotActive, TeamsOnly, TooYoung, TooOld, QualificationMissing."""
         check_active(person)
         for refusal in self._refusals(person, row):
             raise refusal
 
-    def are_met(self, person: Record, row: Record) -> bool:
+    def are_met(self, person: Record, row: SignUp) -> bool:
         return person["status"] == "active" and not self.unmet(person, row)
 
-    def unmet(self, person: Record, row: Record) -> list[str]:
+    def unmet(self, person: Record, row: SignUp) -> list[str]:
         """Return the requirements that the volunteer fails, as rosters and events name them."""
         return [_REQUIREMENTS[type(refusal)] for refusal in self._refusals(person, row)]
 
-    def missing_qualifications(self, person: Record, row: Record) -> list[str]:
+    def missing_qualifications(self, person: Record, row: SignUp) -> list[str]:
         held = qualifications_on(person, self._shift(row)["start"].astimezone(self.zone).date())
         return [name for name in self.activity["qualifications"] if name not in held]
 
-    def _refusals(self, person: Record, row: Record) -> Iterator[Refusal]:
+    def _refusals(self, person: Record, row: SignUp) -> Iterator[Refusal]:
         if not is_in_team(self.activity, person) and not is_team_waived(row):
             yield TeamsOnly()
         age = _age(self._shift(row), person, self.zone)
@@ -177,7 +178,7 @@ class Requirements:
         if missing := self.missing_qualifications(person, row):
             yield QualificationMissing(missing="、".join(missing))
 
-    def _shift(self, row: Record) -> Record:
+    def _shift(self, row: SignUp) -> Shift | SignUp:
         """Return the current shift, since the sign-up's copy of its times may be stale."""
         shifts = self.activity["shifts"]
         return next((shift for shift in shifts if shift["shift_id"] == row["shift_id"]), row)
@@ -189,32 +190,33 @@ def check_active(person: Record) -> None:
         raise NotActive()
 
 
-def is_in_team(activity: Record, person: Record) -> bool:
+def is_in_team(activity: Activity, person: Record) -> bool:
     return not activity["team_ids"] or bool({*activity["team_ids"]} & {*person["team_ids"]})
 
 
-def is_team_waived(row: Record) -> bool:
+def is_team_waived(row: SignUp) -> bool:
     """Return whether an organiser admitted the volunteer from outside the activity's teams."""
     return bool(row.get("team_waived", "word" in row or "walk_in" in row.get("marks", ())))
 
 
-def choose_role(shift: Record, role_id: str | None) -> Record:
+def choose_role(shift: Shift, role_id: str | None) -> Role:
     """Return the requested role, or the shift's only role. Raises ChooseRole, UnknownRole."""
     if role_id is None and len(shift["roles"]) > 1:
         raise ChooseRole(field="role_id")
     for role in shift["roles"]:
         if role_id in (None, role["role_id"]):
-            chosen_role: Record = role
-            return chosen_role
+            return role
     raise UnknownRole(field="role_id")
 
 
-def initial_flags(shift: Record, person: Record, zone: tzinfo, accompanied_below: int) -> list[str]:
+def initial_flags(
+    shift: Shift | SignUp, person: Record, zone: tzinfo, accompanied_below: int
+) -> list[str]:
     """Return a new sign-up's roster flags: "accompanied" for a young child."""
     return ["accompanied"] if _age(shift, person, zone) < accompanied_below else []
 
 
-def _age(shift: Record, person: Record, zone: tzinfo) -> int:
+def _age(shift: Shift | SignUp, person: Record, zone: tzinfo) -> int:
     """Return the volunteer's age on the shift's local date."""
     day = shift["start"].astimezone(zone).date()
     return age_on(date.fromisoformat(person["birth_date"]), day)

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from services.activities.domain.records import Activity, Shift, required
 from shared.refusal import Conflict, Invalid
 
 Record = Mapping[str, Any]
@@ -25,7 +26,7 @@ class WrongStatus(Conflict):
     zh = "活动当前状态为“{status_zh}”，不能进行此操作。"
     en = "You cannot do this because the activity is {status_en}."
 
-    def __init__(self, activity: Record) -> None:
+    def __init__(self, activity: Activity) -> None:
         zh, en = _STATUS_LABELS["voided" if activity.get("voided") else activity["status"]]
         super().__init__(status=activity["status"], status_zh=zh, status_en=en)
 
@@ -97,7 +98,7 @@ _FIELD_LABELS = {
 }
 
 
-def check_publishable(activity: Record, now: datetime) -> None:
+def check_publishable(activity: Activity, now: datetime) -> None:
     """Raises WrongStatus, NotComplete, InsuranceMissing, NoShifts, InThePast, WindowOver."""
     check_status(activity, "draft")
     check_complete(activity)
@@ -108,7 +109,7 @@ def check_publishable(activity: Record, now: datetime) -> None:
             raise InThePast(field=f"shifts.{index}.start")
 
 
-def check_complete(activity: Record) -> None:
+def check_complete(activity: Activity) -> None:
     """Check the fields required to publish. Raises NotComplete, InsuranceMissing, NoShifts."""
     for error in missing_field_errors(activity):
         raise error
@@ -125,30 +126,30 @@ def missing_field_errors(activity: Record) -> list[NotComplete]:
     return [NotComplete(field=n, field_zh=zh, field_en=en) for n, (zh, en) in labels.items()]
 
 
-def check_status(activity: Record, *allowed: str) -> None:
+def check_status(activity: Activity, *allowed: str) -> None:
     """Raises WrongStatus unless the activity is in one of ``allowed``."""
     if activity["status"] not in allowed:
         raise WrongStatus(activity)
 
 
-def check_cancellable(activity: Record, now: datetime) -> None:
+def check_cancellable(activity: Activity, now: datetime) -> None:
     """Check that the activity is published and has not ended. Raises WrongStatus, AlreadyOver."""
     check_status(activity, "published")
-    if activity["ends_at"] <= now:
+    if required(activity["ends_at"]) <= now:
         raise AlreadyOver()
 
 
-def check_closable(activity: Record, now: datetime) -> None:
+def check_closable(activity: Activity, now: datetime) -> None:
     """Check that the end time has passed, even if the status is not yet "ended".
 
     Raises WrongStatus, NotOver.
     """
     check_status(activity, "published", "ended")
-    if activity["ends_at"] > now:
+    if required(activity["ends_at"]) > now:
         raise NotOver()
 
 
-def check_archive_editable(activity: Record, now: datetime) -> None:
+def check_archive_editable(activity: Activity, now: datetime) -> None:
     """Allow a summary and photos from the start until closing. Raises WrongStatus, NotBegun."""
     check_status(activity, "published", "ended")
     if activity["starts_at"] is None or activity["starts_at"] > now:
@@ -156,8 +157,8 @@ def check_archive_editable(activity: Record, now: datetime) -> None:
 
 
 def with_shift_cancelled(
-    activity: Record, shift_id: str, reason: str, now: datetime
-) -> list[dict[str, Any]]:
+    activity: Activity, shift_id: str, reason: str, now: datetime
+) -> list[Shift]:
     """Return the shifts with the given one cancelled. Raises WrongStatus, AlreadyOver."""
     check_status(activity, "published")
     shift = find_shift(activity, shift_id)
@@ -166,12 +167,11 @@ def with_shift_cancelled(
     return [
         {**candidate, "cancelled": reason, "cancelled_at": now}
         if candidate["shift_id"] == shift_id
-        else dict(candidate)
+        else candidate.copy()
         for candidate in activity["shifts"]
     ]
 
 
-def find_shift(activity: Record, shift_id: str) -> Record:
+def find_shift(activity: Activity, shift_id: str) -> Shift:
     """Return the shift with this id, which must exist."""
-    shift: Record = next(s for s in activity["shifts"] if s["shift_id"] == shift_id)
-    return shift
+    return next(s for s in activity["shifts"] if s["shift_id"] == shift_id)

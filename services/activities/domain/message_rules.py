@@ -1,10 +1,11 @@
 """Limits and event data for messages from an organiser to an activity's volunteers."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Final
 
 from services.activities.domain.lifecycle import check_status
 from services.activities.domain.payloads import format_timestamp
+from services.activities.domain.records import Activity, SignUp
 from shared.refusal import Conflict, Invalid, TooMany
 
 Record = Mapping[str, Any]
@@ -38,16 +39,16 @@ class NoSuchShiftHere(Invalid):
     en = "This activity has no such shift."
 
 
-def check_can_message(activity: Record, shift_id: str | None) -> None:
+def check_can_message(activity: Activity, shift_id: str | None) -> None:
     """Raise WrongStatus for a draft or cancelled activity, NoSuchShiftHere for an unknown shift."""
     check_status(activity, "published", "ended", "closed")
     if shift_id and all(shift["shift_id"] != shift_id for shift in activity["shifts"]):
         raise NoSuchShiftHere(field="shift_id")
 
 
-def message_data(message: Record, row: Record) -> dict[str, Any]:
+def message_data(message: Record, row: SignUp) -> dict[str, Any]:
     """Build the event payload for one recipient."""
-    fields = ("activity_id", "activity_title", "shift_id", "volunteer_id")
+    fields: Final = ("activity_id", "activity_title", "shift_id", "volunteer_id")
     return {
         "message_id": message["_id"],
         "sign_up_id": row["_id"],

@@ -1,17 +1,18 @@
 """Build event payloads and the fields that a sign-up copies from its activity and volunteer."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from typing import Any, Final, cast
 
 from services.activities.domain import courses, role_credits
+from services.activities.domain.records import Activity, Role, Shift, SignUp, SignUpChanges
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
-from shared.fields import said
+from shared.fields import Field, said
 
 Record = Mapping[str, Any]
 
-_SIGN_UP_FIELDS = (
+_SIGN_UP_FIELDS: Final = (
     "activity_id",
     "activity_title",
     "organisation_id",
@@ -22,7 +23,7 @@ _SIGN_UP_FIELDS = (
     "volunteer_id",
     "revision",
 )
-_ACTIVITY_FIELDS = (
+_ACTIVITY_FIELDS: Final = (
     "title",
     "kind",
     "organisation_id",
@@ -36,8 +37,8 @@ _ACTIVITY_FIELDS = (
 
 
 def fields_from_activity(
-    activity: Record, shift: Record, role: Record, window: tuple[int, int]
-) -> dict[str, Any]:
+    activity: Activity, shift: Shift, role: Role, window: tuple[int, int]
+) -> SignUpChanges:
     """Return the sign-up fields copied from the activity, shift and role.
 
     ``window`` is (minutes before the start that check-in opens, minutes after the end that
@@ -56,7 +57,7 @@ def fields_from_activity(
         **organisation_fields(activity["organisation_path"]),
         "role": role["name"],
         **role_credits.said(role),
-        **said(OF_ACTIVITY, activity),
+        **_roster_fields(OF_ACTIVITY, activity),
         "start": shift["start"],
         "end": shift["end"],
         "opens_at": shift["start"] - timedelta(minutes=opens),
@@ -65,12 +66,17 @@ def fields_from_activity(
     }
 
 
-def organisation_fields(path: str) -> dict[str, Any]:
+def _roster_fields(fields: Iterable[Field], record: Record) -> SignUpChanges:
+    """Return the values of the ``on_roster`` fields, whose names come from their definitions."""
+    return cast(SignUpChanges, said(fields, record))
+
+
+def organisation_fields(path: str) -> SignUpChanges:
     """Return an organisation's path, with the ids of its ancestors and itself."""
     return {"organisation_path": path, "organisation_ids": path.strip("/").split("/")}
 
 
-def fields_from_volunteer(person: Record) -> dict[str, Any]:
+def fields_from_volunteer(person: Record) -> SignUpChanges:
     """Return the sign-up fields copied from the volunteer."""
     return {
         "volunteer_id": person["_id"],
@@ -83,11 +89,11 @@ def fields_from_volunteer(person: Record) -> dict[str, Any]:
         "person_organisation_path": person["organisation_path"],
         "person_revision": person["revision"],
         "identified": person.get("identified", True),
-        **said(OF_PERSON, person),
+        **_roster_fields(OF_PERSON, person),
     }
 
 
-def sign_up_data(row: Record, **extra: Any) -> dict[str, Any]:
+def sign_up_data(row: SignUp, **extra: Any) -> dict[str, Any]:
     """Build a sign-up event payload (SignUpFact) from the row about to be saved."""
     return {
         "sign_up_id": row["_id"],
@@ -98,7 +104,7 @@ def sign_up_data(row: Record, **extra: Any) -> dict[str, Any]:
     }
 
 
-def activity_data(activity: Record, **extra: Any) -> dict[str, Any]:
+def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
     """Build an activity event payload (ActivityState) from the activity about to be saved."""
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])
     return {
@@ -128,11 +134,11 @@ def _timestamp_or_none(moment: datetime | None) -> str | None:
     return format_timestamp(moment) if moment else None
 
 
-def location_data(activity: Record) -> dict[str, Any] | None:
+def location_data(activity: Activity) -> dict[str, Any] | None:
     """Return the activity's coordinates and check-in radius in metres, or None if unset."""
-    if not activity.get("point"):
+    if not (point := activity.get("point")):
         return None
-    longitude, latitude = activity["point"]["coordinates"]
+    longitude, latitude = point["coordinates"]
     radius = activity["check_in"]["radius"]
     return {"latitude": float(latitude), "longitude": float(longitude), "radius": radius}
 

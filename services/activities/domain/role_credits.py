@@ -1,8 +1,9 @@
-"""A role's credit type (stored as ``get_credit_type``): service hours, training or nothing."""
+"""A role's credit type (stored as ``gives``): service hours, training or nothing."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from services.activities.domain.records import Shift, SignUpChanges
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.refusal import Conflict
 
@@ -26,7 +27,7 @@ def get_credit_type(record: Record) -> str:
     return credit_type
 
 
-def credit_types_by_shift(shifts: Iterable[Record]) -> dict[str, dict[str, list[str]]]:
+def credit_types_by_shift(shifts: Iterable[Shift]) -> dict[str, dict[str, list[str]]]:
     """Return each shift's credit types for an event, omitted if all roles earn service hours."""
     types_by_shift = {
         shift["shift_id"]: sorted({*map(get_credit_type, shift["roles"])}) for shift in shifts
@@ -38,6 +39,6 @@ def credit_types_by_shift(shifts: Iterable[Record]) -> dict[str, dict[str, list[
     }
 
 
-def said(record: Record) -> dict[str, str]:
-    """Return the ``get_credit_type`` field to store, omitting the default."""
+def said(record: Record) -> SignUpChanges:
+    """Return the ``gives`` field to store, omitting the default."""
     return {} if get_credit_type(record) == SERVICE else {"gives": get_credit_type(record)}

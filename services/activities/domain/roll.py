@@ -9,9 +9,9 @@ from services.activities.domain.attendance import check_not_own_attendance, may_
 from services.activities.domain.check_in_rules import (
     CheckInRules,
     NotSignedUp,
-    Row,
     check_in_refusal,
 )
+from services.activities.domain.records import SignUp
 from shared.refusal import Conflict, NotFound, Refusal
 
 
@@ -75,7 +75,7 @@ def repeated(first: Outcome, same_action: bool) -> Outcome:
 
 def needs_write(
     action: str,
-    row: Row | None,
+    row: SignUp | None,
     recorder: str,
     now: datetime,
     rules: CheckInRules,

@@ -2,8 +2,8 @@
 
 from datetime import datetime, timedelta
 
-from services.activities.domain.attendance import Interval
-from services.activities.domain.check_in_rules import Row
+from services.activities.domain.corrections import revise_interval
+from services.activities.domain.records import Interval, SignUp
 from services.activities.domain.taps import OFFLINE
 from shared.refusal import Conflict
 
@@ -21,7 +21,7 @@ class NothingToUndo(Conflict):
     )
 
 
-def undoable_action(row: Row, now: datetime, minutes: int) -> str | None:
+def undoable_action(row: SignUp, now: datetime, minutes: int) -> str | None:
     """Return which action can be undone: "in", "out" or None."""
     since = now - timedelta(minutes=minutes)
     if opened := row["open"]:
@@ -37,25 +37,4 @@ def undoable_action(row: Row, now: datetime, minutes: int) -> str | None:
 
 def void_interval(interval: Interval, by: str, now: datetime) -> Interval:
     """Return the next revision of the interval, marked void."""
-    history_fields = (
-        "check_in_at",
-        "check_out_at",
-        "checked_in_by",
-        "checked_out_by",
-        "recorded_by",
-        "reason",
-        "void",
-        "revision",
-    )
-    return {
-        **interval,
-        "void": True,
-        "recorded_by": by,
-        "reason": REASON,
-        "revision": interval["revision"] + 1,
-        "corrected_at": now,
-        "history": [
-            *interval.get("history", []),
-            {field: interval[field] for field in history_fields},
-        ],
-    }
+    return revise_interval(interval, {**interval, "void": True}, by, REASON, now)

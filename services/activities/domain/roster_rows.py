@@ -6,10 +6,11 @@ not be disclosed without consent (Regulations, article 20).
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import Any
+from typing import Any, Final
 
 from services.activities.domain.attendance import interval_minutes
 from services.activities.domain.eligibility import format_local_time
+from services.activities.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.domain.role_credits import get_credit_type
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.domain.terminations import was_removed
@@ -18,7 +19,6 @@ from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
 from shared.fields import said
 
-Row = Mapping[str, Any]
 VISIBLE_PHONE_DIGITS = 4
 
 STATUS_LABELS = {
@@ -81,32 +81,32 @@ def format_phone(phone: str | None, whole: bool) -> str | None:
     return f"{number[:3]}****{number[-VISIBLE_PHONE_DIGITS:]}"
 
 
-def valid_intervals(row: Row) -> list[Row]:
+def valid_intervals(row: SignUp) -> list[Interval]:
     """Return the intervals that are not void, oldest first."""
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
     return sorted(intervals, key=lambda interval: interval["check_in_at"])
 
 
-def minutes_present(row: Row) -> int:
+def minutes_present(row: SignUp) -> int:
     """Return the total minutes checked in, which may differ from the minutes credited."""
     return sum(map(interval_minutes, valid_intervals(row)))
 
 
-def minutes_credited(row: Row) -> int | None:
+def minutes_credited(row: SignUp) -> int | None:
     """Return the minutes credited, or None until the hours service has credited every interval."""
     intervals = valid_intervals(row)
     credited = [interval["credited"] for interval in intervals if "credited" in interval]
     return sum(credited) if intervals and len(credited) == len(intervals) else None
 
 
-def roster_flags(row: Row) -> list[str]:
+def roster_flags(row: SignUp) -> list[str]:
     """Return the sign-up's flags and, while it is active, its unmet requirements."""
     return [*row["marks"], *(row.get("unmet", ()) if row["status"] in ACTIVE_STATUSES else ())]
 
 
-def serialise_roster_row(row: Row, whole_phone: bool) -> dict[str, Any]:
+def serialise_roster_row(row: SignUp, whole_phone: bool) -> dict[str, Any]:
     """Serialise a sign-up for the roster API."""
-    fields = (
+    fields: Final = (
         "activity_id",
         "activity_title",
         "shift_id",
@@ -139,8 +139,8 @@ def serialise_roster_row(row: Row, whole_phone: bool) -> dict[str, Any]:
     }
 
 
-def _serialise_interval(interval: Row) -> dict[str, Any]:
-    fields = (
+def _serialise_interval(interval: Interval) -> dict[str, Any]:
+    fields: Final = (
         "attendance_id",
         "check_in_at",
         "check_out_at",
@@ -152,7 +152,7 @@ def _serialise_interval(interval: Row) -> dict[str, Any]:
     return {field: interval[field] for field in fields}
 
 
-def _serialise_open_interval(opened: Row | None) -> list[dict[str, Any]]:
+def _serialise_open_interval(opened: OpenCheckIn | None) -> list[dict[str, Any]]:
     if opened is None:
         return []
     return [
@@ -169,7 +169,7 @@ def _serialise_open_interval(opened: Row | None) -> list[dict[str, Any]]:
 
 
 def export_cells(
-    row: Row, whole_phone: bool, teams: Mapping[str, str], language: str, zone: tzinfo
+    row: SignUp, whole_phone: bool, teams: Mapping[str, str], language: str, zone: tzinfo
 ) -> Sequence[object]:
     """Return a sign-up's export cells in the order of COLUMNS, with local times."""
     intervals, label_index = valid_intervals(row), 0 if language == "zh" else 1

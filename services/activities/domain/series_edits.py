@@ -8,17 +8,26 @@ shifts are matched by weekday and time, and every difference counts as an except
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta, tzinfo
-from typing import Any
+from typing import Any, Final, TypeVar
 
 from services.activities.domain import weeks
 from services.activities.domain.case_links import to_coordinates
 from services.activities.domain.drafting import role_without_id
+from services.activities.domain.records import (
+    Activity,
+    ActivityChanges,
+    Role,
+    Shift,
+    fill_defaults,
+    required,
+)
 from services.activities.domain.role_credits import get_credit_type
 from shared.contracts.activity_fields import FIELDS_BY_NAME, with_defaults
 
 Record = Mapping[str, Any]
+Part = TypeVar("Part", Shift, Role)
 _LOCATION = ("address", "point", "place_id")  # merged together to keep them consistent
-_WINDOW = ("opens_at", "closes_at")
+_WINDOW: Final = ("opens_at", "closes_at")
 _SETS = ("qualifications", "belongs_to")  # additions and removals are carried item by item
 _NESTED = ("check_in", "course")
 
@@ -31,23 +40,28 @@ class WeekEdit:
     kept: tuple[str, ...]
 
 
-def carry_over(sent: Record, old: Record, new: Record, week: Record, zone: tzinfo) -> WeekEdit:
+def carry_over(
+    sent: Record, old: Activity, new: Activity, week: Activity, zone: tzinfo
+) -> WeekEdit:
     """Return the edit of ``week`` that corresponds to the edit from ``old`` to ``new``.
 
     Only a sign-up window that was ``sent`` is carried; otherwise each week's follows its shifts.
     """
-    window = {name: sent.get(name, old[name]) for name in _WINDOW}
-    merge = _Merge(with_defaults(old), with_defaults(new) | window, with_defaults(week), zone)
+    window: ActivityChanges = {
+        "opens_at": sent.get("opens_at", old["opens_at"]),
+        "closes_at": sent.get("closes_at", old["closes_at"]),
+    }
+    merge = _Merge(fill_defaults(old), fill_defaults(new) | window, fill_defaults(week), zone)
     fields = merge.fields()
     return WeekEdit(fields, tuple(sorted(merge.kept)))
 
 
-def repeated_shifts(activity: Record, number: int, zone: tzinfo) -> list[Record]:
+def repeated_shifts(activity: Activity, number: int, zone: tzinfo) -> list[Record]:
     """Return the shifts for ``number`` weeks later, linked to their originals."""
     return [_copy_shift(shift, timedelta(weeks=number), zone) for shift in _active_shifts(activity)]
 
 
-def exceptions_after(old: Record, new: Record, *, whole_series: bool) -> list[str]:
+def exceptions_after(old: Activity, new: Activity, *, whole_series: bool) -> list[str]:
     """Return a week's exceptions after an edit of that week alone, or of its series."""
     before, after = _overridable_values(old), _overridable_values(new)
     edited = {key for key in before | after if before.get(key) != after.get(key)}
@@ -58,14 +72,14 @@ def exceptions_after(old: Record, new: Record, *, whole_series: bool) -> list[st
 class _Merge:
     """One week's merge. ``kept`` collects the fields where the edit gave way to an exception."""
 
-    def __init__(self, old: Record, new: Record, week: Record, zone: tzinfo) -> None:
+    def __init__(self, old: Activity, new: Activity, week: Activity, zone: tzinfo) -> None:
         self.old, self.new, self.week, self.zone = old, new, week, zone
         self.kept: set[str] = set()
         self.counterparts = self._match_shifts()
         self.distance = self._distance()
 
     def fields(self) -> dict[str, Any]:
-        edited = [name for name in FIELDS_BY_NAME if self.old[name] != self.new[name]]
+        edited = [name for name in FIELDS_BY_NAME if self.old.get(name) != self.new.get(name)]
         fields = {name: self._field(name) for name in edited if name not in _LOCATION}
         if set(edited) & set(_LOCATION):
             fields |= self._location()
@@ -81,7 +95,8 @@ class _Merge:
         return new
 
     def _field(self, name: str) -> Any:
-        old, new, own = self.old[name], self.new[name], self.week[name]
+        versions: list[Record] = [self.old, self.new, self.week]
+        old, new, own = (version[name] for version in versions)
         if name == "shifts":
             return self._shifts()
         if name in _SETS:
@@ -103,8 +118,8 @@ class _Merge:
         chosen = self._choose("address", "location", old, new, own)
         return {**chosen, "point": to_coordinates(chosen["point"])}
 
-    def _match_shifts(self) -> dict[str, Record]:
-        def slot_and_roles(shift: Record) -> Hashable:
+    def _match_shifts(self) -> dict[str, Shift]:
+        def slot_and_roles(shift: Shift) -> Hashable:
             return self._slot(shift), frozenset(role["name"] for role in shift["roles"])
 
         sources, targets = self.old["shifts"], self.week["shifts"]
@@ -120,13 +135,16 @@ class _Merge:
             if shift["shift_id"] in self.counterparts
         ]
         first, later = (
-            weeks.monday_of(activity["starts_at"], self.zone) for activity in (self.old, self.week)
+            weeks.monday_of(required(activity["starts_at"]), self.zone)
+            for activity in (self.old, self.week)
         )
         return min(distances, key=lambda days: days.days % 7 != 0, default=later - first)
 
     def _shifts(self) -> list[Record]:
         edited = {shift["shift_id"]: shift for shift in _active_shifts(self.new)}
-        merged = {shift["shift_id"]: shift for shift in _active_shifts(self.week)}
+        merged: dict[str, Record] = {
+            shift["shift_id"]: shift for shift in _active_shifts(self.week)
+        }
         for old in _active_shifts(self.old):
             new, own = edited.pop(old["shift_id"], None), self.counterparts.get(old["shift_id"])
             if new == old:
@@ -141,7 +159,7 @@ class _Merge:
                 del merged[_id(own)]
         return [*merged.values(), *self._added_shifts([*edited.values()])]
 
-    def _added_shifts(self, added: Sequence[Record]) -> list[Record]:
+    def _added_shifts(self, added: Sequence[Shift]) -> list[Record]:
         """Copy new shifts, except where the week already has an extra one at that time."""
         extra = [shift for shift in self.week["shifts"] if shift not in self.counterparts.values()]
         existing_times = {(shift["start"], shift["end"]) for shift in extra}
@@ -151,14 +169,15 @@ class _Merge:
             self.kept.add("shifts")
         return fresh
 
-    def _times(self, old: Record, new: Record, own: Record) -> dict[str, datetime]:
+    def _times(self, old: Shift, new: Shift, own: Shift) -> dict[str, datetime]:
         """Return a shift's edited start and end: the same day offset, at the new time of day."""
-        edited = [name for name in ("start", "end") if old[name] != new[name]]
         slots = [self._slot(shift) for shift in (old, new, own)]
         if slots[2] != slots[0] and self._choose("shifts", _id(own), *slots) == slots[2]:
             return {}
         times = {}
-        for name in edited:
+        for name in ("start", "end"):
+            if old[name] == new[name]:
+                continue
             before, after, current = (
                 shift[name].astimezone(self.zone) for shift in (old, new, own)
             )
@@ -168,10 +187,11 @@ class _Merge:
         return times
 
     def _roles(
-        self, before: Sequence[Record], after: Sequence[Record], current: Sequence[Record]
+        self, before: Sequence[Role], after: Sequence[Role], current: Sequence[Role]
     ) -> list[Record]:
         counterparts = _match(before, current, _origin, lambda role: role["name"])
-        edited, merged = ({_id(role): role for role in roles} for roles in (after, current))
+        edited = {_id(role): role for role in after}
+        merged: dict[str, Record] = {_id(role): role for role in current}
         for old in before:
             new, own = edited.pop(_id(old), None), counterparts.get(_id(old))
             if new and own:
@@ -187,14 +207,14 @@ class _Merge:
             self.kept.add("shifts")
         return roles or list(current)
 
-    def _role(self, old: Record, new: Record, own: Record) -> Record:
+    def _role(self, old: Role, new: Role, own: Role) -> Record:
         before, after, current = map(_role_values, (old, new, own))
         return dict(own) | {
             name: self._choose("shifts", f"{_id(own)}.{name}", before[name], value, current[name])
             for name, value in after.items()
         }
 
-    def _slot(self, shift: Record) -> tuple[int, time, time]:
+    def _slot(self, shift: Shift) -> tuple[int, time, time]:
         start, end = shift["start"].astimezone(self.zone), shift["end"].astimezone(self.zone)
         return start.weekday(), start.time(), end.time()
 
@@ -203,13 +223,13 @@ class _Merge:
 
 
 def _match(
-    sources: Sequence[Record], targets: Sequence[Record], *keys: Callable[[Record], Hashable]
-) -> dict[str, Record]:
+    sources: Sequence[Part], targets: Sequence[Part], *keys: Callable[[Part], Hashable]
+) -> dict[str, Part]:
     """Pair shifts or roles by each key in turn, where it is unambiguous; targets by source id."""
-    pairs: dict[str, Record] = {}
+    pairs: dict[str, Part] = {}
     for key in keys:
         paired = {*pairs, *map(_id, pairs.values())}
-        groups: dict[Hashable, tuple[list[Record], list[Record]]] = {}
+        groups: dict[Hashable, tuple[list[Part], list[Part]]] = {}
         for side, parts in enumerate((sources, targets)):
             for part in parts:
                 if _id(part) not in paired:
@@ -220,7 +240,7 @@ def _match(
     return pairs
 
 
-def _overridable_values(activity: Record) -> dict[str, Any]:
+def _overridable_values(activity: Activity) -> dict[str, Any]:
     """Return everything that can be an exception, by its key."""
     fields = with_defaults(activity)
     values = {name: fields[name] for name in FIELDS_BY_NAME if name not in ("shifts", *_LOCATION)}
@@ -234,7 +254,7 @@ def _overridable_values(activity: Record) -> dict[str, Any]:
     return values
 
 
-def _role_values(role: Record) -> dict[str, Any]:
+def _role_values(role: Role) -> dict[str, Any]:
     return {"minimum": None, **role_without_id(role), "gives": get_credit_type(role)}
 
 
@@ -242,16 +262,16 @@ def _location(activity: Record) -> dict[str, Any]:
     return {name: activity[name] for name in _LOCATION}
 
 
-def _copy_shift(shift: Record, distance: timedelta, zone: tzinfo) -> Record:
+def _copy_shift(shift: Shift, distance: timedelta, zone: tzinfo) -> Record:
     times = {name: weeks.add_local_time(shift[name], distance, zone) for name in ("start", "end")}
     return {**times, "origin": _origin(shift), "roles": [*map(_copy_role, shift["roles"])]}
 
 
-def _copy_role(role: Record) -> Record:
+def _copy_role(role: Role) -> Record:
     return {**role_without_id(role), "origin": _origin(role)}
 
 
-def _active_shifts(activity: Record) -> list[Record]:
+def _active_shifts(activity: Activity) -> list[Shift]:
     return [shift for shift in activity["shifts"] if shift["cancelled"] is None]
 
 

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.eligibility import format_local_time
+from services.activities.domain.records import Activity, SignUp
 from shared.refusal import Conflict
 
 Record = Mapping[str, Any]
@@ -67,7 +68,7 @@ class TimesOverlap(Conflict):
     en = "This shift clashes with an existing sign-up for “{title}” ({start} to {end})."
 
 
-def find_clash(busy: Sequence[Record], row: Record) -> Record | None:
+def find_clash(busy: Sequence[Record], row: SignUp) -> Record | None:
     """Return another sign-up's busy time that overlaps this one's [start, end), or None."""
     for entry in busy:
         is_other = entry["sign_up_id"] != row["_id"]
@@ -77,7 +78,7 @@ def find_clash(busy: Sequence[Record], row: Record) -> Record | None:
 
 
 def reserve_busy_time(
-    busy: Sequence[Record], row: Record, now: datetime, zone: tzinfo
+    busy: Sequence[Record], row: SignUp, now: datetime, zone: tzinfo
 ) -> list[Record]:
     """Return the busy times with this sign-up added. Raises TimesOverlap."""
     if other := find_clash(busy, row):
@@ -89,7 +90,7 @@ def reserve_busy_time(
     return add_busy_time(busy, row, now)
 
 
-def add_busy_time(busy: Sequence[Record], row: Record, now: datetime) -> list[Record]:
+def add_busy_time(busy: Sequence[Record], row: SignUp, now: datetime) -> list[Record]:
     """Add this sign-up to the busy times without checking for clashes, and drop past entries."""
     return [
         *(entry for entry in remove_busy_time(busy, row) if entry["end"] > now),
@@ -97,7 +98,7 @@ def add_busy_time(busy: Sequence[Record], row: Record, now: datetime) -> list[Re
     ]
 
 
-def busy_entry(row: Record) -> dict[str, Any]:
+def busy_entry(row: SignUp) -> dict[str, Any]:
     """Build the entry for a sign-up in a volunteer's busy times."""
     return {
         "sign_up_id": row["_id"],
@@ -108,12 +109,12 @@ def busy_entry(row: Record) -> dict[str, Any]:
     }
 
 
-def remove_busy_time(busy: Sequence[Record], row: Record) -> list[Record]:
+def remove_busy_time(busy: Sequence[Record], row: SignUp) -> list[Record]:
     """Return the busy times without this sign-up."""
     return [entry for entry in busy if entry["sign_up_id"] != row["_id"]]
 
 
-def check_can_sign_up_again(row: Record | None, *, walk_in: bool = False) -> None:
+def check_can_sign_up_again(row: SignUp | None, *, walk_in: bool = False) -> None:
     """Check that an existing sign-up does not prevent a new one.
 
     A walk-in may replace a pending, waitlisted or declined one. Raises AlreadySignedUp,
@@ -126,11 +127,12 @@ def check_can_sign_up_again(row: Record | None, *, walk_in: bool = False) -> Non
         return
     if row["status"] != "declined":
         raise AlreadySignedUp()
-    if not (row.get("ended") or {}).get("again"):
+    ended = row.get("ended")
+    if not (ended and ended.get("again")):
         raise WasDeclined()
 
 
-def check_releasable(row: Record) -> None:
+def check_releasable(row: SignUp) -> None:
     """Check that the sign-up is active and has no attendance. Raises NotLive, HasAttendance."""
     if row["status"] not in ACTIVE_STATUSES:
         raise NotLive()
@@ -138,12 +140,12 @@ def check_releasable(row: Record) -> None:
         raise HasAttendance()
 
 
-def may_be_released(row: Record) -> bool:
+def may_be_released(row: SignUp) -> bool:
     """Return whether the sign-up is active and has no attendance."""
     return row["status"] in ACTIVE_STATUSES and not has_attendance(row)
 
 
-def has_attendance(row: Record) -> bool:
+def has_attendance(row: SignUp) -> bool:
     """Return whether the volunteer is or was checked in.
 
     Void intervals and those from before a postponement are ignored.
@@ -155,14 +157,14 @@ def has_attendance(row: Record) -> bool:
     )
 
 
-def check_application(row: Record) -> None:
+def check_application(row: SignUp) -> None:
     """Raise NotAnApplication unless the sign-up is pending or declined."""
     if row["status"] not in ("applied", "declined"):
         raise NotAnApplication()
 
 
 def withdraw_until(
-    activity: Record, row: Record, grace: timedelta, busy: Sequence[Record] = ()
+    activity: Activity, row: SignUp, grace: timedelta, busy: Sequence[Record] = ()
 ) -> datetime | None:
     """Return the sign-up's cancellation deadline, or None if it cannot be cancelled.
 
@@ -181,7 +183,7 @@ def withdraw_until(
 
 
 def check_withdrawal(
-    row: Record, until: datetime | None, in_charge: Record, now: datetime, zone: tzinfo
+    row: SignUp, until: datetime | None, in_charge: Record, now: datetime, zone: tzinfo
 ) -> None:
     """Check that the volunteer may still cancel; ``in_charge`` is the contact named if not.
 
@@ -196,7 +198,7 @@ def check_withdrawal(
         )
 
 
-def counter_field(row: Record) -> str:
+def counter_field(row: SignUp) -> str:
     """Return the capacity counter's field that counts this active sign-up."""
     return {"accepted": "taken", "waitlisted": "waiting", "applied": "applied"}[row["status"]]
 

@@ -1,14 +1,13 @@
 """End a sign-up early, recording who did it, why, and the state needed to restore it."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain.attendance import Interval, auto_close_interval, closed
+from services.activities.domain.attendance import auto_close_interval, closed
 from services.activities.domain.payloads import format_timestamp
+from services.activities.domain.records import Interval, SignUp, SignUpChanges, TerminationDetails
 
-Row = Mapping[str, Any]
 ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
 """System causes. Sign-ups are restored when a cancellation or suspension is undone."""
 
@@ -28,10 +27,15 @@ class Termination:
     again: bool = True
 
 
-def termination_fields(row: Row, termination: Termination) -> dict[str, Any]:
+def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
     """Return the field updates that end an active sign-up."""
-    details = {name: getattr(termination, name) for name in ("by", "name", "again")}
-    details |= {"was": row["status"], "queue": row["queue"]}
+    details: TerminationDetails = {
+        "by": termination.by,
+        "name": termination.name,
+        "again": termination.again,
+        "was": row["status"],
+        "queue": row["queue"],
+    }
     return {
         "status": termination.status,
         "queue": None,
@@ -40,13 +44,20 @@ def termination_fields(row: Row, termination: Termination) -> dict[str, Any]:
     }
 
 
-def was_removed(row: Row) -> bool:
+def ended_by(row: SignUp) -> str | None:
+    """Return who or what ended the sign-up early, if that is recorded."""
+    ended = row.get("ended")
+    return ended["by"] if ended else None
+
+
+def was_removed(row: SignUp) -> bool:
     """Return whether an organiser removed an accepted or waitlisted volunteer."""
-    previous_status = (row.get("ended") or {}).get("was")
+    ended = row.get("ended")
+    previous_status = ended["was"] if ended else None
     return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")
 
 
-def close_interval_early(row: Row, at: datetime, reason: str | None) -> Interval | None:
+def close_interval_early(row: SignUp, at: datetime, reason: str | None) -> Interval | None:
     """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
 
     The interval is never longer than a forgotten check-out's would be.
@@ -58,7 +69,7 @@ def close_interval_early(row: Row, at: datetime, reason: str | None) -> Interval
 
 
 def termination_event_data(
-    row: Row, termination: Termination, interval: Interval | None
+    row: SignUp, termination: Termination, interval: Interval | None
 ) -> dict[str, Any]:
     """Return the extra event data: previous status, who ended the sign-up, and check-out time."""
     data = {"was": row["status"], "done_by": termination.by, "again": termination.again}

@@ -5,15 +5,23 @@ the activity and its sign-ups store their previous state in ``voided``, and each
 new revision.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
-from services.activities.domain.attendance import Interval, first_check_in_time
+from services.activities.domain.attendance import first_check_in_time
 from services.activities.domain.corrections import revise_interval
 from services.activities.domain.credits import BACK_ENTRY
-from services.activities.domain.lifecycle import Record, WrongStatus
+from services.activities.domain.lifecycle import WrongStatus
+from services.activities.domain.records import (
+    Activity,
+    ActivityChanges,
+    Interval,
+    SignUp,
+    SignUpChanges,
+    VoidedSignUp,
+    VoidLogEntry,
+    required,
+)
 from services.activities.domain.terminations import close_interval_early
 from shared.refusal import Conflict, Forbidden
 
@@ -45,18 +53,22 @@ class CoordinatorNeeded(Forbidden):
 class SignUpUpdate:
     """New field values of a sign-up, and the attendances whose new revision must be published."""
 
-    fields: Mapping[str, Any]
+    fields: SignUpChanges
     attendances: list[Interval]
     first_in_at: datetime | None = None
 
 
-def void(activity: Record, reason: str, by: str, now: datetime) -> Record:
+def void(activity: Activity, reason: str, by: str, now: datetime) -> ActivityChanges:
     """Return the fields that void an activity. Raises WrongStatus, StillAhead."""
     if activity["status"] == "draft" or activity.get("voided"):
         raise WrongStatus(activity)
-    if activity["status"] == "published" and activity["ends_at"] > now:
+    if activity["status"] == "published" and required(activity["ends_at"]) > now:
         raise StillAhead
-    previous = {name: activity.get(name) for name in ("status", "reason", "cancelled_at")}
+    previous: ActivityChanges = {
+        "status": activity["status"],
+        "reason": activity.get("reason"),
+        "cancelled_at": activity.get("cancelled_at"),
+    }
     return {
         "status": "cancelled",
         "reason": reason,
@@ -66,20 +78,22 @@ def void(activity: Record, reason: str, by: str, now: datetime) -> Record:
     }
 
 
-def restore(activity: Record, reason: str, by: str, now: datetime) -> Record:
+def restore(activity: Activity, reason: str, by: str, now: datetime) -> ActivityChanges:
     """Return the fields that undo ``void``. Raises NotVoided."""
-    if not activity.get("voided"):
+    if not (previous := activity.get("voided")):
         raise NotVoided
     log = _append_log(activity, "restored", reason, by, now)
-    return {**activity["voided"], "voided": None, "void_log": log}
+    return {**previous, "voided": None, "void_log": log}
 
 
-def _append_log(activity: Record, action: str, reason: str, by: str, now: datetime) -> list[Record]:
-    entry = {"action": action, "reason": reason, "by": by, "at": now}
+def _append_log(
+    activity: Activity, action: str, reason: str, by: str, now: datetime
+) -> list[VoidLogEntry]:
+    entry: VoidLogEntry = {"action": action, "reason": reason, "by": by, "at": now}
     return [*activity.get("void_log", ()), entry]
 
 
-def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
+def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate:
     """Cancel a sign-up and void its attendances. The hours service reverses back-entries."""
     decision = activity["void_log"][-1]
     intervals = list(row["intervals"])
@@ -90,13 +104,15 @@ def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
         for interval in intervals
         if not interval["void"] and interval["checked_in_by"] != BACK_ENTRY
     ]
-    previous = row.get("voided") or {
-        **{name: row.get(name) for name in ("status", "reason", "first_in_at")},
+    previous: VoidedSignUp = row.get("voided") or {
+        "status": row["status"],
+        "reason": row.get("reason"),
+        "first_in_at": row.get("first_in_at"),
         "attendance_ids": [],
     }
     restorable = [interval["attendance_id"] for interval in to_void if not _is_reversed(interval)]
     changed = [_with_void(interval, True, decision, now) for interval in to_void]
-    fields: dict[str, Any] = {
+    fields: SignUpChanges = {
         "voided": {**previous, "attendance_ids": [*previous["attendance_ids"], *restorable]},
         "open": None,
         "intervals": _replace_intervals(intervals, changed),
@@ -106,16 +122,16 @@ def void_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
     return SignUpUpdate(fields, changed)
 
 
-def restore_sign_up(row: Record, activity: Record, now: datetime) -> SignUpUpdate:
+def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate:
     """Undo ``void_sign_up``. Attendance that was struck out for another reason stays void."""
-    previous = row["voided"]
+    previous = required(row["voided"])
     changed = [
         _with_void(interval, False, activity["void_log"][-1], now)
         for interval in row["intervals"]
         if interval["attendance_id"] in previous["attendance_ids"]
     ]
     intervals = _replace_intervals(row["intervals"], changed)
-    fields = {
+    fields: SignUpChanges = {
         "voided": None,
         "status": previous["status"],
         "reason": previous["reason"],
@@ -131,7 +147,9 @@ def _is_reversed(interval: Interval) -> bool:
     return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
 
 
-def _with_void(interval: Interval, is_void: bool, decision: Record, now: datetime) -> Interval:
+def _with_void(
+    interval: Interval, is_void: bool, decision: VoidLogEntry, now: datetime
+) -> Interval:
     """Revise an attendance, keeping its times and who recorded them."""
     return revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now

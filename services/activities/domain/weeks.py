@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
 from services.activities.domain.drafting import role_without_id
+from services.activities.domain.records import Activity, Shift
 from shared.refusal import Conflict
 
 Record = Mapping[str, Any]
@@ -43,7 +44,7 @@ def monday_of(moment: datetime, zone: tzinfo) -> date:
     return day - timedelta(days=day.weekday())
 
 
-def copy_shifts_to_week(shifts: Sequence[Record], weeks: int, zone: tzinfo) -> list[dict[str, Any]]:
+def copy_shifts_to_week(shifts: Sequence[Shift], weeks: int, zone: tzinfo) -> list[dict[str, Any]]:
     """Copy the uncancelled shifts to a later week, without ids."""
     return [
         {
@@ -69,9 +70,9 @@ def weeks_until_future(starts_at: datetime | None, now: datetime, zone: tzinfo) 
     return weeks
 
 
-def move_window(activity: Record, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
+def move_window(activity: Activity, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
     """Return the sign-up window moved by ``weeks``."""
     return {
-        name: activity[name] and later(activity[name], weeks, zone)
+        name: later(moment, weeks, zone) if (moment := activity[name]) else None
         for name in ("opens_at", "closes_at")
     }

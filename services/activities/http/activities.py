@@ -8,6 +8,7 @@ from marshmallow import Schema
 from marshmallow.fields import Boolean
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity
 from services.activities.http.inputs import ActivitiesArgs, ActivityFields, NewActivity
 from services.activities.http.responses import ActivitiesAnswer, ActivityAnswer, EffectsAnswer
 from services.activities.operations.publishing.change_activity import (
@@ -28,7 +29,6 @@ from services.activities.store import Store
 from services.activities.views import activities as views
 from shared.json_types import JsonDict
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
 from shared.web.revisions import etag
@@ -125,7 +125,7 @@ def _add_preview_route(routes: Blueprint, context: Context) -> None:
         return preview_activity_edit(message, context=context, whole_series=query["series"])
 
 
-def made(activity: Document, store: Store) -> Any:
+def made(activity: Activity, store: Store) -> Any:
     """Build the 201 response for a new activity."""
     body = views.serialise_activity(activity, store)
     location = {"Location": f"/api/v1/activities/{body['activity_id']}"}

@@ -8,6 +8,7 @@ from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import FileStorage
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity
 from services.activities.http.activities import optional_revision
 from services.activities.http.responses import ActivityAnswer
 from services.activities.operations.publishing.add_photo import AddPhoto, add_photo
@@ -94,7 +95,7 @@ def blueprint(context: Context) -> Blueprint:
     @documents_if_match
     @routes.arguments(SummaryInput())
     @routes.response(200, SummaryAnswer())
-    def summary(body: JsonDict, activity_id: str) -> JsonDict:
+    def summary(body: JsonDict, activity_id: str) -> Activity:
         """Save an activity's summary.
 
         Allowed from its start until it is closed. Send If-Match to detect concurrent edits.

@@ -6,6 +6,7 @@ from flask_smorest import Blueprint
 from marshmallow import fields
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity
 from services.activities.http.activities import made
 from services.activities.http.archive import ResultsInput
 from services.activities.http.responses import ActivityAnswer
@@ -14,7 +15,6 @@ from services.activities.operations.publishing.log_past_activity import (
     log_past_activity,
 )
 from shared.contracts.activity_fields import FIELDS_BY_NAME
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schema_fields import input_field
 from shared.web.schemas import Input, Instant, Prose, YesNo
@@ -52,7 +52,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def log_from_input(body: dict[str, Any], context: Context) -> Document:
+def log_from_input(body: dict[str, Any], context: Context) -> Activity:
     """Log a past activity from a loaded ``HeldInput`` and return it. Domain errors propagate."""
     activity_fields = {name: body[name] for name in _ACTIVITY_FIELDS}
     details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}

@@ -57,7 +57,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/sign-ups/<string:sign_up_id>")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def one(sign_up_id: str) -> JsonDict:
+    def one(sign_up_id: str) -> views.SignUpView:
         """Get a sign-up, as its volunteer or organiser."""
         return views.one(sign_up_id, current(), context=context, now=context.clock())
 
@@ -65,7 +65,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer", provisional=True)
     @routes.arguments(OptionalReason())
     @routes.response(200, SignUpAnswer())
-    def give_back(body: JsonDict, sign_up_id: str) -> JsonDict:
+    def give_back(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Cancel a sign-up.
 
         The place goes to the first person on the waitlist. Volunteers can cancel until the
@@ -82,7 +82,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
-    def choose(sign_up_id: str) -> JsonDict:
+    def choose(sign_up_id: str) -> views.SignUpView:
         """Accept an application."""
         message = Accept(sign_up_id, current())
         row = accept(message, context=context)
@@ -92,7 +92,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(DeclineInput())
     @routes.response(200, SignUpAnswer())
-    def refuse(body: JsonDict, sign_up_id: str) -> JsonDict:
+    def refuse(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Decline an application or remove an accepted volunteer.
 
         Accepting the sign-up undoes this.
@@ -105,7 +105,7 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(MoveInput())
     @routes.response(200, SignUpAnswer())
-    def move(body: JsonDict, sign_up_id: str) -> JsonDict:
+    def move(body: JsonDict, sign_up_id: str) -> views.SignUpView:
         """Move a volunteer to another role or shift.
 
         Also works after check-in. The volunteer is notified.

@@ -6,6 +6,7 @@ from flask_smorest import Blueprint
 from marshmallow import fields, validate
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity
 from services.activities.http.inputs import Reason
 from services.activities.http.responses import ActivityAnswer
 from services.activities.operations.publishing.assign_activity import (
@@ -32,7 +33,6 @@ from services.activities.store import Store
 from services.activities.views import activities as views
 from services.activities.views.managed_activity import get_managed_activity
 from shared.json_types import JsonDict
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import etag, if_match
 from shared.web.schemas import Id, Input
@@ -125,7 +125,7 @@ def _add_undo_and_link_routes(routes: Blueprint, context: Context) -> None:
         return _activity_response(assign_activity(message, context=context), context.store)
 
 
-def _activity_response(activity: Document, store: Store) -> Any:
+def _activity_response(activity: Activity, store: Store) -> Any:
     """Build the 200 response with the activity and its ETag."""
     body = views.serialise_activity(activity, store)
     return body, 200, etag(body)

@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import payloads, sign_up_rules
+from services.activities.domain.records import SignUp
 from services.activities.domain.terminations import LEAVING, SUSPENSION, Termination
 from services.activities.operations import TransactionContext
 from services.activities.operations.courses.join_added_lessons import join_added_lessons
@@ -71,7 +72,7 @@ def _withdraw_from_shifts(person: Document, termination: Termination, context: C
         context.store.transaction(partial(work, sign_up_ids))
 
 
-def _by_activity(rows: Iterable[Document]) -> Iterable[list[str]]:
+def _by_activity(rows: Iterable[SignUp]) -> Iterable[list[str]]:
     """Group sign-up ids by volunteer and activity."""
     ids: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for row in rows:

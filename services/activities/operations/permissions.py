@@ -1,24 +1,24 @@
 """Permission checks: an activity is managed by its person in charge and by organisers in scope."""
 
 from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.records import Activity
 from services.activities.store import Store
 from shared.auth import Identity, OutOfScope
-from shared.storage.mongo import Document
 
 
-def can_manage_activity(identity: Identity, activity: Document) -> bool:
+def can_manage_activity(identity: Identity, activity: Activity) -> bool:
     """Return whether the caller may view and record the activity's attendance."""
     in_charge = bool(activity["person_in_charge_id"] == identity.volunteer_id)
     return in_charge or identity.reaches("organiser", activity["organisation_path"])
 
 
-def require_activity_manager(identity: Identity, activity: Document) -> None:
+def require_activity_manager(identity: Identity, activity: Activity) -> None:
     """Raises OutOfScope."""
     if not can_manage_activity(identity, activity):
         raise OutOfScope
 
 
-def get_managed_activity(shift_id: str, identity: Identity, store: Store) -> Document:
+def get_managed_activity(shift_id: str, identity: Identity, store: Store) -> Activity:
     """Return the shift's activity if the caller manages it. Raises NoSuchShift, OutOfScope."""
     activity = store.activities.get_by_shift(shift_id)
     if activity is None:

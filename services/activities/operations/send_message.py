@@ -7,6 +7,7 @@ from datetime import timedelta
 from services.activities.context import Context
 from services.activities.domain import message_rules
 from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.records import SignUp
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.store import Store
 from shared.auth import Identity
@@ -61,7 +62,7 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     raise Changed()
 
 
-def _find_recipients(message: SendMessage, store: Store) -> list[Document]:
+def _find_recipients(message: SendMessage, store: Store) -> list[SignUp]:
     limit = message_rules.MAX_RECIPIENTS
     rows = store.messages.list_recipients(
         message.activity_id, message.shift_id, message.statuses, limit + 1, role=message.role
@@ -101,7 +102,7 @@ def _build_record(
     }
 
 
-def _build_events(record: Document, rows: Sequence[Document]) -> list[Event]:
+def _build_events(record: Document, rows: Sequence[SignUp]) -> list[Event]:
     contract, request = CONTRACTS[MessageSent.type], request_id.get()
     return [
         new_event(

@@ -1,5 +1,6 @@
 """The public activity details page and its sign-up form."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
@@ -7,6 +8,7 @@ from flask import Response, redirect
 
 from services.activities.context import Context
 from services.activities.domain import courses, role_credits
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.http.inputs import SignUpInput
 from services.activities.operations.permissions import can_manage_activity
@@ -15,8 +17,8 @@ from services.activities.pages.sign_up_labels import CONFIRMATIONS, can_check_in
 from services.activities.store import Store
 from services.activities.store.series import series_of
 from services.activities.views import activity_details
+from services.activities.views.activities import get_visible_activity
 from services.activities.views.home_page import add_card_pictures
-from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current, current_or_none
 
@@ -26,9 +28,8 @@ def pages(context: Context) -> Pages:
 
     def render_page(activity_id: str, form: Form) -> Response:
         now, caller = context.clock(), current_or_none()
-        activity = activity_details.get_activity_details(
-            activity_id, caller, context=context, now=now
-        )
+        stored = get_visible_activity(activity_id, caller, store=context.store)
+        activity = activity_details.get_activity_details(stored, caller, context=context, now=now)
         return show(
             "activities/activity.html",
             title=activity["title"],
@@ -38,12 +39,14 @@ def pages(context: Context) -> Pages:
             pictured=add_card_pictures([activity], store=context.store)[0],
             teams=_team_names(activity["team_ids"], context.store),
             form=form,
-            can_manage=caller is not None and can_manage_activity(caller, activity),
+            can_manage=caller is not None and can_manage_activity(caller, stored),
             state=state,
             check_in_time=can_check_in_or_out,
             now=now,
-            other_dates=_other_dates(activity, now, context.store),
-            lesson_counts=_lesson_counts_by_role(activity, now),
+            other_dates=_other_dates(stored, now, context.store),
+            lesson_counts=_lesson_counts_by_role(
+                stored, {shift["shift_id"]: shift["mine"] for shift in activity["shifts"]}, now
+            ),
         )
 
     @routes.get("/<string:activity_id>")
@@ -75,14 +78,17 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _lesson_counts_by_role(activity: JsonDict, now: datetime) -> dict[str, int]:
+def _lesson_counts_by_role(
+    activity: Activity, own_by_shift: Mapping[str, SignUp | None], now: datetime
+) -> dict[str, int]:
     """Map each learner role's ID to the number of lessons that its button signs up for.
 
     The first upcoming lesson's button covers them all; later ones get 0 and have no button. Empty
     if the learner already has some lessons, as they then sign up lesson by lesson.
     """
     upcoming = [shift for shift in courses.lessons(activity) if shift["start"] > now]
-    if any(shift["mine"]["status"] in ACTIVE_STATUSES for shift in upcoming if shift.get("mine")):
+    own = (own_by_shift[shift["shift_id"]] for shift in upcoming)
+    if any(row and row["status"] in ACTIVE_STATUSES for row in own):
         return {}
     counts: dict[str, int] = {}
     for lesson in upcoming:
@@ -96,11 +102,11 @@ def _lesson_counts_by_role(activity: JsonDict, now: datetime) -> dict[str, int]:
     return counts
 
 
-def _other_dates(activity: JsonDict, now: datetime, store: Store) -> list[JsonDict]:
+def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activity]:
     """Return the other upcoming published activities in the series."""
     weeks = store.series.list_activities(series_of(activity), now)
     upcoming = [week for week in weeks if week["status"] == "published"]
-    return [week for week in upcoming if week["_id"] != activity["activity_id"]]
+    return [week for week in upcoming if week["_id"] != activity["_id"]]
 
 
 def _team_names(team_ids: list[str], store: Store) -> list[str]:

@@ -9,6 +9,7 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
 from services.activities.domain.edit_undo import undo_deadline
+from services.activities.domain.records import ActivityView
 from services.activities.http.messages import MessageInput
 from services.activities.http.roster_schemas import RosterArgs
 from services.activities.operations.publishing.change_series import list_later_weeks
@@ -155,7 +156,7 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _read_filters(activity: JsonDict) -> JsonDict:
+def _read_filters(activity: ActivityView) -> JsonDict:
     """Return the roster filters, defaulting to pending applications if there are any.
 
     For a course the default shows one lesson, because a decision applies to all lessons.

@@ -1,11 +1,12 @@
 """The page on which an organiser corrects or voids an attendance."""
 
-from typing import Any
+from typing import Any, Final
 
 from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain.corrections import Correction
+from services.activities.domain.records import Interval, SignUp
 from services.activities.http.attendance_inputs import CorrectionInput, NothingCorrected
 from services.activities.operations.presence.correct_attendance import correct_attendance
 from services.activities.pages.sign_up_labels import METHOD_LABELS
@@ -16,7 +17,7 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
 HREF = "/organise/attendances"
-_TIME_FIELDS = ("check_in_at", "check_out_at")
+_TIME_FIELDS: Final = ("check_in_at", "check_out_at")
 
 
 def pages(context: Context) -> Pages:
@@ -46,7 +47,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def correction_page(row: dict[str, Any], interval: dict[str, Any], form: Form) -> Response:
+def correction_page(row: SignUp, interval: Interval, form: Form) -> Response:
     return show(
         "activities/organise/correct.html",
         title=t("更正考勤时间", "Correct attendance"),
@@ -59,12 +60,12 @@ def correction_page(row: dict[str, Any], interval: dict[str, Any], form: Form) -
     )
 
 
-def attendance_form(interval: dict[str, Any], *, sent: bool | None = None) -> EditForm:
+def attendance_form(interval: Interval, *, sent: bool | None = None) -> EditForm:
     values = {name: interval[name] for name in (*_TIME_FIELDS, "void")}
     return EditForm(values, record=interval, sent=sent)
 
 
-def _parse_correction(form: Form, interval: dict[str, Any]) -> Correction:
+def _parse_correction(form: Form, interval: Interval) -> Correction:
     """Parse the submitted correction. An unchanged time keeps its seconds.
 
     Raises ValidationError, NothingCorrected.
@@ -78,5 +79,5 @@ def _parse_correction(form: Form, interval: dict[str, Any]) -> Correction:
         unchanged = [name for name in _TIME_FIELDS if request.form.get(name) == form.first[name]]
         if len(unchanged) == len(_TIME_FIELDS) and not interval["void"]:
             raise NothingCorrected(field="check_out_at")
-        values |= {name: interval[name].isoformat() for name in unchanged}
+        values |= {name: interval[name].isoformat() for name in _TIME_FIELDS if name in unchanged}
     return Correction(**schema.load(values))

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from icalendar import Calendar, Event, Timezone, vDuration, vText
 
-from shared.storage.mongo import Document
+from services.activities.domain.records import SignUp
 
 _STATUS = {"accepted": "CONFIRMED", "no_show": "CONFIRMED"}
 _TENTATIVE_STATUSES = ("applied", "waitlisted")
@@ -18,7 +18,7 @@ _NAME = ("爱心计时·我的报名", "Kindhours: my shifts")
 
 
 def calendar_file(
-    rows: Iterable[Document], zone: ZoneInfo, public_url: str, *, english: bool
+    rows: Iterable[SignUp], zone: ZoneInfo, public_url: str, *, english: bool
 ) -> bytes:
     """Build the iCalendar file.
 
@@ -39,7 +39,7 @@ def calendar_file(
     return bytes(calendar.to_ical())
 
 
-def _build_event(row: Document, zone: ZoneInfo, public_url: str, *, english: bool) -> Event:
+def _build_event(row: SignUp, zone: ZoneInfo, public_url: str, *, english: bool) -> Event:
     status = row["status"]
     tentative = status in _TENTATIVE_STATUSES
     changed = _last_modified(row)
@@ -61,7 +61,7 @@ def _build_event(row: Document, zone: ZoneInfo, public_url: str, *, english: boo
     return event
 
 
-def _last_modified(row: Document) -> datetime:
+def _last_modified(row: SignUp) -> datetime:
     """Return when the sign-up last changed, truncated to seconds as iCalendar requires."""
     last: datetime = max(row["signed_up_at"], row.get("changed_at") or row["signed_up_at"])
     return last.astimezone(UTC).replace(microsecond=0)

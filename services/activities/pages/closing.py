@@ -8,6 +8,7 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.domain.corrections import Correction
 from services.activities.domain.courses import get_course_terms
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.roll import RollCallEntry
 from services.activities.http.archive import SummaryInput
 from services.activities.http.attendance_inputs import CorrectionInput
@@ -75,7 +76,7 @@ def caption_form(photo: JsonDict, *, sent: bool = False) -> EditForm:
     return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
 
 
-def _archive_form(activity: JsonDict, context: Context, *, sent: bool = False) -> EditForm:
+def _archive_form(activity: Activity, context: Context, *, sent: bool = False) -> EditForm:
     """Build the form for summary and results; new results start from the last similar activity."""
     results = activity.get("results") or context.store.organised.last_results(activity)
     values = {
@@ -195,7 +196,7 @@ def _check_out_selected(
 ) -> tuple[int, list[str]]:
     """Check out the sign-ups. Return the number checked out and a message for each failure."""
     rows = context.store.organised.list_names(activity_id, sign_up_ids)
-    shifts: dict[str, list[JsonDict]] = {}
+    shifts: dict[str, list[SignUp]] = {}
     for row in rows:
         shifts.setdefault(row["shift_id"], []).append(row)
     count, errors = 0, []

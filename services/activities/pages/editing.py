@@ -7,6 +7,7 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.domain import lifecycle
+from services.activities.domain.records import Activity
 from services.activities.http.inputs import ActivityFields
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
@@ -60,7 +61,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _redirect_after_save(weeks: list[WeekOutcome], before: JsonDict, zone: tzinfo) -> Response:
+def _redirect_after_save(weeks: list[WeekOutcome], before: Activity, zone: tzinfo) -> Response:
     """Redirect with a confirmation. ``weeks``: the outcomes for this and any later weeks."""
     activity = weeks[0].activity or before
     url = f"/organise/{activity['_id']}"
@@ -94,7 +95,7 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
     return f"{dates} (+{len(weeks) - _MAX_DATES})" if len(weeks) > _MAX_DATES else dates
 
 
-def _save_changes(form: ActivityForm, activity: JsonDict, context: Context) -> Any:
+def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> Any:
     schema = ActivityFields()
     loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = complete_fields(form, loaded, activity, context)
@@ -112,7 +113,7 @@ def _save_changes(form: ActivityForm, activity: JsonDict, context: Context) -> A
 
 
 def _publish(
-    form: ActivityForm, draft: JsonDict, change: ChangeActivity, context: Context
+    form: ActivityForm, draft: Activity, change: ChangeActivity, context: Context
 ) -> list[WeekOutcome]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
     flag_blank_fields(form, {**draft, **change.fields})
@@ -137,7 +138,7 @@ def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Con
     return True
 
 
-def _initial_values(activity: JsonDict, context: Context) -> JsonDict:
+def _initial_values(activity: Activity, context: Context) -> JsonDict:
     """Convert an activity to initial form values, omitting cancelled shifts."""
     active_shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     values = activity_form_options.activity_form_values(

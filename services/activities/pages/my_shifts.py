@@ -7,11 +7,12 @@ from flask import Response, redirect, request
 
 from services.activities.context import Context
 from services.activities.domain.courses import has_missed_lesson
+from services.activities.domain.records import SignUp
 from services.activities.domain.role_credits import SERVICE, get_credit_type
 from services.activities.domain.roster_rows import UNMET_LABELS, roster_flags
 from services.activities.http.inputs import MineArgs
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
-from services.activities.pages.sign_up_labels import METHOD_LABELS, Row, can_check_in_or_out, state
+from services.activities.pages.sign_up_labels import METHOD_LABELS, can_check_in_or_out, state
 from services.activities.views import activity_details, presence
 from services.activities.views import sign_ups as views
 from shared.pages import Form, Pages, done, show, t
@@ -94,7 +95,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
     )
 
 
-def _is_attendance_missing(row: Row, now: datetime) -> bool:
+def _is_attendance_missing(row: SignUp, now: datetime) -> bool:
     """Return whether an accepted service shift has ended without a valid attendance."""
     attended = bool(row["open"]) or any(not interval["void"] for interval in row["intervals"])
     was_expected = get_credit_type(row) == SERVICE and row["status"] in ("accepted", "no_show")

@@ -8,6 +8,7 @@ from flask import Response, request
 
 from services.activities.context import Context
 from services.activities.domain import drafting, lifecycle, weeks
+from services.activities.domain.records import Activity
 from services.activities.domain.roster_rows import UNMET_LABELS
 from services.activities.http.inputs import NewActivity
 from services.activities.operations.publishing.change_series import list_later_weeks
@@ -52,7 +53,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _redirect_after_create(activity: JsonDict, times: str) -> Response:
+def _redirect_after_create(activity: Activity, times: str) -> Response:
     """Redirect to the new activity, or to the repeat page if weekly repeats were requested."""
     key = activity["_id"]
     published = activity["status"] == "published"
@@ -71,7 +72,7 @@ def _redirect_after_create(activity: JsonDict, times: str) -> Response:
     return done(url, "草稿已保存。", "Draft saved.")
 
 
-def _create_activity(form: ActivityForm, copied: JsonDict | None, context: Context) -> Any:
+def _create_activity(form: ActivityForm, copied: Activity | None, context: Context) -> Any:
     schema = NewActivity()
     loaded = schema.load(form_to_json(schema, form.form_data()))
     fields = (drafting.fields_for_copy(copied) if copied else {}) | complete_fields(
@@ -103,7 +104,7 @@ def flag_blank_fields(form: ActivityForm, fields: Mapping[str, Any]) -> None:
 
 
 def complete_fields(
-    form: ActivityForm, loaded: JsonDict, before: JsonDict | None, context: Context
+    form: ActivityForm, loaded: JsonDict, before: Activity | None, context: Context
 ) -> JsonDict:
     """Complete the loaded form: clear emptied settings, look up the person in charge and apply the
     location of a venue that was not selected ``before``.
@@ -112,8 +113,8 @@ def complete_fields(
     if "point.latitude" in form.first:
         fields.setdefault("point", None)
     if (point := fields.get("point")) and form.first.get("point.map") == "":
-        stored = (before or {}).get("point") or {}
-        if stored.get("coordinates") != [point["longitude"], point["latitude"]]:
+        stored = before.get("point") if before else None
+        if (stored["coordinates"] if stored else None) != [point["longitude"], point["latitude"]]:
             raise MapMissing(field="point.map")
     if "course.share" in form.first:
         fields.setdefault("course", None)
@@ -127,14 +128,14 @@ def complete_fields(
     return with_venue_details(fields, before or {}, context.store)
 
 
-def _load_copy_source(activity_id: str, context: Context) -> JsonDict | None:
+def _load_copy_source(activity_id: str, context: Context) -> Activity | None:
     if not activity_id:
         return None
-    activity: JsonDict = get_managed_activity(activity_id, current(), store=context.store)
+    activity: Activity = get_managed_activity(activity_id, current(), store=context.store)
     return activity
 
 
-def _initial_values(copied: JsonDict | None, context: Context) -> JsonDict:
+def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
     """Return the defaults for a new activity, or a copy's values moved to the next future week."""
     settings: ActivitySettings = context.settings
     if copied is None:
@@ -172,7 +173,7 @@ def _initial_values(copied: JsonDict | None, context: Context) -> JsonDict:
 
 
 def render_form(
-    form: ActivityForm, activity: JsonDict | None, copied: JsonDict | None, context: Context
+    form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
 ) -> Response:
     caller, store = current(), context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "Publish an activity")

@@ -1,11 +1,14 @@
 """The roll call page, on which an organiser checks volunteers in and out."""
 
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, request
 
 from services.activities.context import Context
+from services.activities.domain.attendance import new_check_in
+from services.activities.domain.records import SignUp
 from services.activities.domain.roll import Outcome, RollCallEntry
 from services.activities.domain.roll_call_undo import undoable_action
 from services.activities.domain.roster_rows import UNMET_LABELS, serialise_roster_row
@@ -164,12 +167,17 @@ def _undoable_action(item: JsonDict, now: Any, settings: ActivitySettings) -> st
     open_attendance = next(
         (attendance for attendance in attendances if attendance["check_out_at"] is None), None
     )
-    row = {
+    row: SignUp = {
         "open": open_attendance
-        and {"by": open_attendance["checked_in_by"], "at": open_attendance["check_in_at"]},
+        and new_check_in(
+            open_attendance["attendance_id"],
+            open_attendance["check_in_at"],
+            open_attendance["checked_in_by"],
+            None,
+        ),
         "intervals": [
             attendance for attendance in attendances if attendance["check_out_at"] is not None
         ],
-        "closes_at": settings.window_of(item)[1],
+        "closes_at": item["end"] + timedelta(minutes=settings.check_out_closes_minutes),
     }
     return undoable_action(row, now, settings.undo_minutes)

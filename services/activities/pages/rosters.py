@@ -8,6 +8,7 @@ from flask import Response, request
 from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
+from services.activities.domain.records import required
 from services.activities.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.http.roster_schemas import ExportArgs, LooksArgs, RosterArgs, ViewInput
 from services.activities.http.rosters import download_response
@@ -235,7 +236,7 @@ def _filter_options(choices: Choices) -> dict[str, Options]:
         ],
         "teams": [(team["_id"], team["name"]) for team in choices.teams],
         "activities": [
-            (activity["_id"], f"{activity['title']} · {day(activity['starts_at'])}")
+            (activity["_id"], f"{activity['title']} · {day(required(activity['starts_at']))}")
             for activity in choices.activities
         ],
         "shifts": [(shift["shift_id"], when(shift["start"])) for shift in choices.shifts],

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.activities.context import Context
+from services.activities.domain.records import ActivityView
 from services.activities.http.inputs import ActivitiesArgs
 from services.activities.store import Store
 from services.activities.views import activities as views
@@ -62,7 +63,7 @@ def pages(context: Context) -> Pages:
 
 
 def _build_cards(
-    items: list[JsonDict], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
+    items: list[ActivityView], now: datetime, bounds: tuple[datetime, datetime] | None, store: Store
 ) -> list[JsonDict]:
     """Build one card per activity or series, omitting series shown on an earlier page."""
     cards = browse.collapse_series(browse.build_cards(items, now, bounds))

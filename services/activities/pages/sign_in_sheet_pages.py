@@ -128,7 +128,7 @@ def pages(context: Context) -> Pages:
 def _find_shift(shift_id: str, store: Store) -> JsonDict:
     activity = store.activities.get_by_shift(shift_id) or {"shifts": []}
     matches = [shift for shift in activity["shifts"] if shift["shift_id"] == shift_id]
-    return matches[0] if matches else {"start": None}
+    return dict(matches[0]) if matches else {"start": None}
 
 
 def _read_sheet_rows(

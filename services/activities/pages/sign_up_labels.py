@@ -2,12 +2,11 @@
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
-from services.activities.domain.terminations import SUSPENSION, was_removed
+from services.activities.domain.records import SignUp
+from services.activities.domain.terminations import SUSPENSION, ended_by, was_removed
 from shared.pages import Both
 
-Row = Mapping[str, Any]
 Badge = tuple[Both, str]
 
 _STATUS_BADGES: Mapping[str, Badge] = {
@@ -53,7 +52,7 @@ METHOD_LABELS: Mapping[str, Both] = {
 }
 
 
-def state(row: Row, *, of_another: bool = False) -> Badge:
+def state(row: SignUp, *, of_another: bool = False) -> Badge:
     """Return the label and badge colour for a sign-up's status or attendance.
 
     ``of_another`` is accepted for compatibility; the labels are the same for every reader.
@@ -64,12 +63,12 @@ def state(row: Row, *, of_another: bool = False) -> Badge:
         return _ATTENDED
     if was_removed(row):
         return _REMOVED
-    if row["status"] == "withdrawn" and (row.get("ended") or {}).get("by") == SUSPENSION:
+    if row["status"] == "withdrawn" and ended_by(row) == SUSPENSION:
         return _REVOKED
     return _STATUS_BADGES[row["status"]]
 
 
-def can_check_in_or_out(row: Row, now: datetime) -> bool:
+def can_check_in_or_out(row: SignUp, now: datetime) -> bool:
     """Return whether to show a check-in or check-out button for the sign-up now."""
     open_now = bool(row["opens_at"] <= now <= row["closes_at"])
     return row["status"] == "accepted" and open_now and (bool(row["open"]) or now < row["end"])

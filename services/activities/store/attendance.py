@@ -1,24 +1,15 @@
-"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write.
-
-Attendance adds these fields to the sign-up document of store/sign_ups.py:
-
-    open.recorded_by  str | None, the organiser who took the roll call
-    open.until        datetime, the shift's end at check-in; only if it has moved since
-    pairs             {"2025-11-22": 2}, check-ins per local day
-    first_in_at       datetime of the first check-in; used to sort rosters and find no-shows
-    tries             {since, count}, recent incorrect check-in codes
-    shows_code        True when this person has displayed the shift's code to others
-"""
+"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write."""
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
-from typing import Any
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.domain.attendance import first_check_in_time
+from services.activities.domain.records import Interval, SignUp
 from services.activities.store.moves import CheckInUpdate, Exit, IntervalUpdate
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
@@ -87,24 +78,27 @@ class Attendance:
 
     def get_many_in_shift(
         self, shift_id: str, sign_up_ids: Iterable[str], session: ClientSession | None = None
-    ) -> dict[str, Document]:
+    ) -> dict[str, SignUp]:
         """Return these sign-ups by id, ignoring any that belong to another shift."""
         query = {"_id": {"$in": list(sign_up_ids)}, "shift_id": shift_id}
         rows = self.rows.find(query, _NO_EVENTS, session=session)
-        return {row["_id"]: row for row in rows}
+        return cast(dict[str, SignUp], {row["_id"]: row for row in rows})
 
     def volunteer_ids_by_number(self, numbers: Sequence[str]) -> dict[str, str]:
         """Map volunteer numbers to volunteer ids."""
         people = self._people.find({"number": {"$in": list(numbers)}}, {"number": 1})
         return {person["number"]: person["_id"] for person in people}
 
-    def get_by_attendance_id(self, attendance_id: str) -> Document | None:
-        return self.rows.find_one({"intervals.attendance_id": attendance_id}, _NO_EVENTS)
+    def get_by_attendance_id(self, attendance_id: str) -> SignUp | None:
+        return cast(
+            SignUp | None,
+            self.rows.find_one({"intervals.attendance_id": attendance_id}, _NO_EVENTS),
+        )
 
     def correct(
         self,
-        row: Document,
-        interval: Mapping[str, Any],
+        row: SignUp,
+        interval: Interval,
         event: OutboxEntry,
         session: ClientSession | None = None,
     ) -> bool:
@@ -120,7 +114,7 @@ class Attendance:
             "$addToSet": {"marks": "corrected"},
         }
         others = [other for other in row["intervals"] if other["attendance_id"] != key]
-        if first_check_in := first_check_in_time(row, [*others, dict(interval)]):
+        if first_check_in := first_check_in_time(row, [*others, interval]):
             change["$set"]["first_in_at"] = first_check_in
             if row["status"] == "no_show":
                 change["$set"]["status"] = "accepted"
@@ -133,15 +127,24 @@ class Attendance:
 
     def record_failed_attempt(
         self, sign_up_id: str, now: datetime, window: timedelta
-    ) -> Document | None:
+    ) -> SignUp | None:
         """Count an incorrect code within ``window``. Return the updated sign-up, if it exists."""
         in_window = {"$gt": ["$tries.since", now - window]}
         incremented = {"since": "$tries.since", "count": {"$add": ["$tries.count", 1]}}
-        return self.rows.find_one_and_update(
-            {"_id": sign_up_id},
-            [{"$set": {"tries": {"$cond": [in_window, incremented, {"since": now, "count": 1}]}}}],
-            {"tries": 1},
-            return_document=ReturnDocument.AFTER,
+        return cast(
+            SignUp | None,
+            self.rows.find_one_and_update(
+                {"_id": sign_up_id},
+                [
+                    {
+                        "$set": {
+                            "tries": {"$cond": [in_window, incremented, {"since": now, "count": 1}]}
+                        }
+                    }
+                ],
+                {"tries": 1},
+                return_document=ReturnDocument.AFTER,
+            ),
         )
 
     def mark_code_presenter(self, sign_up_id: str) -> None:
@@ -151,13 +154,16 @@ class Attendance:
         """
         self.rows.update_one({"_id": sign_up_id}, {"$set": {"shows_code": True}})
 
-    def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[Document]:
+    def list_forgotten_check_outs(self, now: datetime, limit: int) -> list[SignUp]:
         """Return sign-ups still checked in after check-out has closed, oldest first."""
         query = {"open.at": {"$exists": True}, "closes_at": {"$lt": now}}
-        return list(self.rows.find(query, _NO_EVENTS, limit=limit, hint="open").sort("closes_at"))
+        return cast(
+            list[SignUp],
+            list(self.rows.find(query, _NO_EVENTS, limit=limit, hint="open").sort("closes_at")),
+        )
 
-    def list_no_shows(self, now: datetime, limit: int) -> list[Document]:
+    def list_no_shows(self, now: datetime, limit: int) -> list[SignUp]:
         """Return accepted sign-ups of finished shifts without any check-in, oldest first."""
         query = {"status": "accepted", "first_in_at": None, "closes_at": {"$lt": now}}
         rows = self.rows.find(query, _NO_EVENTS, limit=limit, hint="never_came")
-        return list(rows.sort("closes_at"))
+        return cast(list[SignUp], list(rows.sort("closes_at")))

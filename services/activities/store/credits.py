@@ -1,17 +1,13 @@
-"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups.
+"""Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
 
-intervals.credited    int, credited minutes; absent until the hours service reports them
-intervals.journal_id  str, the journal that credited them; later journals have greater ids
-"""
-
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection
 
 from pymongo import UpdateOne
 from pymongo.errors import DuplicateKeyError
 
 from services.activities.domain.attendance import first_check_in_time
 from services.activities.domain.credits import BACK_ENTRY, Credit
+from services.activities.domain.records import SignUp, SignUpChanges
 from services.activities.store import sign_ups
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
@@ -47,7 +43,7 @@ class Credits:
         }
         return [credit for credit in new_credits if credit.attendance_id not in known]
 
-    def enter(self, row: Document, changes: Mapping[str, Any]) -> bool:
+    def enter(self, row: SignUp, changes: SignUpChanges) -> bool:
         """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
         first_check_in = first_check_in_time(row, changes["intervals"])
         if row["revision"] == 0:

@@ -10,11 +10,12 @@ decision on the training record.
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.role_credits import TRAINING
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
@@ -43,26 +44,29 @@ class Learners:
         activity_id: str,
         volunteer_ids: Collection[str] = (),
         session: ClientSession | None = None,
-    ) -> list[Document]:
+    ) -> list[SignUp]:
         """Return a course's lesson sign-ups, optionally only for some learners."""
         learner_filter = {"volunteer_id": {"$in": [*volunteer_ids]}} if volunteer_ids else {}
         query = {"activity_id": activity_id, "gives": TRAINING, **learner_filter}
         rows = self._rows.find(query, {"outbox": 0}, session=session)
-        return list(rows.sort([("name_key", 1), ("start", 1)]))
+        return cast(list[SignUp], list(rows.sort([("name_key", 1), ("start", 1)])))
 
-    def list_for_person(self, volunteer_id: str, since: datetime) -> list[Document]:
+    def list_for_person(self, volunteer_id: str, since: datetime) -> list[SignUp]:
         """Return a learner's sign-ups for lessons starting after ``since``."""
         query = {"volunteer_id": volunteer_id, "start": {"$gt": since}, "gives": TRAINING}
-        return list(self._rows.find(query, {"outbox": 0}, limit=500).sort("start", ASCENDING))
+        return cast(
+            list[SignUp],
+            list(self._rows.find(query, {"outbox": 0}, limit=500).sort("start", ASCENDING)),
+        )
 
     def list_activities_requiring(
         self, qualifications: Sequence[str], now: datetime
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Return upcoming activities that require any of these qualifications, soonest first."""
         query = {"status": "published", "qualifications": {"$in": [*qualifications]}}
         upcoming = {**query, "starts_at": {"$gt": now}}
         activities = self._activities.find(upcoming, {"outbox": 0}, limit=50)
-        return list(activities.sort("starts_at", ASCENDING))
+        return cast(list[Activity], list(activities.sort("starts_at", ASCENDING)))
 
     def list_expiring(self, first: str, last: str, limit: int) -> list[Document]:
         """Return people not yet reminded of a qualification expiring between these dates."""
@@ -74,11 +78,14 @@ class Learners:
         query = {"earned.until": {"$gte": first}, "earned": {"$elemMatch": expiring}}
         return list(self._people.find(query, {"earned": 1, "qualifications": 1}, limit=limit))
 
-    def next_course(self, qualification: str, now: datetime) -> Document | None:
+    def next_course(self, qualification: str, now: datetime) -> Activity | None:
         """Return the next course that awards the qualification."""
         query = {"status": "published", "course.qualification": qualification}
         upcoming = {**query, "starts_at": {"$gt": now}}
-        return self._activities.find_one(upcoming, {"outbox": 0}, sort=[("starts_at", ASCENDING)])
+        return cast(
+            Activity | None,
+            self._activities.find_one(upcoming, {"outbox": 0}, sort=[("starts_at", ASCENDING)]),
+        )
 
     def mark_reminded(
         self, volunteer_id: str, entry: Document, events: Sequence[OutboxEntry]

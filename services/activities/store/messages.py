@@ -15,11 +15,12 @@ outbox        unpublished events, one per batch of recipients
 """
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.errors import DuplicateKeyError
 
+from services.activities.domain.records import SignUp
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 
@@ -59,9 +60,9 @@ class Messages:
         rows = self._rows.find({"activity_id": activity_id}, {"outbox": 0}, limit=limit)
         return list(rows.sort("sent_at", DESCENDING))
 
-    def list_for_sign_up(self, row: Document, limit: int) -> list[Document]:
+    def list_for_sign_up(self, row: SignUp, limit: int) -> list[Document]:
         """Return messages to accepted volunteers in this sign-up's shift and role, newest first."""
-        query = {"activity_id": row["activity_id"], "statuses": "accepted"}
+        query: Document = {"activity_id": row["activity_id"], "statuses": "accepted"}
         query |= {
             "shift_id": {"$in": [None, row["shift_id"]]},
             "role": {"$in": [None, row["role"]]},
@@ -77,7 +78,7 @@ class Messages:
         limit: int,
         *,
         role: str | None = None,
-    ) -> list[Document]:
+    ) -> list[SignUp]:
         """Return each recipient's earliest matching sign-up, for up to ``limit`` recipients."""
         match: dict[str, Any] = {"activity_id": activity_id, "status": {"$in": list(statuses)}}
         if shift_id:
@@ -92,4 +93,4 @@ class Messages:
             first.setdefault(row["volunteer_id"], row)
             if len(first) >= limit:
                 break
-        return list(first.values())
+        return cast(list[SignUp], list(first.values()))

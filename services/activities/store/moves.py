@@ -1,10 +1,9 @@
 """Check-in and check-out as conditional updates: a MongoDB filter and change for one sign-up."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
+from services.activities.domain.records import Interval, OpenCheckIn, SignUp, required
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import FIELD as COMMANDS
@@ -21,7 +20,7 @@ class CheckInUpdate:
     """
 
     sign_up_id: str
-    opened: Mapping[str, Any]
+    opened: OpenCheckIn
     day: str
     pairs_a_day: int
     by_code: bool = False
@@ -74,8 +73,8 @@ class CheckInUpdate:
 class Exit:
     """A check-out update: the sign-up as read, the completed interval, its event and flags."""
 
-    row: Document
-    interval: Mapping[str, Any]
+    row: SignUp
+    interval: Interval
     event: OutboxEntry
     marks: tuple[str, ...] = ()
 
@@ -84,7 +83,7 @@ class Exit:
         return str(self.row["_id"])
 
     def filter(self) -> Document:
-        opened = self.row["open"]["attendance_id"]
+        opened = required(self.row["open"])["attendance_id"]
         return {"_id": self.sign_up_id, "open.attendance_id": opened}
 
     def change(self) -> Document:
@@ -102,7 +101,7 @@ class IntervalUpdate:
     """A check-in and check-out in one update. ``left`` is the check-out's command id."""
 
     entry: CheckInUpdate
-    interval: Mapping[str, Any]
+    interval: Interval
     event: OutboxEntry
     left: str
 

@@ -1,11 +1,12 @@
 """Database access for on-site work: head counts, offline rosters, walk-in search and undo."""
 
 import re
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import cast
 
 from pymongo import ASCENDING
 
+from services.activities.domain.records import Interval, OpenCheckIn, SignUp, required
 from services.activities.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.store.roster_query import name_search_filter
 from shared.clock import Clock, system_clock
@@ -61,17 +62,15 @@ class OnSite:
         totals = next(iter(self._rows.aggregate(pipeline, hint=_SHIFT_INDEX)), {})
         return {name: int(totals.get(name, 0)) for name in ("expected", "there", "left")}
 
-    def list_for_offline(
-        self, shift_id: str, statuses: Sequence[str], limit: int
-    ) -> list[Document]:
+    def list_for_offline(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
         """Return the sign-ups for the offline roster, sorted by name."""
         query = {"shift_id": shift_id, "status": {"$in": list(statuses)}}
         rows = self._rows.find(
             query, dict.fromkeys(_OFFLINE_FIELDS, 1), limit=limit, hint=_SHIFT_INDEX
         )
-        return sorted(rows, key=lambda row: (row["pinyin"] or [row["name"]])[0])
+        return cast(list[SignUp], sorted(rows, key=lambda row: (row["pinyin"] or [row["name"]])[0]))
 
-    def list_for_print(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[Document]:
+    def list_for_print(self, shift_id: str, statuses: Sequence[str], limit: int) -> list[SignUp]:
         """Return the sign-ups for a printed sign-in sheet, sorted by role and name."""
         rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
@@ -92,7 +91,7 @@ class OnSite:
         people = self._people.find({"$or": alternatives, "status": "active"}, limit=limit)
         return list(people.sort("name", ASCENDING).max_time_ms(_TIMEOUT_MS))
 
-    def undo_check_in(self, row: Document, day: str) -> bool:
+    def undo_check_in(self, row: SignUp, day: str) -> bool:
         """Undo the open check-in. Return False if it has changed since it was read."""
         first = min((interval["check_in_at"] for interval in row["intervals"]), default=None)
         change: Document = {"$set": {"open": None}, "$inc": {f"pairs.{day}": -1}}
@@ -102,11 +101,11 @@ class OnSite:
             change["$unset"] = {"first_in_at": ""}
         if commands := marking():
             change["$push"] = commands
-        expected = {"_id": row["_id"], "open.attendance_id": row["open"]["attendance_id"]}
+        expected = {"_id": row["_id"], "open.attendance_id": required(row["open"])["attendance_id"]}
         return self._rows.update_one(expected, change).matched_count == 1
 
     def undo_check_out(
-        self, row: Document, void: Mapping[str, Any], opened: Mapping[str, Any], event: OutboxEntry
+        self, row: SignUp, void: Interval, opened: OpenCheckIn, event: OutboxEntry
     ) -> bool:
         """Void the last interval and reopen its check-in. Return False on a conflict."""
         expected = {"attendance_id": void["attendance_id"], "revision": void["revision"] - 1}

@@ -3,10 +3,11 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.activities.domain.records import Activity, SignUp
 from services.activities.store.count_cache import TOTALS_TTL, CountCache, is_large
 from shared.clock import Clock, system_clock
 from shared.storage.mongo import Db, Document
@@ -69,21 +70,24 @@ class OrganiserQueries:
         *,
         newest: bool = False,
         skip: int = 0,
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Return up to ``limit`` activities matching both filters, by start time."""
         order = DESCENDING if newest else ASCENDING
         rows = self._activities.find({"$and": [owner_filter, query]}, {"outbox": 0})
-        return list(rows.sort([("starts_at", order), ("_id", order)]).skip(skip).limit(limit))
+        return cast(
+            list[Activity],
+            list(rows.sort([("starts_at", order), ("_id", order)]).skip(skip).limit(limit)),
+        )
 
     def list_running(
         self, owner_filter: Document, now: datetime, starts_by: datetime, limit: int
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Find published activities with a shift that starts by ``starts_by`` and is not over."""
         shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
         query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
         return self.activities(owner_filter, query, limit, newest=True)
 
-    def last_results(self, activity: Document) -> Document | None:
+    def last_results(self, activity: Activity) -> Document | None:
         """Return the latest results recorded for an activity of the same kind and organisation."""
         same_kind = {name: activity[name] for name in ("organisation_id", "kind")}
         query = {**same_kind, "results": {"$exists": True}}
@@ -122,10 +126,10 @@ class OrganiserQueries:
         ]
         return {row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline, hint=hint)}
 
-    def list_names(self, activity_id: str, sign_up_ids: Sequence[str]) -> list[Document]:
+    def list_names(self, activity_id: str, sign_up_ids: Sequence[str]) -> list[SignUp]:
         """Return {_id, shift_id, name} for the given sign-ups that belong to the activity."""
         query = {"_id": {"$in": list(sign_up_ids)}, "activity_id": activity_id}
-        return list(self._rows.find(query, {"shift_id": 1, "name": 1}))
+        return cast(list[SignUp], list(self._rows.find(query, {"shift_id": 1, "name": 1})))
 
     def attendance_totals(self, activity_id: str, now: datetime) -> Document:
         """Return attendance totals: {held, came, absent, still_in, minutes, credited, stand}.
@@ -156,7 +160,7 @@ class OrganiserQueries:
 
     def list_for_review(
         self, activity_id: str, now: datetime, limit: int, *, absent: bool
-    ) -> dict[str, list[Document]]:
+    ) -> dict[str, list[SignUp]]:
         """Return the sign-ups to review before closing: {still_in, forgotten, absent}.
 
         Each list is sorted by name and has up to ``limit`` rows. No-shows have no selective index,
@@ -179,4 +183,4 @@ class OrganiserQueries:
             query = {**match, "activity_id": activity_id}
             rows = self._rows.find(query, {"outbox": 0}, limit=limit).hint(index)
             groups[group] = sorted(rows, key=lambda row: str(row["name_key"]))
-        return groups
+        return cast(dict[str, list[SignUp]], groups)

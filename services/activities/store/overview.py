@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING
 
+from services.activities.domain.records import Activity
 from services.activities.store.activities import COLLECTION
 from shared.storage.mongo import Db, Document
 
@@ -17,7 +19,7 @@ class Overview:
 
     def list_around_now(
         self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Return activities of any status starting from ``now - back`` to ``now + ahead``.
 
         The latest comes first. Beyond ``limit``, those furthest from now are left out.
@@ -25,10 +27,10 @@ class Overview:
         if not (inside := _subtree_conditions(paths)):
             return []
 
-        def fetch(span: Document, order: int, count: int) -> list[Document]:
+        def fetch(span: Document, order: int, count: int) -> list[Activity]:
             projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
             rows = self._rows.find({"starts_at": span, "$or": inside}, projection, limit=count)
-            return list(rows.sort("starts_at", order))
+            return cast(list[Activity], list(rows.sort("starts_at", order)))
 
         upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
         started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))

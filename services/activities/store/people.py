@@ -25,6 +25,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.activities.domain.records import Activity
 from shared.contracts.volunteer_fields import ON_ROSTER
 from shared.copies import Replica
 from shared.storage.mongo import Db, Document
@@ -63,7 +64,7 @@ class People(Replica):
         query = {"team_ids": team_id, "status": "active"}
         return list(self.rows.find(query, {"qualifications": 1, "earned": 1}, limit=limit))
 
-    def to_call(self, activities: Iterable[Document]) -> dict[str, dict[str, str]]:
+    def to_call(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.
 
         The name and personal phone of someone who has left or is suspended are withheld.

@@ -19,6 +19,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
+from services.activities.domain.records import Activity
 from services.activities.domain.sign_up_rules import counter_id
 from shared.storage.mongo import Db, Document
 
@@ -55,7 +56,7 @@ class Places:
         counters = self.rows.find({"activity_id": activity_id}, session=session)
         return {row["_id"]: row for row in counters}
 
-    def set_places(self, activity: Document, revision: int, session: ClientSession) -> None:
+    def set_places(self, activity: Activity, revision: int, session: ClientSession) -> None:
         """Set the capacity of each role of ``activity``; new counters start at zero.
 
         Unchanged counters are written too, to force a conflict with concurrent sign-ups.

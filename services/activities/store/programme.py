@@ -1,8 +1,9 @@
 """Queries for the public activity listing and calendar. Long text fields are not loaded."""
 
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
+from services.activities.domain.records import Activity
 from services.activities.store.activities import COLLECTION
 from shared.storage.mongo import Db, Document
 
@@ -34,7 +35,7 @@ class Programme:
 
     def list_starting_between(
         self, begin: datetime, end: datetime, limit: int, *, over: bool
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Return up to ``limit`` activities with an uncancelled shift starting in [begin, end).
 
         With ``over``, include ended and closed activities. The order is undefined.
@@ -43,7 +44,7 @@ class Programme:
             "status": {"$in": list(_PUBLIC_STATUSES)} if over else "published",
             "shifts": {"$elemMatch": {"cancelled": None, "start": {"$gte": begin, "$lt": end}}},
         }
-        return list(self._rows.find(match, _SUMMARY_PROJECTION, limit=limit))
+        return cast(list[Activity], list(self._rows.find(match, _SUMMARY_PROJECTION, limit=limit)))
 
     def kinds(self, now: datetime) -> list[str]:
         """Return the kinds of upcoming activities, sorted."""

@@ -5,10 +5,11 @@ and for name within an organisation, so later pages cost the same as the first.
 """
 
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.activities.domain.records import SignUp
 from services.activities.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.store.roster_query import RosterQuery
 from shared.clock import Clock, system_clock
@@ -69,7 +70,7 @@ class Rosters:
 
     def page(
         self, query: RosterQuery, sort: str, after: list[Any] | None, limit: int
-    ) -> tuple[list[Document], list[Any] | None]:
+    ) -> tuple[list[SignUp], list[Any] | None]:
         """Return up to ``limit`` rows and the next cursor values (None on the last page).
 
         ``sort`` is a key of SORTS, prefixed with "-" for descending order.
@@ -86,14 +87,14 @@ class Rosters:
             if len(rows) > limit:
                 break
         if len(rows) <= limit:
-            return rows, None
-        return rows[:limit], [rows[limit - 1].get(field) for field in fields]
+            return cast(list[SignUp], rows), None
+        return cast(list[SignUp], rows[:limit]), [rows[limit - 1].get(field) for field in fields]
 
-    def all(self, query: RosterQuery, sort: str) -> Iterator[Document]:
+    def all(self, query: RosterQuery, sort: str) -> Iterator[SignUp]:
         """Stream all matching rows in order."""
         fields, direction = parse_sort(sort)
         cursor = self._rows.find(query.filter(), {"outbox": 0}, batch_size=1000)
-        yield from cursor.sort([(field, direction) for field in fields])
+        yield from cast(Iterator[SignUp], cursor.sort([(field, direction) for field in fields]))
 
     def count(self, query: RosterQuery, limit: int) -> int:
         """Count the matching rows, stopping at ``limit``."""

@@ -5,10 +5,11 @@ field and are recognised by ``copied_from`` together with ``drafted_under``.
 """
 
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel
 
+from services.activities.domain.records import Activity, ActivityBase
 from shared.storage.mongo import Db, Document
 
 INDEXES = {
@@ -21,7 +22,7 @@ _OCCURRENCE: Document = {"drafted_under": {"$exists": True}}
 _MAX_COPY_DEPTH = 30
 
 
-def series_of(activity: Document) -> str:
+def series_of(activity: ActivityBase) -> str:
     """Return the id of the activity's series, or its own id if it is not an occurrence."""
     if activity.get("series"):
         return str(activity["series"])
@@ -35,7 +36,7 @@ class SeriesQueries:
     def __init__(self, database: Db) -> None:
         self._rows = database["activities"]
 
-    def find_series_id(self, activity: Document) -> str:
+    def find_series_id(self, activity: Activity) -> str:
         """Return the series id by following copies back to the original activity."""
         current = activity
         for _ in range(_MAX_COPY_DEPTH):
@@ -46,7 +47,7 @@ class SeriesQueries:
             source = self._rows.find_one({"_id": current["copied_from"]}, {"outbox": 0})
             if source is None:
                 return str(current["copied_from"])
-            current = source
+            current = cast(Activity, source)
         return str(current["_id"])
 
     def next_activity_id(self, series: str, since: datetime) -> str | None:
@@ -60,13 +61,15 @@ class SeriesQueries:
         activity = self._rows.find_one(match, {"_id": 1}, sort=[("starts_at", ASCENDING)])
         return activity["_id"] if activity else None
 
-    def list_activities(self, series: str, since: datetime | None = None) -> list[Document]:
+    def list_activities(self, series: str, since: datetime | None = None) -> list[Activity]:
         """Return the series' activities, including cancelled ones, by start time from ``since``."""
         match = self._members_filter(series)
         if since is not None:
             match["starts_at"] = {"$gte": since}
         activities = self._rows.find(match, {"outbox": 0})
-        return list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
+        return cast(
+            list[Activity], list(activities.sort([("starts_at", ASCENDING), ("_id", ASCENDING)]))
+        )
 
     def _members_filter(self, series: str) -> Document:
         alternatives: list[dict[str, Any]] = [{"_id": series}, {"series": series}]

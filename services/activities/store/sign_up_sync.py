@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import cast
 
 from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
@@ -11,6 +11,7 @@ from pymongo.client_session import ClientSession
 from services.activities.domain import payloads
 from services.activities.domain.courses import lessons
 from services.activities.domain.edit_effects import active_shift_ids
+from services.activities.domain.records import Activity, SignUp, SignUpChanges
 from services.activities.domain.terminations import ACTIVITY
 from services.activities.store import sign_ups
 from shared.copies import subtree_conditions
@@ -37,7 +38,7 @@ class SignUpSync:
     def __init__(self, database: Db) -> None:
         self.rows = database[sign_ups.COLLECTION]
 
-    def list_outdated(self, activity: Document, limit: int) -> list[Document]:
+    def list_outdated(self, activity: Activity, limit: int) -> list[SignUp]:
         """Return the sign-ups not yet updated to the activity's revision.
 
         Covers live sign-ups and those ended by a cancellation that was undone. A course's are
@@ -53,19 +54,17 @@ class SignUpSync:
         rows = self.rows.find(query, {"outbox": 0}, limit=limit)
         if lessons(activity):
             rows = rows.sort([("volunteer_id", 1), ("start", 1)])
-        return list(rows)
+        return cast(list[SignUp], list(rows))
 
-    def list_live(self, activity_id: str) -> Iterator[Document]:
+    def list_live(self, activity_id: str) -> Iterator[SignUp]:
         """Return the activity's accepted, waitlisted and pending sign-ups."""
         query = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
-        return self.rows.find(query, {"outbox": 0})
+        return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}))
 
-    def list_live_for_people(
-        self, volunteer_ids: Iterable[str], now: datetime
-    ) -> Iterator[Document]:
+    def list_live_for_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[SignUp]:
         """Return these people's live sign-ups for shifts that are not over."""
         query = {"volunteer_id": {"$in": [*volunteer_ids]}, **_live_filter(now)}
-        return self.rows.find(query, {"outbox": 0})
+        return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}))
 
     def list_flagged_activities(
         self, paths: Sequence[str], now: datetime, limit: int
@@ -91,7 +90,7 @@ class SignUpSync:
             for group in self.rows.aggregate(pipeline, hint="flagged")
         ]
 
-    def counts(self, activity: Document, session: ClientSession) -> dict[str, dict[str, int]]:
+    def counts(self, activity: Activity, session: ClientSession) -> dict[str, dict[str, int]]:
         """Count sign-ups by capacity counter id and status.
 
         Cancelled sign-ups of a restored shift count under their earlier status.
@@ -123,7 +122,7 @@ class SignUpSync:
             counts.setdefault(row["_id"]["place"], {})[row["_id"]["status"]] = row["rows"]
         return counts
 
-    def waitlist_position(self, row: Document) -> int:
+    def waitlist_position(self, row: SignUp) -> int:
         """Return a restored sign-up's waitlist position, counting those yet to be restored."""
         role = {"shift_id": row["shift_id"], "role_id": row["role_id"]}
         restorable = {"status": "cancelled", "ended.by": ACTIVITY, "ended.was": "waitlisted"}
@@ -133,7 +132,7 @@ class SignUpSync:
         ]
         return self.rows.count_documents({**role, "$or": ahead}) + 1
 
-    def sync_people(self, people: Mapping[str, Mapping[str, Any]]) -> None:
+    def sync_people(self, people: Mapping[str, SignUpChanges]) -> None:
         """Copy each person's fields (keyed by volunteer id) to their outdated sign-ups."""
         rows = self.rows.find(
             {"volunteer_id": {"$in": list(people)}}, {"volunteer_id": 1, "person_revision": 1}

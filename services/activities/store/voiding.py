@@ -1,18 +1,14 @@
-"""Queries for voiding and restoring activities. Fields, absent until the first voiding:
-
-activities.voided    None | {status, reason, cancelled_at} as they were before
-activities.void_log  [{action: voided | restored, reason, by, at}]
-sign_ups.voided      None | {status, reason, first_in_at} as they were before, and the
-                     ``attendance_ids`` that a restore brings back
-"""
+"""Queries for voiding and restoring activities."""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.activities.domain.credits import BACK_ENTRY
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.voiding import SignUpUpdate
 from services.activities.store import activities, sign_ups
 from services.activities.store.titles import normalise_title
@@ -31,7 +27,7 @@ class Voiding:
 
     def duplicates_of(
         self, organisation_id: str, title: str, start: datetime, end: datetime
-    ) -> list[Document]:
+    ) -> list[Activity]:
         """Return the counted activities of this organisation and title that overlap the times."""
         overlaps = {"cancelled": None, "start": {"$lt": end}, "end": {"$gt": start}}
         query = {
@@ -41,7 +37,9 @@ class Voiding:
             "search": normalise_title(title),
             "shifts": {"$elemMatch": overlaps},
         }
-        return list(self._activities.find(query, ["organisation_path", "results"]))
+        return cast(
+            list[Activity], list(self._activities.find(query, ["organisation_path", "results"]))
+        )
 
     def count_attendees(self, activity_id: str) -> int:
         """Count the people with any attendance record at an activity."""
@@ -53,20 +51,21 @@ class Voiding:
         query = {"_id": {"$in": list(activity_ids)}, "void_log": {"$exists": True}}
         return [row["_id"] for row in self._activities.find(query, {"_id": 1})]
 
-    def list_outdated(
-        self, activity: Document, limit: int, session: ClientSession
-    ) -> list[Document]:
+    def list_outdated(self, activity: Activity, limit: int, session: ClientSession) -> list[SignUp]:
         """Return sign-ups that still have to be voided or restored to match their activity."""
         query: Document = {"voided": {"$ne": None}}
         if activity["voided"]:
             counted = {"$elemMatch": {"void": False, "checked_in_by": {"$ne": BACK_ENTRY}}}
             query = {"$or": [{"voided": None}, {"intervals": counted}, _CHECKED_IN]}
         query["activity_id"] = activity["_id"]
-        return list(self._sign_ups.find(query, {"outbox": 0}, limit=limit, session=session))
+        return cast(
+            list[SignUp],
+            list(self._sign_ups.find(query, {"outbox": 0}, limit=limit, session=session)),
+        )
 
     def save(
         self,
-        updates: Iterable[tuple[Document, SignUpUpdate, Sequence[OutboxEntry]]],
+        updates: Iterable[tuple[SignUp, SignUpUpdate, Sequence[OutboxEntry]]],
         session: ClientSession,
     ) -> None:
         """Write sign-ups that were read in this transaction, each with its events."""

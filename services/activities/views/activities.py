@@ -6,14 +6,25 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.domain import courses
+from services.activities.domain.case_links import to_coordinates
 from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.records import (
+    Activity,
+    ActivityBase,
+    ActivityView,
+    Role,
+    RoleView,
+    Shift,
+    ShiftBase,
+    ShiftView,
+    fill_defaults,
+)
 from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
 from services.activities.store.programme import shift_overlap_filter
 from services.activities.store.titles import normalise_title
 from shared import paging
 from shared.auth import Identity, OutOfScope
-from shared.contracts.activity_fields import with_defaults
 from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -27,12 +38,17 @@ class HalfAPoint(Invalid):
     en = "Provide both latitude and longitude."
 
 
-def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> JsonDict:
+def get_activity_view(activity_id: str, identity: Identity | None, *, store: Store) -> ActivityView:
+    """Return a serialised activity. Raises NoSuchActivity."""
+    return serialise_activity(get_visible_activity(activity_id, identity, store=store), store)
+
+
+def get_visible_activity(activity_id: str, identity: Identity | None, *, store: Store) -> Activity:
     """Return an activity. Raises NoSuchActivity, also for a draft the caller may not see."""
     row = store.activities.get(activity_id)
     if row is None or (row["status"] == "draft" and not _may_manage(identity, row)):
         raise NoSuchActivity()
-    return serialise_activity(row, store)
+    return row
 
 
 def search_activities(
@@ -105,12 +121,12 @@ def _scope_paths(
     return [requested_path]
 
 
-def serialise_activity(row: Document, store: Store) -> JsonDict:
+def serialise_activity(row: Activity, store: Store) -> ActivityView:
     """Serialise one activity for a response."""
     return serialise_activities([row], store)[0]
 
 
-def serialise_activities(rows: Sequence[Document], store: Store) -> list[JsonDict]:
+def serialise_activities(rows: Sequence[Activity], store: Store) -> list[ActivityView]:
     """Serialise activities with names and place counts, using three queries in total."""
     counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
     contacts = store.people.to_call(rows)
@@ -119,18 +135,19 @@ def serialise_activities(rows: Sequence[Document], store: Store) -> list[JsonDic
 
 
 def _serialise(
-    row: Document,
+    row: Activity,
     counters: Mapping[str, Document],
     contacts: Mapping[str, Document],
     organisations: Mapping[str, Document],
-) -> JsonDict:
+) -> ActivityView:
     in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
+    base: ActivityBase = fill_defaults(row)
     return {
-        **with_defaults(row),
+        **base,
         "activity_id": row["_id"],
         "take_back_until": _undo_deadline(row),
         "voided": bool(row.get("voided")),
-        "point": _serialise_point(row["point"]),
+        "point": to_coordinates(row["point"]),
         "course": courses.get_course_terms(row),
         "organisation": organisations[organisation_id]["name"]
         if organisation_id in organisations
@@ -145,33 +162,27 @@ def _serialise(
     }
 
 
-def _undo_deadline(row: Document) -> datetime | None:
+def _undo_deadline(row: Activity) -> datetime | None:
     before = row.get("before")
     return before["until"] if before and before["revision"] == row["revision"] else None
 
 
-def shifts_with_counts(row: Document, counters: Mapping[str, Document]) -> list[JsonDict]:
+def shifts_with_counts(row: Activity, counters: Mapping[str, Document]) -> list[ShiftView]:
     """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
-    return [
-        {**shift, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
-        for shift in row["shifts"]
-    ]
+    return [_shift_with_counts(shift, counters) for shift in row["shifts"]]
 
 
-def _role_with_counts(
-    shift: Document, role: Document, counters: Mapping[str, Document]
-) -> JsonDict:
+def _shift_with_counts(shift: Shift, counters: Mapping[str, Document]) -> ShiftView:
+    base: ShiftBase = shift
+    return {**base, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
+
+
+def _role_with_counts(shift: Shift, role: Role, counters: Mapping[str, Document]) -> RoleView:
     counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
-    counts = {name: counter.get(name, 0) for name in ("taken", "waiting", "applied")}
-    return {**role, **counts, "free": max(0, role["places"] - counts["taken"])}
+    taken, waiting, applied = (counter.get(name, 0) for name in ("taken", "waiting", "applied"))
+    free = max(0, role["places"] - taken)
+    return {**role, "taken": taken, "waiting": waiting, "applied": applied, "free": free}
 
 
-def _serialise_point(point: Document | None) -> JsonDict | None:
-    if point is None:
-        return None
-    longitude, latitude = point["coordinates"]
-    return {"latitude": latitude, "longitude": longitude}
-
-
-def _may_manage(identity: Identity | None, row: Document) -> bool:
+def _may_manage(identity: Identity | None, row: Activity) -> bool:
     return identity is not None and identity.reaches("organiser", row["organisation_path"])

@@ -5,11 +5,11 @@ from datetime import datetime
 from services.activities.context import Context
 from services.activities.domain import courses, sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import Activity, SignUp, fill_defaults
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.store import Store
 from services.activities.views import activities, sign_ups
 from shared.auth import Identity
-from shared.contracts.activity_fields import with_defaults
 from shared.json_types import JsonDict
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
@@ -17,15 +17,23 @@ from shared.storage.mongo import Document
 _MAX_MESSAGES = 20
 
 
+class SignUpDetails(sign_ups.SignUpView):
+    """A sign-up as the volunteer's own page shows it."""
+
+    activity: Activity
+    messages: list[Document]
+    lessons: int  # in the course; 0 if this is not a lesson
+
+
 def get_activity_details(
-    activity_id: str, identity: Identity | None, *, context: Context, now: datetime
+    stored: Activity, identity: Identity | None, *, context: Context, now: datetime
 ) -> JsonDict:
-    """Return the serialised activity with the caller's sign-ups. Raises NoSuchActivity.
+    """Return the serialised activity with the caller's sign-ups.
 
     Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
     """
-    activity = activities.get_activity_view(activity_id, identity, store=context.store)
-    rows = context.store.mine.in_activity(identity.volunteer_id, activity_id) if identity else {}
+    activity = activities.serialise_activity(stored, context.store)
+    rows = context.store.mine.in_activity(identity.volunteer_id, stored["_id"]) if identity else {}
     own_sign_ups = sign_ups.serialise_sign_ups(list(rows.values()), context=context, now=now)
     by_shift = {
         sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}
@@ -43,7 +51,7 @@ def get_activity_details(
     return {**activity, "shifts": shifts}
 
 
-def _can_sign_up_again(row: Document) -> bool:
+def _can_sign_up_again(row: SignUp) -> bool:
     """Return whether the volunteer may sign up for this shift again."""
     try:
         sign_up_rules.check_can_sign_up_again(row)
@@ -54,13 +62,13 @@ def _can_sign_up_again(row: Document) -> bool:
 
 def get_sign_up_details(
     sign_up_id: str, volunteer_id: str, *, context: Context, now: datetime
-) -> JsonDict:
+) -> SignUpDetails:
     """Return the volunteer's sign-up with its ``activity``, ``messages`` and ``lessons`` count.
 
     Raises NoSuchSignUp.
     """
     row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
-    activity = with_defaults(context.store.activities.require(row["activity_id"]))
+    activity = fill_defaults(context.store.activities.require(row["activity_id"]))
     sign_up = sign_ups.serialise_sign_up(row, context=context, now=now)
     messages = (
         context.store.messages.list_for_sign_up(row, _MAX_MESSAGES)
@@ -71,7 +79,7 @@ def get_sign_up_details(
     return {**sign_up, "activity": activity, "messages": messages, "lessons": lessons}
 
 
-def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> Document:
+def get_own_sign_up(sign_up_id: str, volunteer_id: str, *, store: Store) -> SignUp:
     """Return the volunteer's own sign-up as stored. Raises NoSuchSignUp."""
     row = store.sign_ups.get(sign_up_id)
     if row is None or row["volunteer_id"] != volunteer_id:

@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from services.activities.domain.photos import NoSuchPhoto
+from services.activities.domain.records import Activity
 from services.activities.store import Store
 from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity
@@ -30,7 +31,7 @@ def get_archive_photo(
     return row
 
 
-def archive(activity: Document, *, store: Store, now: datetime) -> dict[str, Any]:
+def archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
     """Return {photos, numbers, messages, summary}. The caller must check access first."""
     activity_id = activity["_id"]
     return {

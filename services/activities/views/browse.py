@@ -8,9 +8,11 @@ the other upcoming shifts; ``opens_at`` is set only before sign-up opens.
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
+from typing import Final
 
 from services.activities.context import Context
 from services.activities.domain.courses import with_course_availability
+from services.activities.domain.records import Activity, ActivityBase, ActivityView, ShiftView
 from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
 from services.activities.store.series import series_of
@@ -20,7 +22,7 @@ from shared.storage.mongo import Document
 
 _LOOKAHEAD_WINDOWS = tuple(timedelta(days=days) for days in (5, 40))
 _MAX_SCANNED = 200
-_COUNT_FIELDS = ("free", "places", "waiting")
+_COUNT_FIELDS: Final = ("free", "places", "waiting")
 _MAX_PER_MONTH = 1000
 
 
@@ -53,15 +55,10 @@ def list_cards_between(
     rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, over=False)
     counters = store.places.get_many(_counter_ids(rows, begin, end))
     items = [
-        row
-        | {
-            "activity_id": row["_id"],
-            "shifts": [
-                shift
-                for shift in shifts_with_counts(row, counters)
-                if begin <= shift["start"] < end
-            ],
-        }
+        _card_source(
+            row,
+            [shift for shift in shifts_with_counts(row, counters) if begin <= shift["start"] < end],
+        )
         for row in rows
     ]
     available = [
@@ -97,15 +94,18 @@ def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list
     """Return cards for all activities starting before ``until``."""
     rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, over=False)
     counters = store.places.get_many(_counter_ids(rows, now, until))
-    items = [
-        row | {"activity_id": row["_id"], "shifts": shifts_with_counts(row, counters)}
-        for row in rows
-    ]
+    items = [_card_source(row, shifts_with_counts(row, counters)) for row in rows]
     candidates = (build_card(item, now, now, until) for item in items)
     return [entry for entry in candidates if entry]
 
 
-def _counter_ids(rows: Iterable[Document], begin: datetime, end: datetime) -> list[str]:
+def _card_source(activity: ActivityBase, shifts: list[ShiftView]) -> ActivityView:
+    """Build the part of an activity's view that its card needs."""
+    view: ActivityView = {"activity_id": activity["_id"], "shifts": shifts}
+    return {**activity, **view}
+
+
+def _counter_ids(rows: Iterable[Activity], begin: datetime, end: datetime) -> list[str]:
     """Return the counter ids for this period only, as an activity may have years of shifts."""
     return [
         counter_id(shift["shift_id"], role["role_id"])
@@ -117,7 +117,7 @@ def _counter_ids(rows: Iterable[Document], begin: datetime, end: datetime) -> li
 
 
 def build_cards(
-    items: Iterable[JsonDict], now: datetime, bounds: tuple[datetime, datetime] | None = None
+    items: Iterable[ActivityView], now: datetime, bounds: tuple[datetime, datetime] | None = None
 ) -> list[JsonDict]:
     """Build a card for each activity, soonest first.
 
@@ -144,7 +144,7 @@ def collapse_series(entries: Iterable[JsonDict]) -> list[JsonDict]:
 
 
 def build_card(
-    item: JsonDict, now: datetime, since: datetime, until: datetime | None = None
+    item: ActivityView, now: datetime, since: datetime, until: datetime | None = None
 ) -> JsonDict | None:
     """Build an activity's card, or return None if it has no upcoming shift.
 
@@ -167,7 +167,7 @@ def build_card(
         candidate for candidate in open_shifts if any(role["free"] for role in candidate["roles"])
     ]
     shift = (available or open_shifts or upcoming)[0]
-    names = ("activity_id", "title", "kind", "address", "mode", "organisation_id")
+    names: Final = ("activity_id", "title", "kind", "address", "mode", "organisation_id")
     opens_at = item["opens_at"]
     return {
         **{name: item[name] for name in names},

@@ -1,16 +1,16 @@
 """Data for closing an activity: missing check-outs, no-shows and attendance totals."""
 
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.roster_rows import format_phone
 from services.activities.store import Store
-from shared.storage.mongo import Document
 
 MAX_REVIEW_ROWS = 200
 
 
-def closing(activity: Document, *, store: Store, now: datetime) -> dict[str, Any]:
+def closing(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
     """Return {numbers, still_in, forgotten, absent, photos} for an activity the caller manages.
 
     Each list has up to 200 people, sorted by name: {sign_up_id, shift_id, name, number, phone,
@@ -30,8 +30,8 @@ def closing(activity: Document, *, store: Store, now: datetime) -> dict[str, Any
     }
 
 
-def _serialise_row(row: Document) -> dict[str, Any]:
-    fields = ("shift_id", "volunteer_id", "name", "number", "role", "start", "end")
+def _serialise_row(row: SignUp) -> dict[str, Any]:
+    fields: Final = ("shift_id", "volunteer_id", "name", "number", "role", "start", "end")
     by_system = [
         interval for interval in row["intervals"] if interval["checked_out_by"] == "system"
     ]

@@ -16,7 +16,8 @@ def find_double_bookings(
     people = store.people.get_many({row["volunteer_id"] for row in accepted}) if accepted else {}
     conflicts = {
         row["sign_up_id"]: find_clash(
-            people[row["volunteer_id"]]["busy"], {**row, "_id": row["sign_up_id"]}
+            people[row["volunteer_id"]]["busy"],
+            {"_id": row["sign_up_id"], "start": row["start"], "end": row["end"]},
         )
         for row in accepted
         if row["volunteer_id"] in people

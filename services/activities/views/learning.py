@@ -1,17 +1,24 @@
 """Course views: a learner's progress and the organiser's attendance sheet (出勤簿)."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Literal
 
 from services.activities.context import Context
 from services.activities.domain import courses
+from services.activities.domain.records import Activity, Shift, SignUp
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from shared.json_types import JsonDict
-from shared.storage.mongo import Document
 
 _MAX_SUGGESTIONS = 5
+
+
+class LessonView(Shift):
+    """A lesson with the learner's sign-up and attendance status."""
+
+    row: SignUp
+    standing: str
 
 
 def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDict:
@@ -55,13 +62,16 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDic
 
 
 def _course_progress(
-    activity: Document, rows: Iterable[Document], context: Context, now: datetime
+    activity: Activity, rows: Iterable[SignUp], context: Context, now: datetime
 ) -> JsonDict | None:
     """Return the learner's progress in a course, or None if they have no lessons left."""
     by_shift = {row["shift_id"]: row for row in rows}
-    lessons = [
-        {**lesson, "row": by_shift[lesson["shift_id"]]}
-        | {"standing": _attendance_status(lesson, by_shift[lesson["shift_id"]], context, now)}
+    lessons: list[LessonView] = [
+        {
+            **lesson,
+            "row": by_shift[lesson["shift_id"]],
+            "standing": _attendance_status(lesson, by_shift[lesson["shift_id"]], context, now),
+        }
         for lesson in courses.lessons(activity)
         if lesson["shift_id"] in by_shift
     ]
@@ -90,7 +100,7 @@ def _course_progress(
     }
 
 
-def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> JsonDict:
+def attendance_sheet(activity: Activity, *, context: Context, now: datetime) -> JsonDict:
     """Return a course's attendance sheet as {lessons, learners}, with learners sorted by name.
 
     A learner is {name, number, volunteer_id, cells, attended, passed}. A cell is {standing,
@@ -123,7 +133,7 @@ def attendance_sheet(activity: Document, *, context: Context, now: datetime) -> 
 
 
 def _attendance_cell(
-    lesson: Mapping[str, Any], row: Document | None, context: Context, now: datetime
+    lesson: Shift, row: SignUp | None, context: Context, now: datetime
 ) -> JsonDict | None:
     if row is None:
         return None
@@ -137,15 +147,15 @@ def _attendance_cell(
     }
 
 
-def _attendance_status(
-    lesson: Mapping[str, Any], row: Document, context: Context, now: datetime
-) -> str:
+def _attendance_status(lesson: Shift, row: SignUp, context: Context, now: datetime) -> str:
     grace = timedelta(minutes=context.settings.lesson_grace_minutes)
     return courses.attendance_status(lesson, row, now, grace)
 
 
-def _group_by(rows: Iterable[Document], name: str) -> dict[str, list[Document]]:
-    groups: defaultdict[str, list[Document]] = defaultdict(list)
+def _group_by(
+    rows: Iterable[SignUp], name: Literal["activity_id", "volunteer_id"]
+) -> dict[str, list[SignUp]]:
+    groups: defaultdict[str, list[SignUp]] = defaultdict(list)
     for row in rows:
         groups[row[name]].append(row)
     return groups

@@ -1,10 +1,10 @@
 """An organiser's activities grouped by stage, with sign-up counts and outstanding tasks."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity, Shift
 from services.activities.store import Store
 from services.activities.views.activities import serialise_activities
 from shared.auth import Identity
@@ -38,7 +38,7 @@ def my_activities(
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
 
-    def serialise(rows: Sequence[Document]) -> list[JsonDict]:
+    def serialise(rows: Sequence[Activity]) -> list[JsonDict]:
         return [by_id[row["_id"]] for row in rows]
 
     return {
@@ -79,16 +79,14 @@ def done(
     return list(by_id.values()), len(rows) > _PAGE_SIZE
 
 
-def list_recent(identity: Identity, *, store: Store) -> list[Document]:
+def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
     """Return the caller's latest activities, offered as templates to copy."""
     owner_filter = _owner_filter(identity, False, store)
     query: Document = {"status": {"$ne": "draft"}}
     return store.organised.activities(owner_filter, query, _MAX_RECENT, newest=True)
 
 
-def find_current_shift(
-    activity: Mapping[str, Any], now: datetime, early: timedelta
-) -> Document | None:
+def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> Shift | None:
     """Return the first shift that is running or starts within ``early``."""
     active = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     return next((s for s in active if s["start"] - early <= now < s["end"]), None)
@@ -99,7 +97,7 @@ def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document
     return store.organised.owner_filter(identity.volunteer_id, paths or None)
 
 
-def _with_counts(rows: Sequence[Document], store: Store, now: datetime) -> dict[str, JsonDict]:
+def _with_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, JsonDict]:
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
     still_in, forgotten = (

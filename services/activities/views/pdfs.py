@@ -9,6 +9,7 @@ from threading import Lock
 from typing import Any
 
 from services.activities.context import Context
+from services.activities.domain.records import ActivityView
 from shared.site import letterhead
 
 BLANK_LINES = 8
@@ -121,7 +122,7 @@ def _format_shift_times(shift: Mapping[str, Any], zone: tzinfo) -> str:
 
 
 def poster_pdf(
-    activity: Mapping[str, Any], url: str, language: str, *, now: datetime, context: Context
+    activity: ActivityView, url: str, language: str, *, now: datetime, context: Context
 ) -> bytes:
     """Render a one-page poster with the title, times, address and a QR code for ``url``."""
     from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet

@@ -10,6 +10,7 @@ from services.activities.domain.check_in_rules import (
     own_code_refusal,
 )
 from services.activities.domain.corrections import NoSuchAttendance, find_interval
+from services.activities.domain.records import Interval, SignUp
 from services.activities.domain.roster_rows import (
     minutes_credited,
     minutes_present,
@@ -20,9 +21,14 @@ from services.activities.views.managed_activity import get_managed_activity
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.json_types import JsonDict
-from shared.storage.mongo import Document
 
 _MAX_RECENT = 100
+
+
+class IntervalView(Interval):
+    """An attendance interval with its length."""
+
+    minutes: int
 
 
 class AttendanceSummary(NamedTuple):
@@ -31,12 +37,12 @@ class AttendanceSummary(NamedTuple):
     ``credited`` is None until the hours service reports the credited minutes.
     """
 
-    intervals: list[JsonDict]
+    intervals: list[IntervalView]
     minutes: int
     credited: int | None
 
 
-def check_in_state(row: Document | None, now: datetime, rules: CheckInRules) -> JsonDict:
+def check_in_state(row: SignUp | None, now: datetime, rules: CheckInRules) -> JsonDict:
     """Return the check-in state as {row, since, refusal}.
 
     ``since`` is the check-in time, if checked in; ``refusal`` is why the volunteer cannot proceed.
@@ -57,9 +63,9 @@ def check_in_state_for_shift(
     return check_in_state(row, now, rules)
 
 
-def summarise_attendance(row: Document) -> AttendanceSummary:
+def summarise_attendance(row: SignUp) -> AttendanceSummary:
     """Summarise the time volunteered on a sign-up."""
-    intervals = [
+    intervals: list[IntervalView] = [
         {**interval, "minutes": interval_minutes(interval)} for interval in valid_intervals(row)
     ]
     return AttendanceSummary(intervals, minutes_present(row), minutes_credited(row))
@@ -67,7 +73,7 @@ def summarise_attendance(row: Document) -> AttendanceSummary:
 
 def get_managed_interval(
     attendance_id: str, by: Identity, *, store: Store
-) -> tuple[Document, JsonDict]:
+) -> tuple[SignUp, IntervalView]:
     """Return a sign-up and one of its completed intervals, if the caller manages the activity.
 
     Raises NoSuchAttendance, OutOfScope.
@@ -81,6 +87,6 @@ def get_managed_interval(
 
 
 def list_attendance_history(volunteer_id: str, *, store: Store) -> list[JsonDict]:
-    """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``summarise_attendance``."""
+    """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``given``."""
     rows = store.mine.list_latest(volunteer_id, _MAX_RECENT)
     return [{**row, "given": summarise_attendance(row)} for row in rows]

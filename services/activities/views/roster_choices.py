@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from services.activities.domain.records import Activity, Shift
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.storage.mongo import Document
@@ -18,8 +19,8 @@ class Choices:
 
     organisations: list[Document]
     teams: list[Document]
-    activities: list[Document]
-    shifts: list[Document]
+    activities: list[Activity]
+    shifts: list[Shift]
 
 
 def roster_choices(

@@ -2,16 +2,30 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, TypedDict
 
 from services.activities.context import Context
 from services.activities.domain import sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import Activity, SignUp
 from services.activities.settings import ActivitySettings
 from shared import paging
 from shared.auth import Identity
 from shared.json_types import JsonDict
 from shared.storage.mongo import Document
+
+
+class _DeadlineAndConflict(TypedDict):
+    withdraw_until: datetime | None
+    overlaps: Mapping[str, Any] | None  # the clashing busy time
+
+
+class SignUpView(SignUp, _DeadlineAndConflict):
+    """A sign-up as pages and API responses receive it."""
+
+    sign_up_id: str
+    position: int | None  # on the waitlist
+    contact: dict[str, str] | None  # name and phone of the person in charge
 
 
 def list_own_sign_ups(
@@ -28,7 +42,7 @@ def list_own_sign_ups(
     return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 
-def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> JsonDict:
+def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> SignUpView:
     """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:
@@ -39,14 +53,14 @@ def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime)
     return serialise_sign_up(row, context=context, now=now)
 
 
-def serialise_sign_up(row: Document, *, context: Context, now: datetime) -> JsonDict:
+def serialise_sign_up(row: SignUp, *, context: Context, now: datetime) -> SignUpView:
     """Serialise one sign-up for a response."""
     return serialise_sign_ups([row], context=context, now=now)[0]
 
 
 def serialise_sign_ups(
-    rows: Sequence[Document], *, context: Context, now: datetime
-) -> list[JsonDict]:
+    rows: Sequence[SignUp], *, context: Context, now: datetime
+) -> list[SignUpView]:
     """Serialise sign-ups with their waitlist position, cancellation deadline and contact."""
     if not rows:
         return []
@@ -71,13 +85,13 @@ def serialise_sign_ups(
 
 
 def _deadline_and_conflict(
-    row: Document,
-    activity: Document,
+    row: SignUp,
+    activity: Activity,
     people: Mapping[str, Document],
     now: datetime,
     settings: ActivitySettings,
-) -> JsonDict:
-    """Return {withdraw_until, overlaps}: the cancellation deadline and any conflicting shift."""
+) -> _DeadlineAndConflict:
+    """Return the cancellation deadline and any conflicting shift."""
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
     until = sign_up_rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now

@@ -6,9 +6,9 @@ from math import ceil
 from typing import Literal
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.sign_up_rules import ACTIVE_STATUSES
 from services.activities.store.own_sign_ups import LONGEST_SHIFT
-from shared.storage.mongo import Document
 
 # The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
 # to count. It is short so that several tours fit in a row without overlapping.
@@ -27,8 +27,8 @@ class Progress:
     """The next thing to do. ``wait_seconds`` is the time until a check-out earns a minute."""
 
     stage: Stage
-    activity: Document | None = None
-    sign_up: Document | None = None
+    activity: Activity | None = None
+    sign_up: SignUp | None = None
     wait_seconds: int = 0
     credited_minutes: int = 0
 
@@ -59,7 +59,7 @@ def tour_progress(
     return _attendance_progress(activity, sign_up, now)
 
 
-def _attendance_progress(activity: Document, sign_up: Document, now: datetime) -> Progress:
+def _attendance_progress(activity: Activity, sign_up: SignUp, now: datetime) -> Progress:
     counts_from = sign_up["start"] - _EARLY_ARRIVAL
     if sign_up["open"]:
         first_minute = _whole_minute(max(sign_up["open"]["at"], counts_from))

@@ -3,12 +3,12 @@
 from services.activities.context import Context
 from services.activities.domain.courses import has_missed_lesson
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import SignUp
 from services.activities.domain.terminations import Termination, termination_fields
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
 from shared.refusal import Changed, Conflict
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -17,7 +17,7 @@ class NotAbsent(Conflict):
     en = "You can only do this for a learner who was absent from a lesson."
 
 
-def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> Document:
+def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Excuse an absence and return the sign-up.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed.
@@ -31,7 +31,7 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> Docume
     return {**row, **fields}
 
 
-def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Document:
+def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Load the sign-up for a missed lesson, or one that this command has already updated.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent.

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from services.activities.context import Context
 from services.activities.domain.courses import valid_passes
+from services.activities.domain.records import required
 from shared.contracts.activities_courses import QualificationDue
 from shared.storage.outbox import fact
 
@@ -33,7 +34,7 @@ def remind_of_end(*, context: Context) -> None:
                 "until": entry["until"],
                 "next_course": next_course and next_course["title"],
                 "next_date": next_course
-                and next_course["starts_at"].astimezone(context.zone).date().isoformat(),
+                and required(next_course["starts_at"]).astimezone(context.zone).date().isoformat(),
             }
             event = fact(QualificationDue, person["_id"], data, at=now)
             context.store.learners.mark_reminded(person["_id"], entry, [] if renewed else [event])

@@ -7,12 +7,12 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, eligibility, sign_up_rules
+from services.activities.domain.records import Activity, SignUp
 from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
 from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from shared.ids import id_from
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 _PLACEMENT_MODES: dict[str, PlacementMode] = {
@@ -32,12 +32,12 @@ def join_added_lessons(activity_id: str, *, context: Context) -> None:
             _enrol_learner(activity_id, volunteer_id, context)
 
 
-def learners_to_enrol(activity: Document, *, context: Context) -> list[str]:
+def learners_to_enrol(activity: Activity, *, context: Context) -> list[str]:
     """Return the ids of learners missing from an upcoming lesson, accepted learners first."""
     now = context.clock()
     if not courses.upcoming_lesson_ids(activity, now):
         return []
-    learners: defaultdict[str, list[Document]] = defaultdict(list)
+    learners: defaultdict[str, list[SignUp]] = defaultdict(list)
     for row in context.store.learners.list_sign_ups(activity["_id"]):
         learners[row["volunteer_id"]].append(row)
     ranked = [
@@ -61,7 +61,7 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
         ]
         rows = store.sign_ups.list_by_ids(sign_up_ids, session)
         mode = _PLACEMENT_MODES.get(courses.enrolment_status(rows, now), "first_come")
-        new_sign_ups: list[tuple[Document, dict[str, Any]]] = []
+        new_sign_ups: list[tuple[SignUp, dict[str, Any]]] = []
         for shift, role in courses.lessons_added_since_enrolment(activity, rows, now):
             row = build_sign_up(None, activity, shift, role, person, None, now, settings)
             row["team_waived"] = any(map(eligibility.is_team_waived, rows))

@@ -11,20 +11,20 @@ from services.activities.domain.attendance import (
     closed,
     new_check_in,
 )
+from services.activities.domain.records import SignUp, SignUpChanges
 from services.activities.operations.courses.excuse_absence import get_absent_sign_up
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import command_id
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
 _CHECK_IN_METHOD = "correction"
 
 
-def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> Document:
+def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:
     """Record attendance for the whole lesson and return the sign-up.
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, Changed.
@@ -35,7 +35,7 @@ def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> 
         return row
     opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
     interval = closed(opened, row["end"], _CHECK_IN_METHOD, recorder)
-    fields = {"status": "accepted", "first_in_at": row["start"]}
+    fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}
     event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock())
     if not context.store.sign_ups.save(Change(row, fields, [event], interval)):
         raise Changed()

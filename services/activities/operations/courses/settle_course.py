@@ -6,6 +6,7 @@ from collections.abc import Collection, Sequence
 from services.activities.context import Context
 from services.activities.domain import courses
 from services.activities.domain.edit_undo import is_over
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.role_credits import TRAINING
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_people
 from shared.contracts.activities_courses import CoursePassed
@@ -42,14 +43,14 @@ def settle_course(events: Sequence[Event], *, context: Context) -> None:
             )
 
 
-def settle(activity: Document, volunteer_ids: Collection[str] = (), *, context: Context) -> None:
+def settle(activity: Activity, volunteer_ids: Collection[str] = (), *, context: Context) -> None:
     """Store results on the learners' volunteer replicas and publish those that changed.
 
     An empty ``volunteer_ids`` means all learners. Raises Hold.
     """
     if courses.get_course_terms(activity) is None:
         return
-    rows: defaultdict[str, list[Document]] = defaultdict(list)
+    rows: defaultdict[str, list[SignUp]] = defaultdict(list)
     for row in context.store.learners.list_sign_ups(activity["_id"], volunteer_ids):
         rows[row["volunteer_id"]].append(row)
     people = context.store.people.get_many(rows)

@@ -13,9 +13,13 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain.attendance import check_not_own_attendance, may_check_out
+from services.activities.domain.attendance import (
+    check_can_still_check_out,
+    check_not_own_attendance,
+)
 from services.activities.domain.check_in_rules import check_in_refusal
 from services.activities.domain.entry_errors import MoreToKnow, NumberOfNewPerson, UnclearName
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.sign_up_rules import AlreadySignedUp, counter_id
 from services.activities.operations.presence.find_walk_in import log_search
 from services.activities.operations.presence.prove_presence import get_check_in_rules
@@ -71,7 +75,7 @@ class Admission:
     """The state of one list while its lines are processed in order."""
 
     def __init__(
-        self, activity: Document, by: Identity, context: Context, *, dry_run: bool
+        self, activity: Activity, by: Identity, context: Context, *, dry_run: bool
     ) -> None:
         self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
         self._store = context.store
@@ -202,7 +206,7 @@ class Admission:
             raise _ConcurrentRegistration
 
     def _check_attendance(
-        self, row: Document, came_at: datetime, left_at: datetime | None, session: ClientSession
+        self, row: SignUp, came_at: datetime, left_at: datetime | None, session: ClientSession
     ) -> None:
         rules, person_id = get_check_in_rules(self._context.settings), row["volunteer_id"]
         pairs = self._store.attendance.lock_and_count_check_ins(
@@ -211,4 +215,4 @@ class Admission:
         if refusal := check_in_refusal(row, came_at, rules, pairs=pairs[person_id]):
             raise refusal
         if left_at:
-            may_check_out({**row, "open": {"at": came_at}}, left_at)
+            check_can_still_check_out(row, left_at)

@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain.attendance import closed, new_check_in
 from services.activities.domain.check_in_rules import CheckInRules, shares_a_day
+from services.activities.domain.records import SignUp, required
 from services.activities.domain.roll import Outcome, RollCallEntry, needs_write, refused, repeated
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.check_in import serialise_check_in
@@ -111,7 +112,7 @@ class _RollCallProcessor:
         return outcomes
 
     def _count_check_ins(
-        self, rows: dict[str, Document], session: ClientSession | None
+        self, rows: dict[str, SignUp], session: ClientSession | None
     ) -> dict[str, int] | None:
         if session is None:
             return None
@@ -123,7 +124,7 @@ class _RollCallProcessor:
     def _process_entry(
         self,
         call: RollCallEntry,
-        row: Document | None,
+        row: SignUp | None,
         writes: AttendanceWrites,
         check_in_counts: dict[str, int] | None,
         written: set[str],
@@ -141,7 +142,7 @@ class _RollCallProcessor:
             )
         except Refusal as error:
             return refused(error)
-        assert row is not None  # noqa: S101 (must_write refuses a missing row)
+        assert row is not None  # noqa: S101 (needs_write refuses a missing row)
         if is_new:
             write = self._build_write(call, row)
             writes[row["_id"]] = write
@@ -149,9 +150,9 @@ class _RollCallProcessor:
         attendance = _current_attendance(row)
         return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
-    def _build_write(self, call: RollCallEntry, row: Document) -> CheckInUpdate | Exit:
+    def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | Exit:
         if call.action == "out":
-            interval = closed(row["open"], self.now, call.way, self.recorder)
+            interval = closed(required(row["open"]), self.now, call.way, self.recorder)
             return closing(row, interval, self.now)
         opened = new_check_in(new_id(), self.now, call.way, self.recorder)
         marks = ("walk_in",) if call.walk_in else ()
@@ -159,7 +160,7 @@ class _RollCallProcessor:
         return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
 
 
-def _serialise_write(row: Document, write: CheckInUpdate | Exit) -> Document:
+def _serialise_write(row: SignUp, write: CheckInUpdate | Exit) -> Document:
     return (
         serialise_check_in(row, write.opened)
         if isinstance(write, CheckInUpdate)
@@ -167,7 +168,7 @@ def _serialise_write(row: Document, write: CheckInUpdate | Exit) -> Document:
     )
 
 
-def _current_attendance(row: Document) -> Document:
+def _current_attendance(row: SignUp) -> Document:
     return (
         serialise_check_in(row, row["open"])
         if row["open"]

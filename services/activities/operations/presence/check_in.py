@@ -4,7 +4,6 @@ Large events check in thousands within minutes, so the normal path verifies the 
 puts every rule in the write's filter. The sign-up is read only to explain a refusal.
 """
 
-from collections.abc import Mapping
 from datetime import datetime
 from hashlib import blake2b
 from typing import Any
@@ -18,6 +17,7 @@ from services.activities.domain.check_in_rules import (
     lockout_refusal,
     own_code_refusal,
 )
+from services.activities.domain.records import DeviceData, OpenCheckIn, SignUp
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
@@ -30,7 +30,7 @@ from services.activities.store.moves import CheckInUpdate
 from shared.context import command_key
 from shared.ids import id_from, new_id
 from shared.refusal import Refusal
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 
 _ATTEMPTS = 3
 
@@ -87,8 +87,10 @@ def _build_check_in(
     used_digits = proof.way == "code"
     return CheckInUpdate(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
-        opened=new_check_in(new_id(), now, proof.way, None)
-        | build_device_data(claim, proof, settings),
+        opened={
+            **new_check_in(new_id(), now, proof.way, None),
+            **build_device_data(claim, proof, settings),
+        },
         day=rules.day(now),
         pairs_a_day=rules.pairs_a_day,
         by_code=proof.by_code,
@@ -99,12 +101,12 @@ def _build_check_in(
     )
 
 
-def build_device_data(claim: Claim, proof: Proof, settings: ActivitySettings) -> dict[str, Any]:
+def build_device_data(claim: Claim, proof: Proof, settings: ActivitySettings) -> DeviceData:
     """Return the device hash and distance used for anomaly detection in the hours service.
 
     The device id is stored as a keyed hash, which only reveals whether two devices match.
     """
-    data: dict[str, Any] = {}
+    data: DeviceData = {}
     if claim.device is not None:
         key = settings.code_secret.encode()[:64]
         data["device"] = blake2b(claim.device.encode(), key=key, digest_size=12).hexdigest()
@@ -132,7 +134,7 @@ def _check_in_with_lock(entry: CheckInUpdate, store: Store) -> tuple[bool, int |
 
 
 def _explain_refusal(
-    row: Document | None,
+    row: SignUp | None,
     proof: Proof,
     now: datetime,
     settings: ActivitySettings,
@@ -145,7 +147,7 @@ def _explain_refusal(
     return own_code_refusal(row) if proof.by_code else None
 
 
-def serialise_check_in(row: Mapping[str, Any], opened: Mapping[str, Any]) -> dict[str, Any]:
+def serialise_check_in(row: SignUp, opened: OpenCheckIn) -> dict[str, Any]:
     """Serialise an open check-in. ``row`` needs only ``_id`` and ``shift_id``."""
     return {
         "sign_up_id": row["_id"],

@@ -1,7 +1,7 @@
 """Check a volunteer out, closing the interval and storing its outbox event in one write."""
 
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 
 from services.activities.context import Context
 from services.activities.domain.attendance import (
@@ -15,6 +15,7 @@ from services.activities.domain.check_in_rules import (
     lockout_refusal,
     own_code_refusal,
 )
+from services.activities.domain.records import Interval, SignUp, required
 from services.activities.operations.presence.prove_presence import (
     Claim,
     Proof,
@@ -25,7 +26,7 @@ from services.activities.store.moves import Exit
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -67,21 +68,21 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
     raise Busy(seconds=1)
 
 
-def _exit(row: Document, proof: Proof, now: datetime) -> Exit:
+def _exit(row: SignUp, proof: Proof, now: datetime) -> Exit:
     if proof.by_code and (error := own_code_refusal(row)):
         raise error
-    return closing(row, closed(row["open"], now, proof.way, None), now)
+    return closing(row, closed(required(row["open"]), now, proof.way, None), now)
 
 
-def closing(row: Document, interval: dict[str, Any], now: datetime, *marks: str) -> Exit:
+def closing(row: SignUp, interval: Interval, now: datetime, *marks: str) -> Exit:
     """Build the write that closes a sign-up's open interval, including its event."""
-    data = attendance_data(row, interval) | get_device_data(row["open"])
+    data = attendance_data(row, interval) | get_device_data(required(row["open"]))
     return Exit(row, interval, fact(AttendanceRecorded, row["_id"], data, at=now), marks)
 
 
-def serialise_interval(row: Document, interval: Any) -> dict[str, Any]:
+def serialise_interval(row: SignUp, interval: Interval) -> dict[str, Any]:
     """Serialise a closed interval for the volunteer or organiser."""
-    fields = (
+    fields: Final = (
         "attendance_id",
         "check_in_at",
         "check_out_at",

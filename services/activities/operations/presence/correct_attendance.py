@@ -25,7 +25,7 @@ def correct_attendance(
     """
     now = context.clock()
     row = context.store.attendance.get_by_attendance_id(attendance_id)
-    activity = row and context.store.activities.get(row["activity_id"])
+    activity = context.store.activities.get(row["activity_id"]) if row else None
     if not row or not activity:
         raise NoSuchAttendance()
     require_activity_manager(identity, activity)

@@ -3,6 +3,7 @@
 from typing import Any
 
 from services.activities.context import Context
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.roster_rows import format_phone
 from services.activities.operations.permissions import get_managed_activity
 from shared.auth import Identity
@@ -44,7 +45,7 @@ def find_walk_in(
     return [_serialise_match(person, rows.get(ids[person["_id"]])) for person in people]
 
 
-def _serialise_match(person: Document, row: Document | None) -> dict[str, Any]:
+def _serialise_match(person: Document, row: SignUp | None) -> dict[str, Any]:
     return {
         "volunteer_id": person["_id"],
         "name": person["name"],
@@ -59,7 +60,7 @@ def log_search(
     shift_id: str,
     query: str,
     result_count: int,
-    activity: Document,
+    activity: Activity,
     identity: Identity,
     context: Context,
 ) -> None:

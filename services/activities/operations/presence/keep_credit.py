@@ -9,11 +9,11 @@ from datetime import datetime
 from services.activities.context import Context
 from services.activities.domain import payloads, voiding
 from services.activities.domain.credits import Credit, back_entry_changes
+from services.activities.domain.records import Shift, SignUp
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
-from shared.storage.mongo import Document
 
 
 def keep_credit(events: Sequence[Event], *, context: Context) -> None:
@@ -55,10 +55,10 @@ def _apply_back_entry(credit: Credit, context: Context) -> None:
         raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
 
 
-def _new_sign_up(credit: Credit, context: Context) -> Document | None:
+def _new_sign_up(credit: Credit, context: Context) -> SignUp | None:
     """Build a sign-up for a back-entry, or return None if the activity or shift is unknown."""
     activity = context.store.activities.get(credit.activity_id)
-    shifts: Iterable[Document] = activity["shifts"] if activity else ()
+    shifts: Iterable[Shift] = activity["shifts"] if activity else ()
     shift = next(
         (candidate for candidate in shifts if candidate["shift_id"] == credit.shift_id), None
     )
@@ -67,7 +67,7 @@ def _new_sign_up(credit: Credit, context: Context) -> Document | None:
     person = context.store.people.get(credit.volunteer_id)
     if person is None:
         raise Hold(f"volunteer {credit.volunteer_id} is not known here yet")
-    row: Document = {
+    row: SignUp = {
         "_id": id_from(credit.shift_id, credit.volunteer_id),
         **payloads.fields_from_activity(
             activity, shift, shift["roles"][0], context.settings.window

@@ -4,9 +4,9 @@ from datetime import datetime
 
 from services.activities.context import Context
 from services.activities.domain.payloads import sign_up_data
+from services.activities.domain.records import SignUp
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import NoShowMarked
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 BATCH_SIZE = 200
@@ -25,7 +25,7 @@ def mark_no_shows(*, context: Context, batch: int = BATCH_SIZE) -> int:
     return marked
 
 
-def _no_show_change(row: Document, now: datetime) -> Change:
+def _no_show_change(row: SignUp, now: datetime) -> Change:
     after = row | {"status": "no_show", "revision": row["revision"] + 1}
     event = fact(NoShowMarked, row["_id"], sign_up_data(after), at=now)
     return Change(row, {"status": "no_show"}, [event])

@@ -14,6 +14,7 @@ from services.activities.domain.attendance import (
 )
 from services.activities.domain.check_in_rules import CheckInRules
 from services.activities.domain.corrections import Correction, apply_correction
+from services.activities.domain.records import Interval, SignUp, required
 from services.activities.domain.roll import Outcome
 from services.activities.domain.taps import OFFLINE, LaterRecord, Tap
 from services.activities.operations.presence.check_in import serialise_check_in
@@ -23,9 +24,7 @@ from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
-from shared.storage.repeats import FIELD as COMMANDS
 
 _REASON = "离线点名签退 · checked out by a tap kept without network"
 
@@ -58,7 +57,7 @@ def tap_command_id(tap: Tap, sync: SyncContext) -> str:
 def apply_offline_check_out(
     tap: Tap,
     at: datetime,
-    row: Document,
+    row: SignUp,
     sync: SyncContext,
     deadline_error: Refusal | None,
     session: ClientSession | None,
@@ -78,8 +77,8 @@ def apply_offline_check_out(
     if not row["open"] and last and last["checked_out_by"] == "system":
         return _correct_auto_check_out(tap, at, row, last, sync, session)
     if not may_check_out(row, at):
-        return Outcome("repeated", serialise_interval(row, last))
-    interval = closed(row["open"], at, OFFLINE, sync.recorder)
+        return Outcome("repeated", serialise_interval(row, required(last)))
+    interval = closed(required(row["open"]), at, OFFLINE, sync.recorder)
     save_tap(closing(row, interval, sync.now, OFFLINE), tap, sync, session)
     return Outcome("done", serialise_interval(row, interval))
 
@@ -87,8 +86,8 @@ def apply_offline_check_out(
 def _correct_auto_check_out(
     tap: Tap,
     at: datetime,
-    row: Document,
-    last: Any,
+    row: SignUp,
+    last: Interval,
     sync: SyncContext,
     session: ClientSession | None,
 ) -> Outcome:
@@ -111,10 +110,10 @@ def _correct_auto_check_out(
     return Outcome("done", serialise_interval(row, interval))
 
 
-def stands(tap: Tap, row: Document, sync: SyncContext) -> Outcome | None:
+def stands(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None:
     """Return the outcome of a tap that has already been applied, or None."""
     command = tap_command_id(tap, sync)
-    if command not in row.get(COMMANDS, ()):
+    if command not in row.get("commands", ()):
         return None
     if tap.action == "in":
         for interval in row["intervals"]:
@@ -123,7 +122,7 @@ def stands(tap: Tap, row: Document, sync: SyncContext) -> Outcome | None:
     return Outcome("done", _current_attendance(row))
 
 
-def _current_attendance(row: Document) -> dict[str, Any]:
+def _current_attendance(row: SignUp) -> dict[str, Any]:
     if row["open"]:
         return serialise_check_in(row, row["open"])
     return serialise_interval(row, row["intervals"][-1]) if row["intervals"] else {}

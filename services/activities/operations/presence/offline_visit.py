@@ -12,6 +12,7 @@ from services.activities.domain.attendance import (
     new_check_in,
 )
 from services.activities.domain.check_in_rules import check_in_refusal
+from services.activities.domain.records import SignUp
 from services.activities.domain.roll import Outcome, refused
 from services.activities.domain.taps import OFFLINE, LaterRecord, Visit
 from services.activities.operations.presence.check_in import serialise_check_in
@@ -27,7 +28,6 @@ from services.activities.operations.presence.offline_check_out import (
 from services.activities.store.moves import CheckInUpdate, IntervalUpdate
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 VisitOutcomes = tuple[Outcome, Outcome | None]
@@ -35,7 +35,7 @@ VisitOutcomes = tuple[Outcome, Outcome | None]
 
 def apply_offline_visit(
     visit: Visit,
-    row: Document,
+    row: SignUp,
     sync: SyncContext,
     deadline_error: Refusal | None,
     session: ClientSession | None,
@@ -58,7 +58,7 @@ def apply_offline_visit(
 
 def _check_in(
     visit: Visit,
-    row: Document,
+    row: SignUp,
     sync: SyncContext,
     deadline_error: Refusal | None,
     session: ClientSession | None,
@@ -94,7 +94,7 @@ def _check_in(
 
 def _validate_check_in(
     at: datetime,
-    row: Document,
+    row: SignUp,
     sync: SyncContext,
     deadline_error: Refusal | None,
     session: ClientSession | None,
@@ -111,12 +111,12 @@ def _validate_check_in(
         check_in_count = sync.store.attendance.lock_and_count_check_ins(
             sync.activity_id, volunteer_ids, day, session
         )[volunteer_ids[0]]
-    effective_row = {**row, "status": "accepted"} if row["status"] == "no_show" else row
+    effective_row: SignUp = {**row, "status": "accepted"} if row["status"] == "no_show" else row
     if error := check_in_refusal(effective_row, at, sync.rules, pairs=check_in_count):
         raise error
 
 
-def _build_check_in(visit: Visit, row: Document, sync: SyncContext) -> CheckInUpdate:
+def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpdate:
     command = tap_command_id(visit.tap, sync)
     return CheckInUpdate(
         sign_up_id=row["_id"],
@@ -129,6 +129,6 @@ def _build_check_in(visit: Visit, row: Document, sync: SyncContext) -> CheckInUp
     )
 
 
-def _outcome_if_checked_in(visit: Visit, row: Document) -> Outcome | None:
+def _outcome_if_checked_in(visit: Visit, row: SignUp) -> Outcome | None:
     """Return a "repeated" outcome if the volunteer is already checked in."""
     return Outcome("repeated", serialise_check_in(row, row["open"])) if row["open"] else None

@@ -5,6 +5,7 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
 from services.activities.domain.personal_codes import PersonalCodes
+from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.domain.roster_tokens import RosterDownload, sign_roster_token
 from services.activities.operations.permissions import get_managed_activity
@@ -13,7 +14,6 @@ from services.activities.operations.rosters.authorise_roster import Criteria, au
 from services.activities.operations.rosters.read_roster import log_roster_access
 from services.activities.settings import ActivitySettings
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 MAX_ROSTER_SIZE = 5000
 _STATUSES = ("accepted", "waitlisted", "applied", "no_show")
@@ -61,7 +61,7 @@ def personal_codes(settings: ActivitySettings) -> PersonalCodes:
     return PersonalCodes(settings.code_keys[0], settings.zone)
 
 
-def _serialise_volunteer(row: Document, code_hashes: list[str]) -> dict[str, Any]:
+def _serialise_volunteer(row: SignUp, code_hashes: list[str]) -> dict[str, Any]:
     return {
         "id": row["_id"],
         "name": row["name"],

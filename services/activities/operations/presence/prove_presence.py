@@ -14,6 +14,7 @@ from services.activities.domain.check_in_rules import (
 from services.activities.domain.codes import Codes, WrongDigits
 from services.activities.domain.location import LocationNotAllowed, Point, check_distance
 from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.records import required
 from services.activities.operations.permissions import can_manage_activity
 from services.activities.settings import ActivitySettings
 from shared.auth import Identity
@@ -97,12 +98,12 @@ def _verify_location(claim: Claim, shift_id: str, context: Context) -> Proof:
         raise OwnAttendance()  # managers can edit the location, so it proves nothing for them
     if not activity["check_in"]["location"] or claim.phone is None:
         raise LocationNotAllowed(field="shift_id")
-    longitude, latitude = activity["point"]["coordinates"]
+    longitude, latitude = required(activity["point"])["coordinates"]
     distance = check_distance(
         claim.phone,
         claim.accuracy,
         Point(latitude, longitude),
-        radius=activity["check_in"]["radius"],
+        radius=required(activity["check_in"]["radius"]),
         vaguest=context.settings.location_accuracy_metres,
     )
     early = timedelta(minutes=context.settings.check_in_opens_minutes)

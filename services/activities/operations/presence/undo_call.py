@@ -15,6 +15,7 @@ from services.activities.domain.attendance import (
     new_check_in,
 )
 from services.activities.domain.check_in_rules import NotSignedUp
+from services.activities.domain.records import SignUp, required
 from services.activities.domain.roll_call_undo import NothingToUndo, undoable_action, void_interval
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.operations.presence.prove_presence import get_check_in_rules
@@ -23,7 +24,6 @@ from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import new_id
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -34,14 +34,14 @@ class UndoCall:
     by: Identity
 
 
-def undo_call(message: UndoCall, *, context: Context) -> Document:
+def undo_call(message: UndoCall, *, context: Context) -> SignUp:
     """Undo the last action and return the sign-up as it was before the undo.
 
     Raises NotSignedUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
     """
     now, recorder = context.clock(), message.by.volunteer_id
     row = context.store.sign_ups.get(message.sign_up_id)
-    activity = row and context.store.activities.get(row["activity_id"])
+    activity = context.store.activities.get(row["activity_id"]) if row else None
     if not row or not activity:
         raise NotSignedUp()
     require_activity_manager(message.by, activity)
@@ -51,7 +51,11 @@ def undo_call(message: UndoCall, *, context: Context) -> Document:
     action = undoable_action(row, now, context.settings.undo_minutes)
     if action is None:
         raise NothingToUndo(minutes=context.settings.undo_minutes)
-    day = get_check_in_rules(context.settings).day(row["open"]["at"]) if action == "in" else ""
+    day = (
+        get_check_in_rules(context.settings).day(required(row["open"])["at"])
+        if action == "in"
+        else ""
+    )
     saved = (
         context.store.on_site.undo_check_in(row, day)
         if day
@@ -62,7 +66,7 @@ def undo_call(message: UndoCall, *, context: Context) -> Document:
     return row
 
 
-def _reopen(row: Document, recorder: str, now: datetime, store: Store) -> bool:
+def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     last = row["intervals"][-1]
     voided = void_interval(last, recorder, now)
     opened = new_check_in(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])

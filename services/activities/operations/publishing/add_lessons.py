@@ -2,6 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.domain import weeks
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
@@ -9,7 +10,6 @@ from services.activities.operations.publishing.change_activity import (
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.repeat_weekly import RepeatWeekly
 from shared.refusal import Conflict
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -20,7 +20,7 @@ class LessonsThere(Conflict):
     en = "The course already has lessons in these weeks. Increase the number of weeks to add more."
 
 
-def add_lessons(message: RepeatWeekly, *, context: Context) -> Document:
+def add_lessons(message: RepeatWeekly, *, context: Context) -> Activity:
     """Add the lessons and return the course. An event handler then enrols the learners.
 
     Raises LessonsThere and the errors of change_activity.

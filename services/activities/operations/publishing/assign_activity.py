@@ -5,13 +5,13 @@ from dataclasses import dataclass
 
 from services.activities.context import Context
 from services.activities.domain import lifecycle, payloads
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.draft_activity import check_references
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.retries import again
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -26,14 +26,14 @@ class AssignActivity:
 
 
 @again
-def assign_activity(message: AssignActivity, *, context: Context) -> Document:
+def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
     """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     if is_repeat(old):
         return old
     lifecycle.check_status(old, "published", "ended", "closed")
-    changes = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
-    new = {**old, **changes, "revision": old["revision"] + 1}
+    changes: ActivityChanges = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
+    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
     check_references(new, message.by, context.store, before=old)
     data = payloads.activity_data(new, changes=["belongs_to"])
     event = fact(ActivityChanged, old["_id"], data, at=context.clock())

@@ -7,12 +7,12 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import drafting, edit_undo, lifecycle, payloads
 from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.void_activity import VoidActivity, void_activity
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -31,7 +31,7 @@ class CancelShift:
     by: Identity
 
 
-def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
+def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
     """Return the cancelled activity. One that was only logged afterwards is voided.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver, CoordinatorNeeded.
@@ -43,17 +43,21 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
         request = VoidActivity(message.activity_id, message.reason, message.by)
         return void_activity(request, context=context)
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(activity):
             return activity
         lifecycle.check_cancellable(activity, now)
-        changes = {"status": "cancelled", "reason": message.reason, "cancelled_at": now}
+        changes: ActivityChanges = {
+            "status": "cancelled",
+            "reason": message.reason,
+            "cancelled_at": now,
+        }
         changes |= edit_undo.undo_snapshot(
             activity, changes, now, context.settings.take_back_minutes
         )
-        cancelled = {**activity, **changes, "revision": activity["revision"] + 1}
+        cancelled: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         data = payloads.activity_data(cancelled, reason=message.reason)
         event = fact(ActivityCancelled, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):
@@ -64,13 +68,13 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Document:
     return context.store.transaction(work)
 
 
-def cancel_shift(message: CancelShift, *, context: Context) -> Document:
+def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
     """Cancel a shift and return the activity. Cancelling the last shift cancels the activity.
 
     Raises NoSuchShift, OutOfScope, WrongStatus, AlreadyOver.
     """
 
-    def work(session: ClientSession) -> Document | None:
+    def work(session: ClientSession) -> Activity | None:
         now = context.clock()
         activity = context.store.activities.get_by_shift(message.shift_id, session)
         if activity is None:
@@ -82,11 +86,11 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Document:
         span = drafting.span(shifts)
         if span["starts_at"] is None:
             return None
-        changes = {"shifts": shifts, **span}
+        changes: ActivityChanges = {"shifts": shifts, **span}
         changes |= edit_undo.undo_snapshot(
             activity, changes, now, context.settings.take_back_minutes
         )
-        changed = {**activity, **changes, "revision": activity["revision"] + 1}
+        changed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         data = payloads.activity_data(changed, changes=["shifts"])
         event = fact(ActivityChanged, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):

@@ -16,6 +16,7 @@ from services.activities.domain import (
     payloads,
     series_edits,
 )
+from services.activities.domain.records import Activity, ActivityChanges, select_fields
 from services.activities.operations.publishing.draft_activity import (
     as_point,
     check_references,
@@ -31,7 +32,6 @@ from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import is_repeat
 
@@ -48,7 +48,7 @@ class ChangeActivity:
     by: Identity
 
 
-def change_activity(message: ChangeActivity, *, context: Context) -> Document:
+def change_activity(message: ChangeActivity, *, context: Context) -> Activity:
     """Save the edit and return the activity. An event handler then updates the sign-ups.
 
     Raises Changed, NoSuchActivity, OutOfScope, WrongStatus and validation errors.
@@ -58,7 +58,7 @@ def change_activity(message: ChangeActivity, *, context: Context) -> Document:
 
 def apply_change(
     message: ChangeActivity, context: Context, session: ClientSession, *, whole_series: bool = False
-) -> Document:
+) -> Activity:
     """Change an activity in an open transaction. Refusals are raised before any write."""
     now, settings = context.clock(), context.settings
     old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
@@ -77,13 +77,13 @@ def apply_change(
         changes |= edit_undo.undo_snapshot(old, changes, now, settings.take_back_minutes)
     if whole_series:
         edited = changes.keys() & old.keys() & {*FIELDS_BY_NAME, "starts_at"}
-        changes["before_series_edit"] = {name: old[name] for name in edited}
+        changes["before_series_edit"] = select_fields(old, edited)
     if not context.store.activities.save(old, changes, events, session):
         raise Changed()
     return {**old, **changes, "revision": old["revision"] + 1}
 
 
-def validate_edit(old: Document, message: ChangeActivity, context: Context) -> Document:
+def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> Activity:
     """Return the activity as it would be saved. Raises Changed, WrongStatus and field refusals."""
     if old["revision"] != message.revision:
         raise Changed()
@@ -95,7 +95,7 @@ def validate_edit(old: Document, message: ChangeActivity, context: Context) -> D
     return new
 
 
-def merge_edit(old: Document, message: ChangeActivity, store: Store) -> Document:
+def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity:
     """Return ``old`` with the edit applied, checking any records that it refers to."""
     fields = with_venue_details(message.fields, old, store)
     if "point" in fields:
@@ -115,8 +115,8 @@ def merge_edit(old: Document, message: ChangeActivity, store: Store) -> Document
 
 
 def _apply_published_edit(
-    old: Document, new: Document, store: Store, now: datetime, session: ClientSession
-) -> tuple[Document, list[OutboxEntry]]:
+    old: Activity, new: Activity, store: Store, now: datetime, session: ClientSession
+) -> tuple[ActivityChanges, list[OutboxEntry]]:
     """Update a published activity's capacity counters; return the changes and events to save."""
     counters = store.places.get_for_activity(old["_id"], session)
     names = edit_rules.check_change(old, new, counters, now)
@@ -130,5 +130,5 @@ def _apply_published_edit(
     return changes, [fact(ActivityChanged, old["_id"], data, at=now)]
 
 
-def _changed_fields(old: Document, new: Document) -> Document:
-    return {name: value for name, value in new.items() if old.get(name) != value}
+def _changed_fields(old: Activity, new: Activity) -> ActivityChanges:
+    return select_fields(new, (name for name, value in new.items() if old.get(name) != value))

@@ -6,6 +6,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import series_edits
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.cancel_activity import (
     CancelActivity,
     cancel_activity,
@@ -18,7 +19,6 @@ from services.activities.operations.publishing.publish_activity import get_activ
 from services.activities.operations.publishing.repeat_weekly import WeekOutcome
 from services.activities.store import Store
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 _EDITABLE_STATUSES = ("draft", "published")
@@ -61,7 +61,7 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
     later = [week for week in list_later_weeks(old, context.store) if week["status"] != "draft"]
     first = cancel_activity(message, context=context)
 
-    def cancel(other: Document) -> Document:
+    def cancel(other: Activity) -> Activity:
         return cancel_activity(
             CancelActivity(other["_id"], message.reason, message.by), context=context
         )
@@ -69,7 +69,7 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
     return [WeekOutcome(first["starts_at"], "done", first), *(_apply_to_each(later, cancel))]
 
 
-def list_later_weeks(activity: Document, store: Store) -> list[Document]:
+def list_later_weeks(activity: Activity, store: Store) -> list[Activity]:
     """Return the series' later weeks that are editable or were already changed by this command."""
     if activity["starts_at"] is None:
         return []
@@ -81,7 +81,7 @@ def list_later_weeks(activity: Document, store: Store) -> list[Document]:
 
 
 def _apply_to_each(
-    weeks: list[Document], work: Callable[[Document], Document]
+    weeks: list[Activity], work: Callable[[Activity], Activity]
 ) -> list[WeekOutcome]:
     outcomes = []
     for week in weeks:

@@ -7,6 +7,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import lifecycle, payloads
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.edit_archive import archive_changes
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.retries import again
@@ -14,7 +15,6 @@ from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -34,7 +34,7 @@ class CloseActivity:
 
 
 @again
-def close_activity(message: CloseActivity, *, context: Context) -> Document:
+def close_activity(message: CloseActivity, *, context: Context) -> Activity:
     """Close and return the activity.
 
     Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed.
@@ -54,7 +54,7 @@ def close_activity(message: CloseActivity, *, context: Context) -> Document:
 
 
 @again
-def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Document:
+def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Activity:
     """Undo a closing, so that the summary and photos can change. Figures stay as they are.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus.
@@ -63,8 +63,8 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Docu
     if is_repeat(activity):
         return activity
     lifecycle.check_status(activity, "closed")
-    changes = {"status": "ended", "reopened_at": now}
-    reopened = {**activity, **changes, "revision": activity["revision"] + 1}
+    changes: ActivityChanges = {"status": "ended", "reopened_at": now}
+    reopened: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
     event = fact(
         ActivityChanged, activity_id, payloads.activity_data(reopened, changes=["status"]), at=now
     )
@@ -86,10 +86,10 @@ def close_old(*, context: Context) -> None:
 
 
 def _close(
-    activity: Document, store: Store, now: datetime, archive_fields: Document | None = None
-) -> Document | None:
+    activity: Activity, store: Store, now: datetime, archive_fields: ActivityChanges | None = None
+) -> Activity | None:
     ended_at = activity["ended_at"] or activity["ends_at"]
-    changes = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
-    closed = {**activity, **changes, "revision": activity["revision"] + 1}
+    changes: ActivityChanges = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
+    closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
     event = fact(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
     return closed if store.activities.save(activity, changes, [event]) else None

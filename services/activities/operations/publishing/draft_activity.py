@@ -9,6 +9,7 @@ from pymongo.errors import DuplicateKeyError
 from services.activities.context import Context
 from services.activities.domain import case_links, drafting
 from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.records import Activity, GeoPoint
 from services.activities.store import Store
 from services.activities.store.titles import title_search_keys
 from shared.auth import Identity
@@ -16,7 +17,6 @@ from shared.context import command_key
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import command_id, new_id
 from shared.refusal import Invalid, NotYet
-from shared.storage.mongo import Document
 
 
 class OrganisationNotYet(NotYet):
@@ -52,7 +52,7 @@ class DraftActivity:
 
     fields: Mapping[str, Any]
     by: Identity
-    copied: Document | None = None
+    copied: Activity | None = None
     key: str | None = None
     series: str | None = None
 
@@ -63,7 +63,7 @@ class CopyActivity:
     by: Identity
 
 
-def draft_activity(message: DraftActivity, *, context: Context) -> Document:
+def draft_activity(message: DraftActivity, *, context: Context) -> Activity:
     """Create and return a draft. A retry returns the original.
 
     Raises OutOfScope, the validation errors in ``domain.drafting`` and the Unknown… errors.
@@ -86,7 +86,7 @@ def with_draft_defaults(message: DraftActivity, context: Context) -> DraftActivi
     return replace(message, fields=fields)
 
 
-def copy_activity(message: CopyActivity, *, context: Context) -> Document:
+def copy_activity(message: CopyActivity, *, context: Context) -> Activity:
     """Duplicate an activity as a new draft. Raises NoSuchActivity, OutOfScope."""
     old = context.store.activities.get(message.activity_id)
     if old is None:
@@ -96,7 +96,7 @@ def copy_activity(message: CopyActivity, *, context: Context) -> Document:
     return _insert(draft, context=context)
 
 
-def build_draft(message: DraftActivity, context: Context) -> Document:
+def build_draft(message: DraftActivity, context: Context) -> Activity:
     """Validate complete fields and build the record. Raises the errors of draft_activity."""
     fields, by, copied = message.fields, message.by, message.copied
     path = organisation_path(fields["organisation_id"], by, context.store)
@@ -110,7 +110,7 @@ def build_draft(message: DraftActivity, context: Context) -> Document:
         "organisation_path": path,
         "search": title_search_keys(activity["title"]),
         "reason": None,
-        "copied_from": copied and copied["_id"],
+        "copied_from": copied["_id"] if copied else None,
         "created_by": by.volunteer_id,
         "created_at": context.clock(),
         "published_at": None,
@@ -124,7 +124,7 @@ def build_draft(message: DraftActivity, context: Context) -> Document:
     return activity
 
 
-def _insert(message: DraftActivity, *, context: Context) -> Document:
+def _insert(message: DraftActivity, *, context: Context) -> Activity:
     activity = build_draft(message, context)
     try:
         context.store.activities.insert(activity)
@@ -133,7 +133,7 @@ def _insert(message: DraftActivity, *, context: Context) -> Document:
     return activity
 
 
-def with_venue_details(fields: Mapping[str, Any], before: Document, store: Store) -> dict[str, Any]:
+def with_venue_details(fields: Mapping[str, Any], before: Activity, store: Store) -> dict[str, Any]:
     """Return the fields with the venue's details applied, if the venue has changed."""
     place_id: str | None = fields.get("place_id")
     has_changed = place_id != before.get("place_id")
@@ -141,7 +141,7 @@ def with_venue_details(fields: Mapping[str, Any], before: Document, store: Store
     return case_links.apply_venue(venue, fields, before) if venue else dict(fields)
 
 
-def as_point(coordinates: Mapping[str, float] | None) -> Document | None:
+def as_point(coordinates: Mapping[str, float] | None) -> GeoPoint | None:
     """Convert latitude and longitude to a GeoJSON point."""
     if coordinates is None:
         return None
@@ -162,7 +162,7 @@ def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
 
 
 def check_references(
-    fields: Mapping[str, Any], by: Identity, store: Store, *, before: Document | None
+    fields: Mapping[str, Any], by: Identity, store: Store, *, before: Activity | None
 ) -> None:
     """Validate the person in charge, teams, plan items, projects and venue.
 
@@ -187,7 +187,7 @@ def check_references(
     _check_cases(fields, by, store, before or {})
 
 
-def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Document) -> None:
+def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: Activity) -> None:
     """Validate new links only; existing ones may point to closed cases. Raises UnknownCase."""
     ids_by_field = {
         f"belongs_to.{index}": case_id

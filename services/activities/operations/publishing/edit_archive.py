@@ -8,13 +8,13 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import lifecycle, payloads, photos
 from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.permissions import require_activity_manager
 from services.activities.operations.retries import again
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityClosed
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -30,18 +30,18 @@ class SaveSummary:
 
 
 @again
-def save_activity_summary(message: SaveSummary, *, context: Context) -> Document:
+def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity:
     """Save the summary, if changed, and return the activity.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
-    activity: Document = {"summary": ""} | _get_managed_activity(
+    activity: Activity = {"summary": ""} | _get_managed_activity(
         message.activity_id, message.by, context.store
     )
     if is_repeat(activity) or activity["summary"] == message.summary:
         return activity
     lifecycle.check_archive_editable(activity, context.clock())
-    changes = written(activity, "summary", message.summary, message.seen)
+    changes = archive_changes(activity, None, message.summary, message.seen)
     if not context.store.activities.save(activity, changes):
         raise Changed()
     return {**activity, **changes, "revision": activity["revision"] + 1}
@@ -56,7 +56,7 @@ def save_activity_results(
     *,
     summary: str | None = None,
     context: Context,
-) -> Document:
+) -> Activity:
     """Save the results, and optionally the summary, and return the activity.
 
     ``results`` is {guests: people reached, goods: {name: quantity}, fen: amount in fen}. They are
@@ -72,7 +72,7 @@ def save_activity_results(
     is_closed = activity["status"] == "closed"
     if not is_closed or "summary" in changes:
         lifecycle.check_archive_editable(activity, now)
-    updated = {**activity, **changes, "revision": activity["revision"] + 1}
+    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
     events = (
         [fact(ActivityClosed, activity_id, payloads.activity_data(updated), at=now)]
         if is_closed
@@ -84,30 +84,28 @@ def save_activity_results(
 
 
 def archive_changes(
-    activity: Document, results: Mapping[str, Any] | None, summary: str | None, seen: int | None
-) -> Document:
+    activity: Activity, results: Mapping[str, Any] | None, summary: str | None, seen: int | None
+) -> ActivityChanges:
     """Return the updates for the results and summary, where given and changed. Raises Changed."""
-    changes: Document = {}
+    changes: ActivityChanges = {}
     if results is not None and results != activity.get("results"):
-        changes |= written(activity, "results", dict(results), seen)
+        _check_not_written_since(seen, activity.get("results_revision", 0))
+        changes |= {"results": dict(results), "results_revision": activity["revision"] + 1}
     if summary is not None and summary != activity.get("summary", ""):
-        changes |= written(activity, "summary", summary, seen)
+        _check_not_written_since(seen, activity.get("summary_revision", 0))
+        changes |= {"summary": summary, "summary_revision": activity["revision"] + 1}
     return changes
 
 
-def written(activity: Document, name: str, value: Any, seen: int | None) -> Document:
-    """Return the update for one field, with optimistic locking on that field alone.
-
-    Raises Changed if the field was written after the revision ``seen``.
-    """
-    if seen is not None and seen < activity.get(f"{name}_revision", 0):
+def _check_not_written_since(seen: int | None, written: int) -> None:
+    """Raise Changed if a field was written after the revision that the caller last read."""
+    if seen is not None and seen < written:
         raise Changed()
-    return {name: value, f"{name}_revision": activity["revision"] + 1}
 
 
 def get_editable_archive(
     activity_id: str, by: Identity, now: datetime, *, store: Store
-) -> Document:
+) -> Activity:
     """Return the activity if the caller may edit its archive now.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun.
@@ -117,7 +115,7 @@ def get_editable_archive(
     return activity
 
 
-def _get_managed_activity(activity_id: str, by: Identity, store: Store) -> Document:
+def _get_managed_activity(activity_id: str, by: Identity, store: Store) -> Activity:
     activity = store.activities.get(activity_id)
     if activity is None:
         raise NoSuchActivity()

@@ -2,6 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.domain.edit_undo import is_over
+from services.activities.domain.records import ActivityChanges
 from services.activities.operations.courses.settle_course import settle
 
 
@@ -11,5 +12,5 @@ def end_activities(*, context: Context) -> None:
     for activity in context.store.activities.over(now):
         if is_over(activity, now):
             settle(activity, context=context)
-            changes = {"status": "ended", "ended_at": activity["ends_at"]}
+            changes: ActivityChanges = {"status": "ended", "ended_at": activity["ends_at"]}
             context.store.activities.save(activity, changes)

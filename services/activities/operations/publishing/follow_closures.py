@@ -11,6 +11,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import closure, payloads
 from services.activities.domain.eligibility import OrganisationClosed
+from services.activities.domain.records import Activity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
 from shared.storage.mongo import Document
@@ -31,7 +32,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
             store.transaction(partial(_cancel_or_restore, activity["_id"], context))
 
 
-def check_organisation_open(activity: Document, context: Context) -> None:
+def check_organisation_open(activity: Activity, context: Context) -> None:
     """Raise OrganisationClosed if the activity, as it would be saved, recruits for a closed one."""
     organisation = context.store.copies.organisation(activity["organisation_id"])
     if _is_closed(organisation) and closure.is_recruiting(activity, context.clock()):
@@ -49,7 +50,7 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     changes = closure.cancellation(old, now) if is_closed else closure.restoration(old, now)
     if not changes:
         return
-    new = {**old, **changes, "revision": old["revision"] + 1}
+    new: Activity = {**old, **changes, "revision": old["revision"] + 1}
     if is_closed:
         data = payloads.activity_data(new, reason=closure.REASON)
     else:

@@ -6,12 +6,14 @@ importing a file again creates no duplicates.
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import drafting, payloads
 from services.activities.domain.import_rows import activity_from_rows
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.draft_activity import UnknownOrganisation, as_point
 from services.activities.operations.publishing.import_columns import COLUMNS
 from services.activities.store.titles import title_search_keys
@@ -76,7 +78,7 @@ class ImportActivities:
             "imported": {"source": source, "id": external_id, "job_id": job["_id"]},
             "revision": 1,
         }
-        return Entry([activity["_id"]], activity, rows=len(rows))
+        return Entry([activity["_id"]], dict(activity), rows=len(rows))
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ids that already exist."""
@@ -86,7 +88,8 @@ class ImportActivities:
         """Insert the activities, with an ActivityClosed event for each archived one."""
         now = self._clock()
         self._store.activities.insert_all(
-            [{**record, "outbox": _events(record, now)} for record in records], session
+            [{**record, "outbox": _events(cast(Activity, record), now)} for record in records],
+            session,
         )
 
     def seal(self, data: bytes, job_id: str) -> bytes:
@@ -95,11 +98,13 @@ class ImportActivities:
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return data
 
-    def _build_activity(self, fields: Document) -> Document:
+    def _build_activity(self, fields: Document) -> Activity:
         """Normalise and validate an activity, attributing shift errors to spreadsheet columns."""
-        span = {name: fields[name] for name in ("starts_at", "ends_at") if name in fields}
+
         settings = self._settings
-        activity = drafting.compose({**fields, "point": as_point(fields["point"])}, new_id) | span
+        activity = drafting.compose({**fields, "point": as_point(fields["point"])}, new_id)
+        if "starts_at" in fields:  # an archived activity may have dates but no shifts
+            activity |= {"starts_at": fields["starts_at"], "ends_at": fields["ends_at"]}
         try:
             drafting.check(activity, settings.longest_shift_hours, settings.location_people)
         except Invalid as error:
@@ -131,7 +136,7 @@ class ImportActivities:
         return active[0]
 
 
-def _events(activity: Document, now: datetime) -> list[OutboxEntry]:
+def _events(activity: Activity, now: datetime) -> list[OutboxEntry]:
     if activity["status"] != "closed":
         return []
     return [fact(ActivityClosed, activity["_id"], payloads.activity_data(activity), at=now)]

@@ -9,6 +9,7 @@ from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
 from services.activities.domain import payloads
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.draft_activity import (
     DraftActivity,
     build_draft,
@@ -17,7 +18,6 @@ from services.activities.operations.publishing.draft_activity import (
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 _ROLES = [{"name": "志愿者", "places": 0}]
@@ -46,7 +46,7 @@ class LogPastActivity:
     closed: bool = True
 
 
-def log_past_activity(message: LogPastActivity, *, context: Context) -> Document:
+def log_past_activity(message: LogPastActivity, *, context: Context) -> Activity:
     """Store and return the activity. A retry returns the original.
 
     Raises NotHeldYet and the errors of draft_activity.
@@ -57,7 +57,7 @@ def log_past_activity(message: LogPastActivity, *, context: Context) -> Document
     shift = {"start": message.start, "end": message.end, "roles": _ROLES}
     draft = DraftActivity({**message.fields, "shifts": [shift]}, message.by)
     activity = build_draft(with_draft_defaults(draft, context), context)
-    results = {"results": dict(message.results), "summary": message.summary}
+    results: ActivityChanges = {"results": dict(message.results), "summary": message.summary}
     status = "closed" if message.closed else "ended"
     activity |= {"status": status, "ended_at": message.end, **results}
     data, key = payloads.activity_data(activity), activity["_id"]

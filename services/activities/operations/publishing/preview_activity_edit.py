@@ -13,6 +13,7 @@ from services.activities.domain import (
     series_edits,
     sign_up_rules,
 )
+from services.activities.domain.records import Activity, SignUp, SignUpChanges
 from services.activities.operations.courses.join_added_lessons import learners_to_enrol
 from services.activities.operations.publishing import change_series
 from services.activities.operations.publishing.change_activity import ChangeActivity, validate_edit
@@ -83,8 +84,8 @@ def preview_activity_edit(
 
 
 def _effects_on(
-    new: Document, context: Context
-) -> Iterator[tuple[Document, list[str], Document | None]]:
+    new: Activity, context: Context
+) -> Iterator[tuple[SignUp, list[str], Document | None]]:
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
     rows = list(context.store.followers.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
@@ -105,7 +106,7 @@ def _effects_on(
         )
 
 
-def _fields_after_edit(row: Document, new: Document, settings: ActivitySettings) -> Document:
+def _fields_after_edit(row: SignUp, new: Activity, settings: ActivitySettings) -> SignUpChanges:
     """Return the sign-up's fields after the edit, unchanged if its role is removed."""
     shifts = [candidate for candidate in new["shifts"] if candidate["shift_id"] == row["shift_id"]]
     roles = [
@@ -121,7 +122,7 @@ def _fields_after_edit(row: Document, new: Document, settings: ActivitySettings)
 
 
 def _new_overlap(
-    row: Document, target: Document, new: Document, people: Mapping[str, Document]
+    row: SignUp, target: SignUpChanges, new: Activity, people: Mapping[str, Document]
 ) -> Document | None:
     person = people.get(row["volunteer_id"])
     if row["status"] != "accepted" or person is None:

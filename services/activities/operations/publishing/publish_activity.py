@@ -7,12 +7,12 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import drafting, lifecycle, payloads
 from services.activities.domain.not_found import NoSuchActivity
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityPublished
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -23,13 +23,13 @@ class PublishActivity:
     by: Identity
 
 
-def publish_activity(message: PublishActivity, *, context: Context) -> Document:
+def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
     """Publish the activity, create each role's capacity counter and return the activity.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotComplete, NoShifts, InThePast, Changed.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(activity):
@@ -38,8 +38,8 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
         drafting.check(
             activity, context.settings.longest_shift_hours, context.settings.location_people
         )
-        changes = {"status": "published", "published_at": now}
-        published = {**activity, **changes, "revision": activity["revision"] + 1}
+        changes: ActivityChanges = {"status": "published", "published_at": now}
+        published: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         check_organisation_open(published, context)
         event = fact(ActivityPublished, activity["_id"], payloads.activity_data(published), at=now)
         if not context.store.activities.save(activity, changes, [event], session):
@@ -52,7 +52,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Document:
 
 def get_activity_in_scope(
     activity_id: str, by: Identity, store: Store, session: ClientSession | None = None
-) -> Document:
+) -> Activity:
     """Return the activity if the caller is its organiser. Raises NoSuchActivity, OutOfScope."""
     activity = store.activities.get(activity_id, session)
     if activity is None:

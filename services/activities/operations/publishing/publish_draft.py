@@ -9,6 +9,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import drafting, edit_rules, lifecycle
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.change_activity import (
     ChangeActivity,
     change_activity,
@@ -23,7 +24,6 @@ from shared.auth import Identity
 from shared.context import command_key
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,10 +38,10 @@ class PublishDraft:
     by: Identity
     activity_id: str | None = None
     revision: int = 0
-    copied: Document | None = None
+    copied: Activity | None = None
 
 
-def publish_draft(message: PublishDraft, *, context: Context) -> Document:
+def publish_draft(message: PublishDraft, *, context: Context) -> Activity:
     """Return the published activity. Raises the errors of drafting, editing and publishing."""
     if message.activity_id is None:
         draft = drafting.compose(with_defaults(message.fields), new_id)
@@ -59,7 +59,7 @@ def publish_draft(message: PublishDraft, *, context: Context) -> Document:
     return _publish(draft, message, context)
 
 
-def _publish(draft: Document, message: PublishDraft, context: Context) -> Document:
+def _publish(draft: Activity, message: PublishDraft, context: Context) -> Activity:
     """Publish under a derived idempotency key, because the save has used the command's own."""
     key = command_key.get()
     token = command_key.set(id_from(key, "publish") if key else "")

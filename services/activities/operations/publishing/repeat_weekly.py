@@ -7,6 +7,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain import drafting, series_edits, weeks
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.draft_activity import DraftActivity, draft_activity
 from services.activities.operations.publishing.publish_activity import (
     PublishActivity,
@@ -18,7 +19,6 @@ from shared.auth import Identity
 from shared.context import command_key
 from shared.ids import id_from
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ class WeekOutcome:
 
     starts_at: Any
     status: str
-    activity: Document | None = None
+    activity: Activity | None = None
     refusal: Refusal | None = None
     kept: tuple[str, ...] = ()
 
@@ -57,8 +57,8 @@ class Week:
     number: int
     starts_at: datetime
     key: str
-    held: Document | None
-    cancelled: Document | None
+    held: Activity | None
+    cancelled: Activity | None
 
 
 def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[WeekOutcome]:
@@ -78,12 +78,12 @@ def repeat_weekly(message: RepeatWeekly, *, context: Context) -> list[WeekOutcom
     ]
 
 
-def weeks_ahead(activity: Document, times: int, *, context: Context) -> list[Week]:
+def weeks_ahead(activity: Activity, times: int, *, context: Context) -> list[Week]:
     """List the following weeks with their existing activities. Raises NothingToRepeat."""
     if activity["starts_at"] is None:
         raise weeks.NothingToRepeat()
     series = context.store.series.find_series_id(activity)
-    by_monday: dict[Any, list[Document]] = {}
+    by_monday: dict[Any, list[Activity]] = {}
     for occurrence in context.store.series.list_activities(series):
         if occurrence["starts_at"] is not None:
             monday = weeks.monday_of(occurrence["starts_at"], context.zone)
@@ -100,7 +100,7 @@ def _build_week(
     number: int,
     starts_at: datetime,
     series: str,
-    occurrences: list[Document],
+    occurrences: list[Activity],
     settings: ActivitySettings,
 ) -> Week:
     day = f"{starts_at.astimezone(settings.zone):%Y-%m-%d}"
@@ -112,7 +112,9 @@ def _build_week(
     return Week(number, starts_at, key, active, cancelled[-1] if cancelled else None)
 
 
-def _repeat_in_week(old: Document, week: Week, message: RepeatWeekly, context: Context) -> Any:
+def _repeat_in_week(
+    old: Activity, week: Week, message: RepeatWeekly, context: Context
+) -> WeekOutcome:
     existing = week.held or context.store.activities.get(week.key)
     try:
         activity = existing or _draft_for_week(old, week, message.by, context)
@@ -130,7 +132,7 @@ def _repeat_in_week(old: Document, week: Week, message: RepeatWeekly, context: C
     return WeekOutcome(week.starts_at, "done", published)
 
 
-def _draft_for_week(old: Document, week: Week, by: Identity, context: Context) -> Document:
+def _draft_for_week(old: Activity, week: Week, by: Identity, context: Context) -> Activity:
     fields = drafting.fields_for_copy(old)
     fields["shifts"] = series_edits.repeated_shifts(old, week.number, context.zone)
     fields |= weeks.move_window(old, week.number, context.zone)

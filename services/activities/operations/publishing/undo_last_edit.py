@@ -6,13 +6,13 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import edit_rules, edit_undo, payloads, sign_up_rules
+from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.follow_closures import check_organisation_open
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -23,7 +23,7 @@ class UndoLastEdit:
     by: Identity
 
 
-def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Document:
+def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
     """Restore and return the activity.
 
     Places are reserved immediately; an event handler then restores the sign-ups.
@@ -31,7 +31,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Document:
     Raises NoSuchActivity, OutOfScope, NothingToTakeBack, ShiftInUse, PlacesTaken, Changed.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
         if is_repeat(activity):
@@ -44,8 +44,8 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Document:
             if sign_up_rules.count_active_sign_ups(counter)
         }
         fields = edit_undo.cancel_added_shifts(before, activity, booked_shift_ids, now)
-        changes = {**fields, "before": None}
-        restored = {**activity, **changes, "revision": activity["revision"] + 1}
+        changes: ActivityChanges = {**fields, "before": None}
+        restored: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         check_organisation_open(restored, context)
         edit_rules.check_places(restored, counters)
         names = [name for name in ("status", *FIELDS_BY_NAME) if name in fields]

@@ -4,12 +4,12 @@ from dataclasses import dataclass
 
 from services.activities.context import Context
 from services.activities.domain import payloads, voiding
+from services.activities.domain.records import Activity
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.retries import again
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -25,7 +25,7 @@ class VoidActivity:
 
 
 @again
-def void_activity(message: VoidActivity, *, context: Context) -> Document:
+def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     """Return the voided or restored activity.
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, StillAhead, NotVoided, CoordinatorNeeded.
@@ -39,7 +39,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Document:
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
     if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding.CoordinatorNeeded
-    updated = {**activity, **changes, "revision": activity["revision"] + 1}
+    updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
     data = payloads.activity_data(updated, voided=not message.undo)
     if updated["status"] == "cancelled":
         since = payloads.format_timestamp(updated["cancelled_at"] or now)

@@ -1,17 +1,16 @@
 """Access control for rosters, for people in charge, team leaders and organisers."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import asdict, dataclass
 from datetime import datetime
-from typing import Any
 
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.operations.permissions import can_manage_activity
 from services.activities.store import Store
 from services.activities.store.roster_query import RosterQuery
 from shared.auth import Identity, OutOfScope
 from shared.refusal import Invalid, NotFound
-from shared.storage.mongo import Document
 
 
 class NoSuchRoster(NotFound):
@@ -57,7 +56,7 @@ class AuthorisedRoster:
 
     query: RosterQuery
     scope: str
-    whole_phone: Callable[[Mapping[str, Any]], bool]
+    whole_phone: Callable[[SignUp], bool]
 
 
 def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) -> AuthorisedRoster:
@@ -78,7 +77,7 @@ def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) ->
     elif activity is None and not criteria.team_id:
         organisation_ids, scope = _own_subtrees(identity, store)
 
-    def whole_phone(row: Mapping[str, Any]) -> bool:
+    def whole_phone(row: SignUp) -> bool:
         return is_manager or identity.reaches("organiser", row["organisation_path"])
 
     if (
@@ -95,7 +94,7 @@ def authorise_roster(criteria: Criteria, identity: Identity, *, store: Store) ->
     return AuthorisedRoster(RosterQuery(**filters), scope, whole_phone)
 
 
-def _find_activity(criteria: Criteria, store: Store) -> Document | None:
+def _find_activity(criteria: Criteria, store: Store) -> Activity | None:
     if criteria.shift_id:
         activity = store.activities.get_by_shift(criteria.shift_id)
     elif criteria.activity_id:

@@ -4,11 +4,11 @@ from datetime import date
 
 from services.activities.context import Context
 from services.activities.domain.eligibility import age_on
+from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import format_phone
 from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
 from services.activities.operations.rosters.read_roster import log_roster_access
 from shared.auth import Identity
-from shared.storage.mongo import Document
 from shared.tables import write_xlsx
 
 _COLUMNS = (
@@ -26,7 +26,7 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
     """
     criteria = Criteria(activity_id=activity_id, statuses=_ENROLLED_STATUSES)
     access, label_index = authorise_roster(criteria, by, store=context.store), int(language == "en")
-    rows: dict[str, Document] = {}
+    rows: dict[str, SignUp] = {}
     for row in context.store.learners.list_sign_ups(activity_id):
         if row["status"] in _ENROLLED_STATUSES:
             rows.setdefault(row["volunteer_id"], row)

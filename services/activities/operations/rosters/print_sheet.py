@@ -8,6 +8,7 @@ from typing import Any
 
 from services.activities.context import Context
 from services.activities.domain.lifecycle import check_status, find_shift
+from services.activities.domain.records import SignUp
 from services.activities.domain.roster_rows import VISIBLE_PHONE_DIGITS
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.rosters.authorise_roster import Criteria, authorise_roster
@@ -52,7 +53,7 @@ def print_sheet(
     }
 
 
-def _sheet_row(row: dict[str, Any], row_number: int) -> dict[str, Any]:
+def _sheet_row(row: SignUp, row_number: int) -> dict[str, Any]:
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
     return {
         "sign_up_id": row["_id"],

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 
 from services.activities.context import Context
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import SignUp
 from services.activities.operations.sign_ups.decide_sign_up import Accept, Decline, accept, decline
 from services.activities.operations.sign_ups.withdraw import Withdraw, withdraw
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 
 VERDICTS = ("accept", "decline", "withdraw")
 
@@ -56,7 +56,7 @@ def decide_several(
     return len(rows) - len(failures), failures
 
 
-def _get_sign_up(sign_up_id: str, activity_id: str, store: Store) -> Document:
+def _get_sign_up(sign_up_id: str, activity_id: str, store: Store) -> SignUp:
     row = store.sign_ups.get(sign_up_id)
     if row is None or row["activity_id"] != activity_id:
         raise NoSuchSignUp()

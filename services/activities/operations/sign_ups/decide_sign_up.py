@@ -10,6 +10,7 @@ from services.activities.context import Context
 from services.activities.domain import courses, eligibility, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import Activity, SignUp, SignUpChanges
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.domain.terminations import Termination, was_removed
 from services.activities.operations import TransactionContext
@@ -25,7 +26,6 @@ from shared.auth import Identity
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -50,7 +50,7 @@ class Decline:
     again: bool | None = None
 
 
-def accept(message: Accept, *, context: Context) -> Document:
+def accept(message: Accept, *, context: Context) -> SignUp:
     """Accept a pending or previously declined sign-up.
 
     For a course, accept every lesson applied for that has room, provided they are enough to pass.
@@ -59,7 +59,7 @@ def accept(message: Accept, *, context: Context) -> Document:
     and the eligibility errors.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "accepted"):
@@ -72,7 +72,7 @@ def accept(message: Accept, *, context: Context) -> Document:
 
 
 def _accept_other_lessons(
-    row: Document, activity: Document, transaction: TransactionContext, zone: tzinfo
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
 ) -> int:
     """Return how many were accepted. Raise a lesson's refusal if too few are left to pass."""
     others, refusals = _other_lessons(row, activity, transaction), []
@@ -95,8 +95,8 @@ def _accept_other_lessons(
 
 
 def _accept(
-    row: Document, activity: Document, lessons: int, transaction: TransactionContext, zone: tzinfo
-) -> Document:
+    row: SignUp, activity: Activity, lessons: int, transaction: TransactionContext, zone: tzinfo
+) -> SignUp:
     """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     store, session, now = transaction.store, transaction.session, transaction.now
     shift = find_shift(activity, row["shift_id"])
@@ -110,7 +110,13 @@ def _accept(
     if not store.places.take(place_id, session, **decrement):
         raise sign_up_rules.ShiftFull(role=row["role"])
     store.people.set_busy(person["_id"], busy, session)
-    fields = {"status": "accepted", "bound_at": now, "reason": None, "ended": None, "unmet": []}
+    fields: SignUpChanges = {
+        "status": "accepted",
+        "bound_at": now,
+        "reason": None,
+        "ended": None,
+        "unmet": [],
+    }
     extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
     extra |= {"lessons": lessons} if lessons > 1 else {}
     data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
@@ -120,13 +126,13 @@ def _accept(
     return {**row, **fields, "revision": row["revision"] + len(events)}
 
 
-def decline(message: Decline, *, context: Context) -> Document:
+def decline(message: Decline, *, context: Context) -> SignUp:
     """Decline an application (for a course, all its lessons), or remove a volunteer from a shift.
 
     Raises NoSuchSignUp, OutOfScope, NotLive, HasAttendance.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
         if is_repeat(row) or _is_decided(row, "declined"):
@@ -142,14 +148,14 @@ def decline(message: Decline, *, context: Context) -> Document:
     return context.store.transaction(work)
 
 
-def _is_decided(row: Document, status: str) -> bool:
+def _is_decided(row: SignUp, status: str) -> bool:
     """Return whether a decision on another lesson of the course has already covered this one."""
     return row["status"] == status and get_credit_type(row) == TRAINING
 
 
 def _other_lessons(
-    row: Document, activity: Document, transaction: TransactionContext
-) -> list[Document]:
+    row: SignUp, activity: Activity, transaction: TransactionContext
+) -> list[SignUp]:
     """Return the learner's other applications for this course."""
     if not _is_application(row) or get_credit_type(row) != TRAINING:
         return []
@@ -162,14 +168,14 @@ def _other_lessons(
     return [other for other in same_status if _is_application(other) and other["_id"] != row["_id"]]
 
 
-def _is_application(row: Document) -> bool:
+def _is_application(row: SignUp) -> bool:
     """Return whether the row is an open or a declined application."""
     return row["status"] in ("applied", "declined") and not was_removed(row)
 
 
 def _get_managed_sign_up(
     message: Accept | Decline, store: Store, session: ClientSession
-) -> tuple[Document, Document]:
+) -> tuple[SignUp, Activity]:
     """Return the sign-up and its activity, if the caller manages it."""
     row = store.sign_ups.get(message.sign_up_id, session)
     if row is None:

@@ -1,11 +1,10 @@
 """Build the write that ends an active sign-up, checks the volunteer out and notifies them."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from services.activities.domain import payloads
 from services.activities.domain.attendance import attendance_data, get_device_data
+from services.activities.domain.records import Interval, SignUp, SignUpChanges, required
 from services.activities.domain.terminations import (
     Termination,
     close_interval_early,
@@ -20,7 +19,6 @@ from shared.contracts.activities_sign_ups import (
     SignUpFact,
     SignUpWithdrawn,
 )
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, fact
 
 _EVENTS: dict[str, type[SignUpFact]] = {
@@ -31,13 +29,13 @@ _EVENTS: dict[str, type[SignUpFact]] = {
 
 
 def end_sign_up(
-    row: Document,
+    row: SignUp,
     termination: Termination,
     now: datetime,
     *,
     at: datetime | None = None,
     lessons: int = 1,
-    **extra_fields: Any,
+    extra_fields: SignUpChanges | None = None,
 ) -> Change:
     """Return the change that ends a sign-up.
 
@@ -45,8 +43,8 @@ def end_sign_up(
     sends none.
     """
     interval = close_interval_early(row, at or now, termination.reason)
-    fields = {**extra_fields, **termination_fields(row, termination)}
-    after = {**row, **fields, "revision": row["revision"] + 1}
+    fields: SignUpChanges = {**(extra_fields or {}), **termination_fields(row, termination)}
+    after: SignUp = {**row, **fields, "revision": row["revision"] + 1}
     extra = termination_event_data(row, termination, interval)
     if termination.status != "withdrawn" or termination.reason:
         extra["reason"] = termination.reason
@@ -58,10 +56,10 @@ def end_sign_up(
 
 
 def auto_check_out_events(
-    row: Document, interval: Mapping[str, Any] | None, now: datetime
+    row: SignUp, interval: Interval | None, now: datetime
 ) -> list[OutboxEntry]:
     """Return the attendance event for an interval closed by the system, if there is one."""
     if interval is None:
         return []
-    data = attendance_data(row, interval) | get_device_data(row["open"])
+    data = attendance_data(row, interval) | get_device_data(required(row["open"]))
     return [fact(AttendanceRecorded, row["_id"], data, at=now)]

@@ -4,7 +4,6 @@ A volunteer who is checked in is checked out of the old shift and, if its check-
 new one at the same moment.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -21,6 +20,14 @@ from services.activities.domain.attendance import (
 )
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchShift, NoSuchSignUp
+from services.activities.domain.records import (
+    Activity,
+    Interval,
+    Role,
+    Shift,
+    SignUp,
+    SignUpChanges,
+)
 from services.activities.domain.terminations import Termination, termination_fields
 from services.activities.operations import TransactionContext
 from services.activities.operations.permissions import (
@@ -35,7 +42,6 @@ from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.ids import id_from, new_id
 from shared.refusal import Changed, Conflict
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import is_repeat
 
@@ -64,14 +70,14 @@ class MoveSignUp:
     over_places: bool = False
 
 
-def move_sign_up(message: MoveSignUp, *, context: Context) -> Document:
+def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
     """Move the volunteer and return the sign-up, which is a different one if the shift changes.
 
     Raises NoSuchSignUp, OutOfScope, NothingToMove, NoSuchShift, NotOpen, ShiftOver, ShiftFull,
     TimesOverlap, OwnAttendance, GivesOther.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row = context.store.sign_ups.get(message.sign_up_id, session)
         if row is None:
@@ -101,12 +107,12 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> Document:
 
 
 def _resolve_target(
-    row: Document,
+    row: SignUp,
     shift_id: str,
-    activity: Document,
+    activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
-) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+) -> tuple[Shift, Role]:
     """Return the target shift and role. Raises NoSuchShift, NotOpen, ShiftOver, NothingToMove."""
     if shift_id not in {candidate["shift_id"] for candidate in activity["shifts"]}:
         raise NoSuchShift()
@@ -131,17 +137,21 @@ def _reserve_place(
 
 
 def _move_to_role(
-    row: Document,
-    role: Mapping[str, Any],
-    activity: Document,
+    row: SignUp,
+    role: Role,
+    activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
-) -> Document:
+) -> SignUp:
     if role_credits.get_credit_type(role) != role_credits.get_credit_type(
         row
     ) and sign_up_rules.has_attendance(row):
         raise role_credits.GivesOther()
-    fields = {"role_id": role["role_id"], "role": role["name"], "bound_at": transaction.now}
+    fields: SignUpChanges = {
+        "role_id": role["role_id"],
+        "role": role["name"],
+        "bound_at": transaction.now,
+    }
     fields["gives"] = role_credits.get_credit_type(role)
     event = _rescheduled_event({**row, **fields}, ["role"], activity, message, transaction)
     if not transaction.store.sign_ups.save(Change(row, fields, [event]), transaction.session):
@@ -150,14 +160,14 @@ def _move_to_role(
 
 
 def _move_to_shift(
-    row: Document,
-    old: Document | None,
-    shift: Mapping[str, Any],
-    role: Mapping[str, Any],
-    activity: Document,
+    row: SignUp,
+    old: SignUp | None,
+    shift: Shift,
+    role: Role,
+    activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
-) -> Document:
+) -> SignUp:
     store, session, now = transaction.store, transaction.session, transaction.now
     organiser_id = message.by.volunteer_id
     if old and old["status"] in sign_up_rules.ACTIVE_STATUSES:
@@ -188,24 +198,24 @@ def _move_to_shift(
     ):
         raise Changed()
     changes = ["start", "end"] + (["role"] if role["name"] != row["role"] else [])
-    state = {"revision": 0, **(old or {}), **new}
+    state: SignUp = {"revision": 0, **(old or {}), **new}
     event = _rescheduled_event(state, changes, activity, message, transaction)
     return save_sign_up(new, old, event, store=store, session=session)
 
 
-def _first_check_in(old: Document | None, now: datetime) -> datetime:
+def _first_check_in(old: SignUp | None, now: datetime) -> datetime:
     """Return the first check-in time for the target shift, allowing for earlier attendance."""
     return min(now, (old or {}).get("first_in_at") or now)
 
 
-def _attendance_event(row: Document, interval: dict[str, Any], now: datetime) -> OutboxEntry:
+def _attendance_event(row: SignUp, interval: Interval, now: datetime) -> OutboxEntry:
     return fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
 
 
 def _rescheduled_event(
-    row: Document,
+    row: SignUp,
     changes: list[str],
-    activity: Document,
+    activity: Activity,
     message: MoveSignUp,
     transaction: TransactionContext,
 ) -> OutboxEntry:

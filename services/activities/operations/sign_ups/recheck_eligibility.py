@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import eligibility, payloads, sign_up_rules
+from services.activities.domain.records import Activity, SignUp, SignUpChanges
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
@@ -36,7 +37,7 @@ def recheck_everyone(*, context: Context) -> None:
         recheck_activity(activity["_id"], context=context)
 
 
-def _recheck(sign_ups: Iterable[Document], context: Context) -> None:
+def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
     """Find outdated rows with plain reads, then correct them per volunteer and activity."""
     store, rows = context.store, list(sign_ups)
     if not rows:
@@ -52,7 +53,9 @@ def _recheck(sign_ups: Iterable[Document], context: Context) -> None:
         store.transaction(partial(_update, volunteer_id, activity_id, sign_up_ids, context))
 
 
-def _corrections(row: Document, person: Document, activity: Document, context: Context) -> Document:
+def _corrections(
+    row: SignUp, person: Document, activity: Activity, context: Context
+) -> SignUpChanges:
     """Return the fields of the row that are out of date."""
     is_current = row["status"] in sign_up_rules.ACTIVE_STATUSES and row["end"] > context.clock()
     if not is_current or activity["status"] != "published":
@@ -60,8 +63,13 @@ def _corrections(row: Document, person: Document, activity: Document, context: C
     settings = context.settings
     marks = [mark for mark in row["marks"] if mark != "accompanied"]
     marks += eligibility.initial_flags(row, person, settings.zone, settings.accompanied_below_age)
-    fields = {"unmet": settings.requirements_of(activity).unmet(person, row), "marks": marks}
-    return {name: value for name, value in fields.items() if {*value} != {*row.get(name, ())}}
+    unmet = settings.requirements_of(activity).unmet(person, row)
+    fields: SignUpChanges = {}
+    if {*unmet} != {*row.get("unmet", ())}:
+        fields["unmet"] = unmet
+    if {*marks} != {*row["marks"]}:
+        fields["marks"] = marks
+    return fields
 
 
 def _update(

@@ -1,6 +1,7 @@
 """Send accepted volunteers a reminder with the location, what to bring and when to cancel by."""
 
 from services.activities.context import Context
+from services.activities.domain.records import SignUpChanges, required
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpReminded
@@ -19,10 +20,9 @@ def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
         people = context.store.people.get_many({row["volunteer_id"] for row in rows})
         changes = []
         for row in rows:
-            fields = {"remind_at": None}
-            if (
-                row["start"] <= now
-                or (row.get("bound_at") or row["signed_up_at"]) > row["remind_at"]
+            fields: SignUpChanges = {"remind_at": None}
+            if row["start"] <= now or (row.get("bound_at") or row["signed_up_at"]) > required(
+                row["remind_at"]
             ):
                 changes.append(Change(row, fields))
                 continue

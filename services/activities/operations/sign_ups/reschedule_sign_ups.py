@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, lifecycle, payloads, sign_up_rules
+from services.activities.domain.records import Activity, SignUp, SignUpChanges, required
 from services.activities.domain.terminations import ACTIVITY, Termination, close_interval_early
 from services.activities.operations.sign_ups.end_sign_up import auto_check_out_events, end_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
@@ -29,7 +30,7 @@ from shared.storage.outbox import OutboxEntry, fact
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
-Rows = Sequence[tuple[Document, Document]]
+Rows = Sequence[tuple[SignUp, SignUpChanges]]
 """Pairs of a sign-up and its target field values."""
 People = Mapping[str, Document]
 
@@ -67,11 +68,11 @@ def recount(activity_id: str, store: Store) -> None:
 
 
 def _update_batch(
-    rows: Sequence[Document], activity: Document, context: Context, now: datetime
+    rows: Sequence[SignUp], activity: Activity, context: Context, now: datetime
 ) -> int:
     """Update one batch and return how many sign-ups were saved without a conflict."""
     people = _move_busy_times(rows, activity, context.store)
-    by_outcome: dict[str, list[tuple[Document, Document]]] = {}
+    by_outcome: dict[str, list[tuple[SignUp, SignUpChanges]]] = {}
     for row in rows:
         target = _target_fields(row, activity, context.settings)
         outcome = edit_effects.decide_outcome(
@@ -94,7 +95,7 @@ def _update_batch(
     return context.store.sign_ups.save_many(changes)
 
 
-def _target_fields(row: Document, activity: Document, settings: ActivitySettings) -> Document:
+def _target_fields(row: SignUp, activity: Activity, settings: ActivitySettings) -> SignUpChanges:
     """Return the sign-up's field values according to the current activity."""
     shift = lifecycle.find_shift(activity, row["shift_id"])
     role = next(role for role in shift["roles"] if role["role_id"] == row["role_id"])
@@ -105,7 +106,7 @@ def _target_fields(row: Document, activity: Document, settings: ActivitySettings
     return target
 
 
-def _move_busy_times(rows: Sequence[Document], activity: Document, store: Store) -> People:
+def _move_busy_times(rows: Sequence[SignUp], activity: Activity, store: Store) -> People:
     """Move the volunteers' busy times to the new shift times and return the updated volunteers."""
     ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = store.people.get_many(ids)
@@ -120,7 +121,7 @@ def _move_busy_times(rows: Sequence[Document], activity: Document, store: Store)
     return store.people.get_many(ids)
 
 
-def _cancel_rows(rows: Rows, activity: Document, store: Store, now: datetime) -> Iterable[Change]:
+def _cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) -> Iterable[Change]:
     """Yield changes that cancel the sign-ups and check volunteers out at the cancellation time.
 
     Busy times are freed first, so that an interrupted run still finds the sign-ups.
@@ -130,40 +131,51 @@ def _cancel_rows(rows: Rows, activity: Document, store: Store, now: datetime) ->
     for row, _ in rows:
         shift = lifecycle.find_shift(activity, row["shift_id"])
         reason, since = edit_effects.get_cancellation(activity, shift) or ("", None)
-        extra = {"activity_revision": activity["revision"], "lessons": lessons[row["_id"]]}
-        yield end_sign_up(row, Termination("cancelled", ACTIVITY, reason), now, at=since, **extra)
+        termination = Termination("cancelled", ACTIVITY, reason)
+        yield end_sign_up(
+            row,
+            termination,
+            now,
+            at=since,
+            lessons=lessons[row["_id"]],
+            extra_fields={"activity_revision": activity["revision"]},
+        )
 
 
 def _restore_rows(
-    rows: Rows, activity: Document, context: Context, now: datetime
+    rows: Rows, activity: Activity, context: Context, now: datetime
 ) -> Iterable[Change]:
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
 
     A volunteer who has since taken a clashing shift keeps both and is asked to choose.
     """
-    accepted = [(row, target) for row, target in rows if row["ended"]["was"] == "accepted"]
+    accepted = [
+        (row, target) for row, target in rows if required(row["ended"])["was"] == "accepted"
+    ]
     entries = [
         (row["volunteer_id"], sign_up_rules.busy_entry({**row, **target}))
         for row, target in accepted
     ]
     context.store.people.occupy(entries)
     people = context.store.people.get_many({row["volunteer_id"] for row, _ in rows})
-    previous_rows = ({**row, "status": row["ended"]["was"]} for row, _ in rows)
+    previous_rows: Iterable[SignUp] = (
+        {**row, "status": required(row["ended"])["was"]} for row, _ in rows
+    )
     lessons = courses.lessons_per_notification(previous_rows, apart=True)
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
-            yield Change(row, {**target, "ended": {**row["ended"], "by": "leaving"}})
+            yield Change(row, {**target, "ended": {**required(row["ended"]), "by": "leaving"}})
             continue
-        previous_status = row["ended"]["was"]
-        fields = {
+        previous_status = required(row["ended"])["was"]
+        fields: SignUpChanges = {
             **target,
             "status": previous_status,
-            "queue": row["ended"]["queue"],
+            "queue": required(row["ended"])["queue"],
             "reason": None,
         }
         fields |= {"ended": None, "bound_at": now}
-        after = {**row, **fields}
+        after: SignUp = {**row, **fields}
         extra: dict[str, Any] = {
             "restored": True,
             **edit_effects.overlap_event_data(after, target, person),
@@ -181,11 +193,11 @@ def _restore_rows(
 
 
 def _update_row(
-    row: Document,
-    target: Document,
+    row: SignUp,
+    target: SignUpChanges,
     lessons: int,
     people: People,
-    activity: Document,
+    activity: Activity,
     now: datetime,
     settings: ActivitySettings,
 ) -> Change:
@@ -198,7 +210,7 @@ def _update_row(
     interval = None
     if edit_effects.is_postponed_after_check_in(row, target, now):
         interval = close_interval_early(row, now, edit_effects.POSTPONED_REASON)
-    fields = {**target, **({} if interval else edit_effects.preserve_original_end(row, target))}
+    fields = target.copy()
     if names:
         fields["bound_at"] = now
     events: list[OutboxEntry] = []
@@ -206,9 +218,10 @@ def _update_row(
         person = people.get(row["volunteer_id"])
         extra: dict[str, Any] = edit_effects.overlap_event_data(row, target, person)
         extra |= {"lessons": lessons} if lessons > 1 else {}
-        after = {**row, **fields, **({"open": None} if interval else {})}
+        after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
         busy = person["busy"] if person else ()
         data = placement_event_data(after, activity, settings, busy, changes=names, **extra)
         events.append(fact(SignUpRescheduled, row["_id"], data, at=now))
     events += auto_check_out_events({**row, **target}, interval, now)
-    return Change(row, fields, events, interval)
+    open_until = None if interval else edit_effects.original_end(row, target)
+    return Change(row, fields, events, interval, open_until)

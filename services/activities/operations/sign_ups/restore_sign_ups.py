@@ -5,13 +5,15 @@ from typing import Any
 
 from services.activities.domain import courses, eligibility, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
+from services.activities.domain.records import SignUp, SignUpChanges, required
 from services.activities.domain.role_credits import TRAINING, get_credit_type
+from services.activities.domain.terminations import ended_by
 from services.activities.operations import TransactionContext
 from services.activities.operations.sign_ups.sign_up import EVENTS
+from services.activities.operations.sign_ups.take_place import Placement
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.refusal import Changed, Refusal
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 
 
@@ -39,27 +41,33 @@ def restore_sign_ups(
         )
     ]
     lessons = courses.lessons_per_notification(
-        ({**row, **placement} for row, placement in placements), apart=True
+        ({**row, "status": placement.status} for row, placement in placements), apart=True
     )
     for row, placement in placements:
-        lesson_count, position = lessons[row["_id"]], placement.pop("position", None)
+        lesson_count, position = lessons[row["_id"]], placement.position
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
-        fields = {**placement, "reason": None, "ended": None, "bound_at": transaction.now}
+        fields: SignUpChanges = {
+            "status": placement.status,
+            "queue": placement.queue,
+            "reason": None,
+            "ended": None,
+            "bound_at": transaction.now,
+        }
         activity = transaction.store.activities.require(row["activity_id"], transaction.session)
         data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
-        event = fact(EVENTS[placement["status"]], row["_id"], data, at=transaction.now)
+        event = fact(EVENTS[placement.status], row["_id"], data, at=transaction.now)
         change = Change(row, fields, [event] if lesson_count else [])
         if not transaction.store.sign_ups.save(change, transaction.session):
             raise Changed()
 
 
 def _try_restore(
-    row: Document, cause: str, transaction: TransactionContext, *, may_take: bool
-) -> Document | None:
+    row: SignUp, cause: str, transaction: TransactionContext, *, may_take: bool
+) -> Placement | None:
     """Return the sign-up's restored placement, or None if it cannot be restored."""
     store, session, now = transaction.store, transaction.session, transaction.now
-    if (row.get("ended") or {}).get("by") != cause:
+    if ended_by(row) != cause:
         return None
     activity = store.activities.require(row["activity_id"], session)
     person = store.people.require(row["volunteer_id"], session)
@@ -75,23 +83,19 @@ def _try_restore(
     is_eligible = transaction.settings.requirements_of(activity).are_met(person, row)
     placement = _reclaim_place(row, transaction, may_take=may_take and is_eligible)
     busy = person["busy"]
-    if placement["status"] == "accepted":
+    if placement.status == "accepted":
         busy = sign_up_rules.add_busy_time(busy, row, now)
     store.people.set_busy(person["_id"], busy, session)
     return placement
 
 
-def _reclaim_place(row: Document, transaction: TransactionContext, *, may_take: bool) -> Document:
-    """Reclaim a place, waitlist position or application; return {status, queue, position}."""
+def _reclaim_place(row: SignUp, transaction: TransactionContext, *, may_take: bool) -> Placement:
+    """Reclaim a place, waitlist position or application."""
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
-    if row["ended"]["was"] == "applied":
+    if required(row["ended"])["was"] == "applied":
         transaction.store.places.adjust_counts(place_id, transaction.session, applied=1)
-        return {"status": "applied", "queue": None}
+        return Placement("applied")
     counter = transaction.store.places.claim(place_id, transaction.session, may_take=may_take)
     if counter["claimed"]:
-        return {"status": "accepted", "queue": None}
-    return {
-        "status": "waitlisted",
-        "queue": counter["queued"],
-        "position": counter["waiting"],
-    }
+        return Placement("accepted")
+    return Placement("waitlisted", counter["queued"], counter["waiting"])

@@ -1,12 +1,11 @@
 """Build and save a sign-up record."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.activities.domain import eligibility, payloads
+from services.activities.domain.records import Activity, Role, Shift, SignUp
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.store.sign_ups import Change
@@ -18,14 +17,14 @@ from shared.storage.outbox import OutboxEntry
 
 def build_sign_up(
     by: str | None,
-    activity: Document,
-    shift: Mapping[str, Any],
-    role: Mapping[str, Any],
+    activity: Activity,
+    shift: Shift,
+    role: Role,
     person: Document,
-    old: Document | None,
+    old: SignUp | None,
     now: datetime,
     settings: ActivitySettings,
-) -> Document:
+) -> SignUp:
     """Build a sign-up without its status, keeping any attendance from the earlier one."""
     return {
         "_id": id_from(shift["shift_id"], person["_id"]),
@@ -47,13 +46,13 @@ def build_sign_up(
 
 
 def save_sign_up(
-    row: Document,
-    old: Document | None,
+    row: SignUp,
+    old: SignUp | None,
     event: OutboxEntry | None,
     *,
     store: Store,
     session: ClientSession,
-) -> Document:
+) -> SignUp:
     """Insert the sign-up, or overwrite the earlier one, together with its optional event."""
     events = [event] if event else []
     if old is None:

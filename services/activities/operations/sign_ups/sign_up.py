@@ -5,7 +5,6 @@ capacity counter and the sign-up with its event. The first two writes act as loc
 booking and overbooking.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from operator import itemgetter
@@ -17,6 +16,7 @@ from services.activities.context import Context
 from services.activities.domain import courses, eligibility, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchShift
+from services.activities.domain.records import Activity, Shift, SignUp
 from services.activities.operations.permissions import organiser_attribution
 from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
 from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
@@ -34,7 +34,7 @@ from shared.contracts.activities_sign_ups import (
 )
 from shared.ids import id_from
 from shared.refusal import NotYet
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -73,13 +73,13 @@ class SignUpRequest:
     entered: str | None = None
 
 
-def sign_up(message: SignUpRequest, *, context: Context) -> Document:
+def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
     """Create and return the sign-up.
 
     Raises NoSuchShift, PersonNotYet, Busy and the eligibility, capacity and overlap errors.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> SignUp:
         return sign_up_in_transaction(message, context, session)
 
     row = context.store.transaction(work, turn=message.shift_id)
@@ -88,7 +88,7 @@ def sign_up(message: SignUpRequest, *, context: Context) -> Document:
 
 def sign_up_in_transaction(
     message: SignUpRequest, context: Context, session: ClientSession
-) -> Document:
+) -> SignUp:
     """Write the sign-up within the caller's transaction."""
     activity, now = _get_activity(message.shift_id, context.store, session), context.clock()
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
@@ -109,7 +109,7 @@ def sign_up_in_transaction(
 
 
 def _other_lesson_requests(
-    message: SignUpRequest, activity: Document, store: Store, now: datetime, session: ClientSession
+    message: SignUpRequest, activity: Activity, store: Store, now: datetime, session: ClientSession
 ) -> list[SignUpRequest]:
     """Return requests for the course's other upcoming lessons.
 
@@ -127,7 +127,7 @@ def _other_lesson_requests(
     return [replace(message, shift_id=shift_id, role_id=role_id) for shift_id, role_id in others]
 
 
-def _promote_and_reload(row: Document, context: Context) -> Document:
+def _promote_and_reload(row: SignUp, context: Context) -> SignUp:
     """Fill any free places from the waitlist and return the refreshed sign-up."""
     try:
         place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
@@ -141,15 +141,15 @@ def _promote_and_reload(row: Document, context: Context) -> Document:
 class _UnsavedSignUp:
     """An unsaved sign-up, its previous version and extra event data."""
 
-    row: Document
-    old: Document | None
+    row: SignUp
+    old: SignUp | None
     more: dict[str, Any]
 
 
 def _prepare_sign_up(
     message: SignUpRequest,
     mode: PlacementMode,
-    activity: Document,
+    activity: Activity,
     context: Context,
     now: datetime,
     session: ClientSession,
@@ -195,12 +195,13 @@ def _prepare_sign_up(
 def _save(
     pending: _UnsavedSignUp,
     lessons: int,
-    activity: Document,
+    activity: Activity,
     context: Context,
     session: ClientSession,
-) -> Document:
+) -> SignUp:
     """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
-    row, state = pending.row, {"revision": 0, **(pending.old or {}), **pending.row}
+    row = pending.row
+    state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
     extra = pending.more | ({"lessons": lessons} if lessons > 1 else {})
     data = placement_event_data(state, activity, context.settings, **extra)
     event = fact(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
@@ -211,8 +212,8 @@ def _save(
 
 def _check_time(
     message: SignUpRequest,
-    activity: Document,
-    shift: Mapping[str, Any],
+    activity: Activity,
+    shift: Shift,
     now: datetime,
     settings: ActivitySettings,
 ) -> None:
@@ -227,7 +228,7 @@ def _check_time(
         eligibility.check_window(activity, shift, now, settings.zone)
 
 
-def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Document:
+def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Activity:
     """Return the shift's activity. Raises NoSuchShift if it is unknown or a draft."""
     activity = store.activities.get_by_shift(shift_id, session)
     if activity is None or activity["status"] == "draft":
@@ -236,7 +237,7 @@ def _get_activity(shift_id: str, store: Store, session: ClientSession) -> Docume
 
 
 def _choose_placement_mode(
-    activity: Document, requests: list[SignUpRequest], store: Store, session: ClientSession
+    activity: Activity, requests: list[SignUpRequest], store: Store, session: ClientSession
 ) -> PlacementMode:
     """Decide how places are given. If any lesson of a course is full, the learner waits for all."""
     message = requests[0]

@@ -9,8 +9,8 @@ from typing import Literal
 from pymongo.client_session import ClientSession
 
 from services.activities.domain import sign_up_rules
+from services.activities.domain.records import SignUp
 from services.activities.store import Store
-from shared.storage.mongo import Document
 
 PlacementMode = Literal["first_come", "waitlist", "organiser_chooses", "walk_in", "over_places"]
 
@@ -26,8 +26,8 @@ class Placement:
 
 
 def take_place(
-    row: Document,
-    old: Document | None,
+    row: SignUp,
+    old: SignUp | None,
     mode: PlacementMode,
     *,
     store: Store,
@@ -46,7 +46,7 @@ def take_place(
             return _claim(row, store, session, may_take=mode == "first_come")
 
 
-def _apply(row: Document, store: Store, session: ClientSession) -> Placement:
+def _apply(row: SignUp, store: Store, session: ClientSession) -> Placement:
     """Count an application for the organiser to decide."""
     store.places.adjust_counts(
         sign_up_rules.counter_id(row["shift_id"], row["role_id"]), session, applied=1
@@ -54,7 +54,7 @@ def _apply(row: Document, store: Store, session: ClientSession) -> Placement:
     return Placement("applied")
 
 
-def _claim(row: Document, store: Store, session: ClientSession, *, may_take: bool) -> Placement:
+def _claim(row: SignUp, store: Store, session: ClientSession, *, may_take: bool) -> Placement:
     """Claim a free place or join the waitlist."""
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     counter = store.places.claim(place_id, session, may_take=may_take)
@@ -64,7 +64,7 @@ def _claim(row: Document, store: Store, session: ClientSession, *, may_take: boo
 
 
 def _admit_walk_in(
-    row: Document, old: Document | None, store: Store, session: ClientSession, *, over_places: bool
+    row: SignUp, old: SignUp | None, store: Store, session: ClientSession, *, over_places: bool
 ) -> Placement:
     """Give a walk-in a place ahead of the waitlist. Raises ShiftFull.
 

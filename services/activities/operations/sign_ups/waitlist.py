@@ -11,6 +11,7 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.domain import courses, payloads, sign_up_rules
 from services.activities.domain.lifecycle import find_shift
+from services.activities.domain.records import Activity, SignUp, SignUpChanges
 from services.activities.domain.role_credits import TRAINING, get_credit_type
 from services.activities.operations import TransactionContext
 from services.activities.settings import ActivitySettings
@@ -86,7 +87,7 @@ def _can_promote(counter: Document) -> bool:
 
 def _candidates(
     counter: Document, transaction: TransactionContext
-) -> Iterator[tuple[Document, list[Document]]]:
+) -> Iterator[tuple[Document, list[SignUp]]]:
     """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
     store, session = transaction.store, transaction.session
     rows, size = (
@@ -94,7 +95,7 @@ def _candidates(
         1,
     )
     while batch := list(islice(rows, size)):
-        by_volunteer: dict[str, list[Document]] = {row["volunteer_id"]: [] for row in batch}
+        by_volunteer: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in batch}
         if get_credit_type(batch[0]) == TRAINING:
             batch = store.learners.list_sign_ups(counter["activity_id"], by_volunteer, session)
         for row in batch:
@@ -108,14 +109,14 @@ def _candidates(
 
 def _promote(
     person: Document,
-    rows: Sequence[Document],
+    rows: Sequence[SignUp],
     held: int,
-    activity: Document,
+    activity: Activity,
     transaction: TransactionContext,
 ) -> None:
     """Accept the rows, with one event for the first. ``held``: other places in the course."""
     store, session, busy = transaction.store, transaction.session, person["busy"]
-    fields: Document = {
+    fields: SignUpChanges = {
         "status": "accepted",
         "queue": None,
         "bound_at": transaction.now,
@@ -141,8 +142,8 @@ def _promote(
 
 
 def placement_event_data(
-    row: Document,
-    activity: Document,
+    row: SignUp,
+    activity: Activity,
     settings: ActivitySettings,
     busy: Sequence[Document] = (),
     **extra: Any,

@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import courses, sign_up_rules
 from services.activities.domain.not_found import NoSuchSignUp
+from services.activities.domain.records import Activity, SignUp
 from services.activities.domain.terminations import Termination
 from services.activities.operations import TransactionContext
 from services.activities.operations.permissions import can_manage_activity, organiser_attribution
@@ -21,7 +22,6 @@ from services.activities.operations.sign_ups.waitlist import promote_next
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Changed, Conflict
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -41,7 +41,7 @@ class Withdraw:
     reason: str | None = None
 
 
-def withdraw(message: Withdraw, *, context: Context) -> Document:
+def withdraw(message: Withdraw, *, context: Context) -> SignUp:
     """Cancel a sign-up, as its volunteer or as an organiser on their behalf.
 
     Only the volunteer is bound by the cancellation deadline (Regulations, article 22).
@@ -49,7 +49,7 @@ def withdraw(message: Withdraw, *, context: Context) -> Document:
     Raises NoSuchSignUp, NotLive, HasAttendance, TooLateToWithdraw.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row = context.store.sign_ups.get(message.sign_up_id, session)
         if row is None:
@@ -74,13 +74,13 @@ def withdraw(message: Withdraw, *, context: Context) -> Document:
     return context.store.transaction(work)
 
 
-def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> list[Document]:
+def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> list[SignUp]:
     """Cancel a learner's upcoming lessons, except those past their cancellation deadline.
 
     Raises NotLearning, or TooLateToWithdraw if all are past it.
     """
 
-    def work(session: ClientSession) -> list[Document]:
+    def work(session: ClientSession) -> list[SignUp]:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         activity = context.store.activities.require(activity_id, session)
         sign_up_ids = [
@@ -107,7 +107,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
 
 
 def _check_deadline(
-    row: Document, activity: Document, transaction: TransactionContext, zone: tzinfo
+    row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
 ) -> None:
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
     store, session = transaction.store, transaction.session
@@ -121,8 +121,8 @@ def _check_deadline(
 
 
 def release(
-    rows: Sequence[Document], termination: Termination, transaction: TransactionContext
-) -> list[Document]:
+    rows: Sequence[SignUp], termination: Termination, transaction: TransactionContext
+) -> list[SignUp]:
     """End a volunteer's active sign-ups in one activity and promote from the waitlists.
 
     A course causes one notification per person. Raises Changed on a concurrent write.
@@ -136,8 +136,8 @@ def release(
 
 
 def _release_one(
-    row: Document, termination: Termination, lessons: int, transaction: TransactionContext
-) -> Document:
+    row: SignUp, termination: Termination, lessons: int, transaction: TransactionContext
+) -> SignUp:
     store, session = transaction.store, transaction.session
     place_id = sign_up_rules.counter_id(row["shift_id"], row["role_id"])
     change = end_sign_up(row, termination, transaction.now, lessons=lessons)
