@@ -144,7 +144,8 @@ class EditForm(Form):
         if self.sent and not self.has_conflict and "revision" in self.submitted:
             return self.submitted["revision"]  # the user has not seen any newer values
         return ",".join(
-            f"{quote(field.pattern, safe='*')}:{field.control}:{digest(self._stored.for_field(field))}"
+            f"{quote(field.pattern, safe='*')}:{field.control}:"
+            f"{digest(self._stored.for_field(field))}"
             for field in self._rendered.values()
         )
 

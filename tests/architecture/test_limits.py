@@ -1,5 +1,7 @@
 """docs/limits.md names each limit as the code has it."""
 
+import re
+
 import pytest
 
 from services.activities.domain import message_rules, weeks
@@ -55,4 +57,5 @@ LIMITS = {
 
 @pytest.mark.parametrize("what", LIMITS)
 def test_the_table_says_what_the_code_does(what: str) -> None:
-    assert [n for n in LIMITS[what] if f"{n:,}" not in ROWS[what]] == []
+    stated = re.findall(r"\d+(?:[,.]\d+)*", ROWS[what])
+    assert [n for n in LIMITS[what] if f"{n:,}" not in stated] == []

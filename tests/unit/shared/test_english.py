@@ -39,6 +39,7 @@ def test_no_sentence_of_a_report_counts_one_as_many(sentence: Sentence) -> None:
     said = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
     assert "[" not in said
     words = said.replace(",", " ").replace(".", " ").split()
+    words = [word for word in words if not word.endswith("'s")]  # "1 children's home" counts homes
     after = [word for one, word in pairwise(words) if one == "1"]
     assert not [word for word in after if word.endswith("s") or word in ("people", "women")], said
 
