@@ -17,7 +17,6 @@ from services.activities.operations.presence.accept_correction import accept_cor
 from services.activities.operations.presence.keep_credit import keep_credit
 from services.activities.operations.publishing.follow_closures import follow_closures
 from services.activities.operations.sign_ups.apply_voiding import apply_voiding
-from services.activities.operations.sign_ups.cancel_sign_ups import cancel_sign_ups
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_activity
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from shared import site
@@ -48,7 +47,7 @@ def handlers(context: Context) -> dict[str, Handler]:
 
     def on_activity_cancelled(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
-            cancel_sign_ups(activity_id, context=context)
+            reschedule_sign_ups(activity_id, context=context)
         apply_voiding(batch.events, context=context)
 
     def on_correction_accepted(batch: Batch) -> list[Outcome]:

@@ -31,9 +31,9 @@ class CodeNotOurs(Invalid):
 class CodeExpired(Conflict):
     """Raised when a correctly signed token has expired."""
 
-    zh = "签到码已过期（每30秒更换，截图无效），请扫描现场屏幕上的最新二维码。"
+    zh = "签到码已过期（定时更换，截图无效），请扫描现场屏幕上的最新二维码。"
     en = (
-        "That code has expired. It changes every 30 seconds, so screenshots do not "
+        "That code has expired. It changes regularly, so screenshots do not "
         "work. Scan the code currently on the screen."
     )
 

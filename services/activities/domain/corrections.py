@@ -17,9 +17,15 @@ from services.activities.domain.records import Interval, SignUp
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
 _HISTORY_FIELDS: Final = (
-    "check_in_at", "check_out_at", "checked_in_by", "checked_out_by", "recorded_by", "reason",
-    "void", "revision",
-)  # fmt: skip
+    "check_in_at",
+    "check_out_at",
+    "checked_in_by",
+    "checked_out_by",
+    "recorded_by",
+    "reason",
+    "void",
+    "revision",
+)
 
 
 class NoSuchAttendance(NotFound):

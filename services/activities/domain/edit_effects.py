@@ -14,7 +14,7 @@ Record = Mapping[str, Any]
 
 UPDATED, CANCELLED, RESTORED, RETRY_LATER = "follows", "cancelled", "restored", "later"
 _TYPO_SIMILARITY = 0.75
-POSTPONED_REASON = "活动改期 · the shift was put off"
+POSTPONED_REASON = "活动改期 · the shift was postponed"
 
 _NOTIFIED_FIELDS = {
     "activity_title": "title",

@@ -12,7 +12,7 @@ from services.activities.domain.records import (
 )
 from shared.refusal import Conflict
 
-_ADDED_SHIFT_REASON = "增加的场次已撤回 · the shift was added by a slip"
+_ADDED_SHIFT_REASON = "增加的场次已撤回 · the shift was added by mistake"
 
 
 class NothingToTakeBack(Conflict):

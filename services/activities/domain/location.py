@@ -5,7 +5,7 @@ from math import asin, cos, radians, sin, sqrt
 
 from shared.refusal import Conflict
 
-_EARTH_RADIUS_METRES = 6_371_008.8
+EARTH_RADIUS_METRES = 6_371_008.8
 
 
 class LocationNotAllowed(Conflict):
@@ -50,7 +50,7 @@ def distance_metres(origin: Point, destination: Point) -> float:
     half_longitude = radians(destination.longitude - origin.longitude) / 2
     cosines = cos(radians(origin.latitude)) * cos(radians(destination.latitude))
     haversine = sin(half_latitude) ** 2 + cosines * sin(half_longitude) ** 2
-    return 2 * _EARTH_RADIUS_METRES * asin(min(1.0, sqrt(haversine)))
+    return 2 * EARTH_RADIUS_METRES * asin(min(1.0, sqrt(haversine)))
 
 
 def check_distance(

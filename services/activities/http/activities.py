@@ -43,13 +43,7 @@ class IfMatchMissing(Invalid):
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("activities", __name__, url_prefix="/api/v1/activities")
-    _add_read_routes(routes, context)
-    _add_write_routes(routes, context)
-    _add_preview_route(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("public")
     @routes.arguments(ActivitiesArgs(), location="query")
@@ -71,8 +65,6 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
         body = views.get_activity_view(activity_id, current_or_none(), store=context.store)
         return body, 200, etag(body)
 
-
-def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("organiser")
     @routes.arguments(NewActivity())
@@ -105,12 +97,6 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
         body = views.serialise_activity(changed, context.store)
         return body, 200, etag(body)
 
-
-class EffectsArgs(Schema):
-    series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
-
-
-def _add_preview_route(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:activity_id>/effects")
     @allow("organiser")
     @routes.arguments(ActivityFields())
@@ -123,6 +109,12 @@ def _add_preview_route(routes: Blueprint, context: Context) -> None:
         """
         message = ChangeActivity(activity_id, required_revision(), fields, current())
         return preview_activity_edit(message, context=context, whole_series=query["series"])
+
+    return routes
+
+
+class EffectsArgs(Schema):
+    series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
 
 
 def made(activity: Activity, store: Store) -> Any:

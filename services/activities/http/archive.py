@@ -88,41 +88,7 @@ class PhotosAnswer(Schema):
 def blueprint(context: Context) -> Blueprint:
     """Build the routes. They require only sign-in, as a person in charge may have no role."""
     routes = Routes("files", __name__, url_prefix="/api/v1/activities")
-    _add_photo_routes(routes, context)
 
-    @routes.put("/<string:activity_id>/summary")
-    @allow("volunteer")
-    @documents_if_match
-    @routes.arguments(SummaryInput())
-    @routes.response(200, SummaryAnswer())
-    def summary(body: JsonDict, activity_id: str) -> Activity:
-        """Save an activity's summary.
-
-        Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
-        """
-        message = SaveSummary(activity_id, body["summary"], current(), optional_revision())
-        return save_activity_summary(message, context=context)
-
-    @routes.put("/<string:activity_id>/results")
-    @allow("volunteer")
-    @documents_if_match
-    @routes.arguments(ResultsInput())
-    @routes.response(200, ActivityAnswer())
-    def results(body: JsonDict, activity_id: str) -> Any:
-        """Save an activity's results.
-
-        Allowed from its start, even after closing. Send If-Match to detect concurrent edits.
-        """
-        activity = save_activity_results(
-            activity_id, body, current(), optional_revision(), context=context
-        )
-        response = serialise_activity(activity, context.store)
-        return response, 200, etag(response)
-
-    return routes
-
-
-def _add_photo_routes(routes: Routes, context: Context) -> None:
     @routes.before_request
     def raise_upload_limit() -> None:
         if request.endpoint == "files.add":
@@ -163,3 +129,34 @@ def _add_photo_routes(routes: Routes, context: Context) -> None:
     def remove(activity_id: str, photo_id: str) -> None:
         """Delete a photo from an activity that is not yet closed."""
         remove_photo(activity_id, photo_id, current(), context=context)
+
+    @routes.put("/<string:activity_id>/summary")
+    @allow("volunteer")
+    @documents_if_match
+    @routes.arguments(SummaryInput())
+    @routes.response(200, SummaryAnswer())
+    def summary(body: JsonDict, activity_id: str) -> Activity:
+        """Save an activity's summary.
+
+        Allowed from its start until it is closed. Send If-Match to detect concurrent edits.
+        """
+        message = SaveSummary(activity_id, body["summary"], current(), optional_revision())
+        return save_activity_summary(message, context=context)
+
+    @routes.put("/<string:activity_id>/results")
+    @allow("volunteer")
+    @documents_if_match
+    @routes.arguments(ResultsInput())
+    @routes.response(200, ActivityAnswer())
+    def results(body: JsonDict, activity_id: str) -> Any:
+        """Save an activity's results.
+
+        Allowed from its start, even after closing. Send If-Match to detect concurrent edits.
+        """
+        activity = save_activity_results(
+            activity_id, body, current(), optional_revision(), context=context
+        )
+        response = serialise_activity(activity, context.store)
+        return response, 200, etag(response)
+
+    return routes

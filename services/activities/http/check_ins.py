@@ -22,12 +22,7 @@ from shared.web.problems import language
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("check_ins", __name__, url_prefix="/api/v1")
-    _for_volunteers(routes, context)
-    _add_organiser_routes(routes, context)
-    return routes
 
-
-def _for_volunteers(routes: Blueprint, context: Context) -> None:
     @routes.post("/check-ins")
     @allow("volunteer", provisional=True)
     @routes.arguments(schemas.ClaimInput())
@@ -44,10 +39,7 @@ def _for_volunteers(routes: Blueprint, context: Context) -> None:
         """Check out. Hours are credited automatically."""
         return check_out(build_claim(body), context=context)
 
-
-def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
-    """Build the routes. They require only sign-in, as a person in charge may have no role."""
-
+    # The routes below require only sign-in, as a person in charge may have no role.
     @routes.get("/shifts/<string:shift_id>/code")
     @allow("volunteer")
     @routes.response(200, answers.CodeAnswer())
@@ -76,6 +68,8 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
     def correct(body: JsonDict, attendance_id: str) -> JsonDict:
         """Correct or void an attendance, as its organiser."""
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
+
+    return routes
 
 
 def build_claim(body: JsonDict) -> Claim:

@@ -8,11 +8,9 @@ from flask_smorest import Blueprint
 from services.activities.context import Context
 from services.activities.http import roster_schemas as schemas
 from services.activities.operations.rosters.authorise_roster import Criteria
-from services.activities.operations.rosters.delete_roster_view import delete_roster_view
 from services.activities.operations.rosters.export_roster import export_roster
 from services.activities.operations.rosters.read_roster import read_roster_page
-from services.activities.operations.rosters.save_roster_view import save_roster_view
-from services.activities.store import Store
+from services.activities.operations.rosters.saved_views import delete_roster_view, save_roster_view
 from services.activities.views.access_log import list_access_log
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
@@ -27,13 +25,7 @@ _CONTENT_TYPES = {
 def blueprint(context: Context) -> Blueprint:
     """Build the routes. Team leaders and people in charge can read rosters without a role."""
     routes = Blueprint("rosters", __name__, url_prefix="/api/v1/rosters")
-    _add_roster_routes(routes, context)
-    _add_access_log_route(routes, context.store)
-    _add_saved_view_routes(routes, context.store)
-    return routes
 
-
-def _add_roster_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(schemas.RosterArgs(), location="query")
@@ -58,24 +50,20 @@ def _add_roster_routes(routes: Blueprint, context: Context) -> None:
             table, file_format, f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}"
         )
 
-
-def _add_access_log_route(routes: Blueprint, store: Store) -> None:
     @routes.get("/looks")
     @allow("coordinator")
     @routes.arguments(schemas.LooksArgs(), location="query")
     @routes.response(200, schemas.LooksAnswer())
     def seen(args: JsonDict) -> JsonDict:
         """List the roster access log of your organisations, newest first."""
-        return list_access_log(current(), store=store, **args)
+        return list_access_log(current(), store=context.store, **args)
 
-
-def _add_saved_view_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("/views")
     @allow("volunteer")
     @routes.response(200, schemas.ViewsAnswer())
     def views() -> JsonDict:
         """List your saved views by name."""
-        return {"items": store.roster_views.list_for_owner(current().volunteer_id)}
+        return {"items": context.store.roster_views.list_for_owner(current().volunteer_id)}
 
     @routes.put("/views")
     @allow("volunteer")
@@ -84,14 +72,16 @@ def _add_saved_view_routes(routes: Blueprint, store: Store) -> None:
     def save(given: JsonDict) -> JsonDict:
         """Save a view, replacing any with the same name."""
         volunteer_id = current().volunteer_id
-        return save_roster_view(given["name"], given["words"], volunteer_id, store=store)
+        return save_roster_view(given["name"], given["words"], volunteer_id, store=context.store)
 
     @routes.delete("/views/<string:view_id>")
     @allow("volunteer")
     @routes.response(204)
     def delete(view_id: str) -> None:
         """Delete a saved view. Safe to repeat."""
-        delete_roster_view(view_id, current().volunteer_id, store=store)
+        delete_roster_view(view_id, current().volunteer_id, store=context.store)
+
+    return routes
 
 
 def download_response(

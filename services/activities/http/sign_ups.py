@@ -24,12 +24,7 @@ from shared.web import allow, current
 
 def blueprint(context: Context) -> Blueprint:
     routes = Blueprint("sign_ups", __name__, url_prefix="/api/v1")
-    _add_volunteer_routes(routes, context)
-    _add_organiser_routes(routes, context)
-    return routes
 
-
-def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/shifts/<string:shift_id>/sign-ups")
     @allow("volunteer", provisional=True)
     @routes.arguments(SignUpInput())
@@ -75,10 +70,7 @@ def _add_volunteer_routes(routes: Blueprint, context: Context) -> None:
         row = withdraw(message, context=context)
         return views.serialise_sign_up(row, context=context, now=context.clock())
 
-
-def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
-    """Build the routes. They require only sign-in, as a person in charge may have no role."""
-
+    # The routes below require only sign-in, as a person in charge may have no role.
     @routes.post("/sign-ups/<string:sign_up_id>/accept")
     @allow("volunteer")
     @routes.response(200, SignUpAnswer())
@@ -113,3 +105,5 @@ def _add_organiser_routes(routes: Blueprint, context: Context) -> None:
         message = MoveSignUp(sign_up_id, current(), **body)
         row = move_sign_up(message, context=context)
         return views.serialise_sign_up(row, context=context, now=context.clock())
+
+    return routes

@@ -86,12 +86,6 @@ def blueprint(context: Context) -> Blueprint:
             reopen_activity(activity_id, current(), context=context), context.store
         )
 
-    _add_shift_routes(routes, context)
-    _add_undo_and_link_routes(routes, context)
-    return routes
-
-
-def _add_shift_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/shifts/<string:shift_id>/cancel")
     @allow("organiser")
     @routes.arguments(Reason())
@@ -101,8 +95,6 @@ def _add_shift_routes(routes: Blueprint, context: Context) -> None:
         message = CancelShift(shift_id, body["reason"], current())
         return _activity_response(cancel_shift(message, context=context), context.store)
 
-
-def _add_undo_and_link_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/activities/<string:activity_id>/take-back")
     @allow("organiser")
     @routes.response(200, ActivityAnswer())
@@ -123,6 +115,8 @@ def _add_undo_and_link_routes(routes: Blueprint, context: Context) -> None:
         """Link an activity to plan items and projects, even after it ends."""
         message = AssignActivity(activity_id, body["belongs_to"], current())
         return _activity_response(assign_activity(message, context=context), context.store)
+
+    return routes
 
 
 def _activity_response(activity: Activity, store: Store) -> Any:

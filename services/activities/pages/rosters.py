@@ -13,10 +13,9 @@ from services.activities.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, ST
 from services.activities.http.roster_schemas import ExportArgs, LooksArgs, RosterArgs, ViewInput
 from services.activities.http.rosters import download_response
 from services.activities.operations.rosters.authorise_roster import Criteria
-from services.activities.operations.rosters.delete_roster_view import delete_roster_view
 from services.activities.operations.rosters.export_roster import export_roster
 from services.activities.operations.rosters.read_roster import read_roster_page
-from services.activities.operations.rosters.save_roster_view import save_roster_view
+from services.activities.operations.rosters.saved_views import delete_roster_view, save_roster_view
 from services.activities.settings import ActivitySettings
 from services.activities.store import Store
 from services.activities.views.access_log import list_access_log

@@ -40,8 +40,11 @@ Result = TypeVar("Result")
 
 _LOCK_COUNT = 64
 OUTBOXES = (
-    sign_ups.COLLECTION, activities.COLLECTION, messages.COLLECTION, people.COLLECTION,
-)  # fmt: skip
+    sign_ups.COLLECTION,
+    activities.COLLECTION,
+    messages.COLLECTION,
+    people.COLLECTION,
+)
 
 
 class Store:

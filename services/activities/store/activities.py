@@ -1,6 +1,6 @@
 """The ``activities`` collection: each ``Activity`` with its shifts, roles and outbox."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from typing import Any, cast
 
@@ -8,6 +8,7 @@ from pymongo import ASCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.domain.records import Activity, ActivityChanges
+from services.activities.store.activity_query import ActivityQuery
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import marking
@@ -74,13 +75,13 @@ class Activities:
         return cast(dict[str, Activity], {row["_id"]: row for row in rows})
 
     def page(
-        self, match: Mapping[str, Any], after: Sequence[Any] | None, limit: int, *, free: bool
+        self, query: ActivityQuery, after: Sequence[Any] | None, limit: int, *, free: bool
     ) -> list[Activity]:
         """Return matching activities by start time, after the cursor ``after`` [start, id].
 
         With ``free``, return only activities that have a free place.
         """
-        pipeline: list[Document] = [{"$match": dict(match)}]
+        pipeline: list[Document] = [{"$match": query.filter()}]
         if after is not None:
             start, last = after
             later = {

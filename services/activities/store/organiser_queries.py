@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any, cast
+from typing import Any, Literal, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
@@ -15,6 +15,7 @@ from shared.storage.mongo import Db, Document
 FORGOTTEN = "forgotten_check_out"
 EXPECTED_STATUSES = ("accepted", "no_show")
 """Statuses of the volunteers who were expected to attend."""
+Stage = Literal["draft", "upcoming", "to_close", "finished"]
 INDEXES = {
     "activities": [
         IndexModel([("person_in_charge_id", ASCENDING), ("starts_at", ASCENDING)]),
@@ -34,11 +35,12 @@ INDEXES = {
     ],
 }
 _FORGOTTEN: Document = {"$and": [{"marks": FORGOTTEN}, {"marks": {"$ne": "corrected"}}]}
+_COUNTED = {"$in": ["published", "ended", "closed"]}
 _OPEN = {"open.at": {"$exists": True}}
 _VALID_INTERVALS: Document = {"$filter": {"input": "$intervals", "cond": {"$not": "$$this.void"}}}
 _LENGTH: Document = {"startDate": "$$this.check_in_at", "endDate": "$$this.check_out_at"}
 _MINUTES: dict[str, Document] = {
-    # Both times are truncated to the minute, as in domain.attendance.minutes_of.
+    # Both times are truncated to the minute, as in domain.attendance.interval_minutes.
     "minutes": {"$dateDiff": {**_LENGTH, "unit": "minute"}},
     "credited": {"$ifNull": ["$$this.credited", 0]},
 }
@@ -62,7 +64,50 @@ class OrganiserQueries:
             return {"$or": roots}
         return {"$or": [{"person_in_charge_id": volunteer_id}, {"created_by": volunteer_id}]}
 
-    def activities(
+    def list_in_stage(
+        self, owner_filter: Document, stage: Stage, now: datetime, limit: int, *, skip: int = 0
+    ) -> list[Activity]:
+        """Return the activities in a stage: upcoming ones soonest first, others latest first."""
+        over = {"status": "published", "ends_at": {"$lte": now}}
+        queries: dict[Stage, Document] = {
+            "draft": {"status": "draft"},
+            "upcoming": {"status": "published", "ends_at": {"$gt": now}},
+            "to_close": {"$or": [{"status": "ended"}, over]},
+            "finished": {"status": {"$in": ["closed", "cancelled"]}},
+        }
+        return self._find_activities(
+            owner_filter, queries[stage], limit, newest=stage != "upcoming", skip=skip
+        )
+
+    def list_recent(self, owner_filter: Document, limit: int) -> list[Activity]:
+        """Return the latest activities other than drafts."""
+        return self._find_activities(owner_filter, {"status": {"$ne": "draft"}}, limit, newest=True)
+
+    def list_for_team(
+        self, team_id: str, now: datetime, limit: int, *, past: bool
+    ) -> list[Activity]:
+        """Return a team's upcoming or past activities, nearest to now first."""
+        query = {"status": _COUNTED, "starts_at": {"$lte" if past else "$gt": now}}
+        return self._find_activities({"team_ids": team_id}, query, limit, newest=past)
+
+    def list_by_plan_items(
+        self,
+        owner_filter: Document,
+        period: tuple[datetime, datetime],
+        item_ids: Iterable[str],
+        limit: int,
+        *,
+        linked: bool,
+    ) -> list[Activity]:
+        """Return the period's activities linked to any, or to none, of the items, latest first."""
+        query = {
+            "status": _COUNTED,
+            "starts_at": {"$gte": period[0], "$lt": period[1]},
+            "belongs_to": {"$in" if linked else "$nin": list(item_ids)},
+        }
+        return self._find_activities(owner_filter, query, limit, newest=True)
+
+    def _find_activities(
         self,
         owner_filter: Document,
         query: Document,
@@ -85,7 +130,7 @@ class OrganiserQueries:
         """Find published activities with a shift that starts by ``starts_by`` and is not over."""
         shift = {"cancelled": None, "start": {"$lte": starts_by}, "end": {"$gt": now}}
         query = {"status": "published", "ends_at": {"$gt": now}, "shifts": {"$elemMatch": shift}}
-        return self.activities(owner_filter, query, limit, newest=True)
+        return self._find_activities(owner_filter, query, limit, newest=True)
 
     def last_results(self, activity: Activity) -> Document | None:
         """Return the latest results recorded for an activity of the same kind and organisation."""

@@ -38,10 +38,20 @@ INDEXES = [
     IndexModel([("team_ids", ASCENDING)]),
 ]
 _FIELDS = (
-    "number", "name", "pinyin", "sex", "birth_date", "phone", "status", "organisation_id",
-    "organisation_path", "team_ids", "qualifications", "identified",
+    "number",
+    "name",
+    "pinyin",
+    "sex",
+    "birth_date",
+    "phone",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "qualifications",
+    "identified",
     *(field.name for field in ON_ROSTER),
-)  # fmt: skip
+)
 _LOCAL_DEFAULTS = {"busy": [], "turn": 0}
 _MAX_PRESENTED_SHIFTS = 200
 

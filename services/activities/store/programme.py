@@ -1,7 +1,7 @@
 """Queries for the public activity listing and calendar. Long text fields are not loaded."""
 
 from datetime import datetime
-from typing import Any, cast
+from typing import cast
 
 from services.activities.domain.records import Activity
 from services.activities.store.activities import COLLECTION
@@ -59,11 +59,3 @@ class Programme:
         upcoming = {"status": "published", "ends_at": {"$gt": now}}
         pipeline: list[Document] = [{"$match": upcoming}, {"$group": {"_id": f"${field}"}}]
         return [row["_id"] for row in self._rows.aggregate(pipeline)]
-
-
-def shift_overlap_filter(since: datetime | None, until: datetime) -> dict[str, Any]:
-    """Build a ``shifts`` condition matching an uncancelled shift that overlaps the period."""
-    shift: Document = {"start": {"$lt": until}, "cancelled": None}
-    if since is not None:
-        shift["end"] = {"$gt": since}
-    return {"$elemMatch": shift}

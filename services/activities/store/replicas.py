@@ -21,8 +21,15 @@ from shared.storage.mongo import Db, Document
 
 INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
 _CASE_FIELDS = (
-    "kind", "title", "year", "organisation_id", "organisation_path", "status", "address", "place",
-)  # fmt: skip
+    "kind",
+    "title",
+    "year",
+    "organisation_id",
+    "organisation_path",
+    "status",
+    "address",
+    "place",
+)
 
 
 class Copies(copies.Copies):

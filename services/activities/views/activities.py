@@ -1,12 +1,12 @@
 """Look up, search and serialise activities for pages and the API."""
 
-import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 from services.activities.domain import courses
 from services.activities.domain.case_links import to_coordinates
+from services.activities.domain.location import Point
 from services.activities.domain.not_found import NoSuchActivity
 from services.activities.domain.records import (
     Activity,
@@ -21,16 +21,12 @@ from services.activities.domain.records import (
 )
 from services.activities.domain.sign_up_rules import counter_id
 from services.activities.store import Store
-from services.activities.store.programme import shift_overlap_filter
-from services.activities.store.titles import normalise_title
+from services.activities.store.activity_query import ActivityQuery
 from shared import paging
 from shared.auth import Identity, OutOfScope
 from shared.json_types import JsonDict
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.names import letters, written
-
-_EARTH_RADIUS_METRES = 6_371_008.8
 
 
 class HalfAPoint(Invalid):
@@ -58,9 +54,9 @@ def search_activities(
 
     Raises OutOfScope if the caller may not list the drafts, HalfAPoint, CursorInvalid.
     """
-    match = _build_query(args, identity, store, now)
+    query = _build_query(args, identity, store, now)
     after = paging.decode(args["cursor"], 2) if args["cursor"] else None
-    rows = store.activities.page(match, after, args["limit"] + 1, free=args["free"])
+    rows = store.activities.page(query, after, args["limit"] + 1, free=args["free"])
     page = rows[: args["limit"]]
     has_more = len(rows) > len(page)
     next_cursor = paging.encode([page[-1]["starts_at"], page[-1]["_id"]]) if has_more else None
@@ -69,36 +65,20 @@ def search_activities(
 
 def _build_query(
     args: Mapping[str, Any], identity: Identity | None, store: Store, now: datetime
-) -> Document:
-    match: Document = {"status": args["status"]}
-    begins = args["from_"] or (now if args["status"] == "published" else None)
-    if begins:
-        match["ends_at"] = {"$gt": begins}
-    if args["to"]:
-        match["starts_at"] = {"$lt": args["to"]}
-        match["shifts"] = shift_overlap_filter(begins, args["to"])
-    match |= {name: args[name] for name in ("kind", "place_id") if args[name]}
-    if args["q"]:
-        match["$and"] = [{"$or": _search_conditions(args["q"])}]
+) -> ActivityQuery:
     if (args["latitude"] is None) != (args["longitude"] is None):
         raise HalfAPoint(field="latitude" if args["latitude"] is None else "longitude")
-    if args["latitude"] is not None:
-        centre = [[args["longitude"], args["latitude"]], args["radius"] / _EARTH_RADIUS_METRES]
-        match["point"] = {"$geoWithin": {"$centerSphere": centre}}
-    paths = _scope_paths(args, identity, store)
-    if paths is not None:
-        match["$or"] = [{"organisation_path": {"$regex": f"^{re.escape(p)}"}} for p in paths]
-    return match
-
-
-def _search_conditions(text: str) -> list[Document]:
-    """Build the conditions that match the title (characters, pinyin, initials) or address."""
-    spellings = filter(None, dict.fromkeys((letters(text), normalise_title(text))))
-    return [
-        *({"search": {"$regex": re.escape(spelling)}} for spelling in spellings),
-        {"title": written(text)},
-        {"address": written(text)},
-    ]
+    return ActivityQuery(
+        status=args["status"],
+        since=args["from_"] or (now if args["status"] == "published" else None),
+        until=args["to"],
+        kind=args["kind"],
+        place_id=args["place_id"],
+        text=args["q"],
+        near=None if args["latitude"] is None else Point(args["latitude"], args["longitude"]),
+        radius=args["radius"],
+        paths=_scope_paths(args, identity, store),
+    )
 
 
 def _scope_paths(

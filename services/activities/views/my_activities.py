@@ -24,16 +24,11 @@ def my_activities(
     Each activity has ``numbers``: places, taken, waiting, applied, missing, still_in, forgotten.
     """
     owner_filter = _owner_filter(identity, all_units, context.store)
-    upcoming_filter: Document = {"status": "published", "ends_at": {"$gt": now}}
-    to_close_filter: Document = {
-        "$or": [{"status": "ended"}, {"status": "published", "ends_at": {"$lte": now}}]
-    }
-    finished_filter = {"status": {"$in": ["closed", "cancelled"]}}
-    find = context.store.organised.activities
-    drafts = find(owner_filter, {"status": "draft"}, _MAX_PER_GROUP, newest=True)
-    upcoming = find(owner_filter, upcoming_filter, _MAX_PER_GROUP)
-    to_close = find(owner_filter, to_close_filter, _MAX_PER_GROUP, newest=True)
-    done = find(owner_filter, finished_filter, _MAX_RECENT, newest=True)
+    find = context.store.organised.list_in_stage
+    drafts = find(owner_filter, "draft", now, _MAX_PER_GROUP)
+    upcoming = find(owner_filter, "upcoming", now, _MAX_PER_GROUP)
+    to_close = find(owner_filter, "to_close", now, _MAX_PER_GROUP)
+    done = find(owner_filter, "finished", now, _MAX_RECENT)
     by_id = _with_counts([*drafts, *upcoming, *to_close, *done], context.store, now)
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     running = {row["_id"] for row in upcoming if find_current_shift(row, now, early) is not None}
@@ -71,9 +66,8 @@ def done(
 ) -> tuple[list[JsonDict], bool]:
     """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
     owner_filter = _owner_filter(identity, all_units, store)
-    query: Document = {"status": {"$in": ["closed", "cancelled"]}}
-    rows = store.organised.activities(
-        owner_filter, query, _PAGE_SIZE + 1, newest=True, skip=page * _PAGE_SIZE
+    rows = store.organised.list_in_stage(
+        owner_filter, "finished", now, _PAGE_SIZE + 1, skip=page * _PAGE_SIZE
     )
     by_id = _with_counts(rows[:_PAGE_SIZE], store, now)
     return list(by_id.values()), len(rows) > _PAGE_SIZE
@@ -82,8 +76,7 @@ def done(
 def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
     """Return the caller's latest activities, offered as templates to copy."""
     owner_filter = _owner_filter(identity, False, store)
-    query: Document = {"status": {"$ne": "draft"}}
-    return store.organised.activities(owner_filter, query, _MAX_RECENT, newest=True)
+    return store.organised.list_recent(owner_filter, _MAX_RECENT)
 
 
 def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> Shift | None:

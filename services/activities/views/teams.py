@@ -16,11 +16,8 @@ def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[
     and ``course`` is the next course that awards it.
     """
     store = context.store
-    team_filter = {"team_ids": team_id, "status": {"$in": ["published", "ended", "closed"]}}
-    upcoming = store.organised.activities(team_filter, {"starts_at": {"$gt": now}}, _MAX_ACTIVITIES)
-    past = store.organised.activities(
-        team_filter, {"starts_at": {"$lte": now}}, _MAX_ACTIVITIES, newest=True
-    )
+    upcoming = store.organised.list_for_team(team_id, now, _MAX_ACTIVITIES, past=False)
+    past = store.organised.list_for_team(team_id, now, _MAX_ACTIVITIES, past=True)
     needed = sorted({name for activity in upcoming for name in activity["qualifications"]})
     members = store.people.of_team(team_id, _MAX_MEMBERS) if needed else []
     member_qualifications = [courses.qualifications_on(member, context.today) for member in members]

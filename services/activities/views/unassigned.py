@@ -9,7 +9,6 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_UNASSIGNED = 50
-_COUNTED_STATUSES = {"$in": ["published", "ended", "closed"]}
 _MAX_PLAN_ITEMS, _MAX_SAMPLED = 200, 200
 
 
@@ -34,14 +33,12 @@ def list_unassigned(
     year_start, year_end = (
         datetime(number, 1, 1, tzinfo=context.zone) for number in (year, year + 1)
     )
-    started = {
-        "status": _COUNTED_STATUSES,
-        "starts_at": {"$gte": year_start, "$lt": min(now, year_end)},
-    }
-    unlinked = {**started, "belongs_to": {"$nin": store.copies.tasks_of(year)}}
-    activities = store.organised.activities(owner_filter, unlinked, MAX_UNASSIGNED + 1, newest=True)
+    period = year_start, min(now, year_end)
+    activities = store.organised.list_by_plan_items(
+        owner_filter, period, store.copies.tasks_of(year), MAX_UNASSIGNED + 1, linked=False
+    )
     suggestions = (
-        _suggest_items(owner_filter, started, {item["_id"] for item in items}, context)
+        _suggest_items(owner_filter, period, {item["_id"] for item in items}, context)
         if activities
         else {}
     )
@@ -51,11 +48,12 @@ def list_unassigned(
 
 
 def _suggest_items(
-    owner_filter: Document, started: Document, items: set[str], context: Context
+    owner_filter: Document, period: tuple[datetime, datetime], items: set[str], context: Context
 ) -> dict[str, Any]:
     """Map each activity kind to the plan item of its latest linked activity."""
-    linked = {**started, "belongs_to": {"$in": [*items]}}
-    rows = context.store.organised.activities(owner_filter, linked, _MAX_SAMPLED, newest=True)
+    rows = context.store.organised.list_by_plan_items(
+        owner_filter, period, items, _MAX_SAMPLED, linked=True
+    )
     return {
         row["kind"]: next(item_id for item_id in row["belongs_to"] if item_id in items)
         for row in reversed(rows)

@@ -8,9 +8,13 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.domain import courses, edit_effects, eligibility, sign_up_rules
 from services.activities.domain.records import Activity, SignUp
-from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
 from services.activities.operations.sign_ups.sign_up import EVENTS
-from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
+from services.activities.operations.sign_ups.take_place import (
+    PlacementMode,
+    build_sign_up,
+    save_sign_up,
+    take_place,
+)
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from shared.ids import id_from
 from shared.storage.outbox import fact

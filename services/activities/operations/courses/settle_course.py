@@ -91,8 +91,15 @@ def settle(activity: Activity, volunteer_ids: Collection[str] = (), *, context: 
 
 
 _EVENT_FIELDS = (
-    "qualification", "date", "until", "lessons", "attended", "minutes", "void", "revision",
-)  # fmt: skip
+    "qualification",
+    "date",
+    "until",
+    "lessons",
+    "attended",
+    "minutes",
+    "void",
+    "revision",
+)
 
 
 def _stored_results(person: Document) -> list[Document]:

@@ -11,24 +11,33 @@ from datetime import datetime, timedelta
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
-from services.activities.domain.attendance import closed, new_check_in
+from services.activities.domain import sign_up_rules
+from services.activities.domain.attendance import check_not_own_attendance, closed, new_check_in
 from services.activities.domain.check_in_rules import CheckInRules, shares_a_day
 from services.activities.domain.records import SignUp, required
-from services.activities.domain.roll import Outcome, RollCallEntry, needs_write, refused, repeated
+from services.activities.domain.roll import (
+    NoSuchVolunteer,
+    Outcome,
+    RollCallEntry,
+    needs_write,
+    refused,
+    repeated,
+)
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.check_in import serialise_check_in
 from services.activities.operations.presence.check_out import closing, serialise_interval
 from services.activities.operations.presence.prove_presence import get_check_in_rules
-from services.activities.operations.presence.resolve_roll_call import resolve_roll_call
+from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.store import Store
 from services.activities.store.moves import CheckInUpdate, Exit
 from shared.auth import Identity
-from shared.ids import new_id
+from shared.ids import id_from, new_id
 from shared.refusal import Refusal
 from shared.storage.mongo import Busy, Document
 from shared.storage.repeats import is_repeat
 
 _ATTEMPTS = 3
+_NO_SIGN_UP_NEEDED = ("accepted", "no_show", "cancelled")
 AttendanceWrites = dict[str, CheckInUpdate | Exit]
 
 
@@ -174,3 +183,56 @@ def _current_attendance(row: SignUp) -> Document:
         if row["open"]
         else serialise_interval(row, row["intervals"][-1])
     )
+
+
+def resolve_roll_call(
+    shift_id: str, calls: Sequence[RollCallEntry], by: Identity, *, context: Context
+) -> list[str | Refusal]:
+    """Return a sign-up id or an error for each entry."""
+    numbers = [call.number for call in calls if call.number]
+    ids_by_number = context.store.attendance.volunteer_ids_by_number(numbers) if numbers else {}
+    resolved: list[str | Refusal] = []
+    for call in calls:
+        volunteer_id = call.volunteer_id or ids_by_number.get(call.number or "")
+        if call.sign_up_id:
+            resolved.append(call.sign_up_id)
+        elif volunteer_id:
+            resolved.append(id_from(shift_id, volunteer_id))
+        else:
+            resolved.append(NoSuchVolunteer(field="number", number=call.number))
+    walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
+    rows = (
+        context.store.attendance.get_many_in_shift(
+            shift_id, (str(resolved[index]) for index in walk_ins)
+        )
+        if walk_ins
+        else {}
+    )
+    for index in walk_ins:
+        row = rows.get(str(resolved[index]))
+        volunteer_id = calls[index].volunteer_id or ids_by_number.get(calls[index].number or "")
+        if volunteer_id and (row is None or row["status"] not in _NO_SIGN_UP_NEEDED):
+            try:
+                _sign_up_walk_in(shift_id, calls[index], volunteer_id, by, context)
+            except sign_up_rules.AlreadySignedUp:  # promoted or added by a concurrent request
+                continue
+            except Refusal as error:
+                resolved[index] = error
+    return resolved
+
+
+def _sign_up_walk_in(
+    shift_id: str, call: RollCallEntry, volunteer_id: str, by: Identity, context: Context
+) -> None:
+    """Sign a walk-in up. Raises OwnAttendance and the refusals of sign_up."""
+    check_not_own_attendance(by.volunteer_id, volunteer_id)
+    message = SignUpRequest(
+        shift_id=shift_id,
+        volunteer_id=volunteer_id,
+        role_id=call.role_id,
+        signed_up_by=by.volunteer_id,
+        walk_in=True,
+        over_places=call.over_places,
+        came_at=call.came_at,
+    )
+    sign_up(message, context=context)

@@ -12,9 +12,15 @@ from shared.auth import Identity
 from shared.tables import write_xlsx
 
 _COLUMNS = (
-    ("序号", "No."), ("姓名", "Name"), ("性别", "Sex"), ("学历", "Education"), ("年龄", "Age"),
-    ("身份证号码", "Identity number"), ("联系电话", "Phone"), ("户口所在地", "Household"),
-)  # fmt: skip
+    ("序号", "No."),
+    ("姓名", "Name"),
+    ("性别", "Sex"),
+    ("学历", "Education"),
+    ("年龄", "Age"),
+    ("身份证号码", "Identity number"),
+    ("联系电话", "Phone"),
+    ("户口所在地", "Household"),
+)
 """Columns that this service has no data for are left blank, to be filled in by hand."""
 _ENROLLED_STATUSES = ("accepted", "no_show")
 

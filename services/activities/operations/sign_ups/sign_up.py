@@ -18,8 +18,12 @@ from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.not_found import NoSuchShift
 from services.activities.domain.records import Activity, Shift, SignUp
 from services.activities.operations.permissions import organiser_attribution
-from services.activities.operations.sign_ups.save_sign_up import build_sign_up, save_sign_up
-from services.activities.operations.sign_ups.take_place import PlacementMode, take_place
+from services.activities.operations.sign_ups.take_place import (
+    PlacementMode,
+    build_sign_up,
+    save_sign_up,
+    take_place,
+)
 from services.activities.operations.sign_ups.waitlist import (
     placement_event_data,
     promote_waitlisted,

@@ -164,4 +164,4 @@ def sweep_waitlists(*, context: Context) -> None:
         try:
             promote_waitlisted(counter["_id"], context=context)
         except Busy:  # the concurrent sign-up or withdrawal will promote them
-            logger().info("waitlist busy, comes again", place=counter["_id"])
+            logger().info("waitlist busy, will retry", place=counter["_id"])

@@ -1,4 +1,4 @@
-"""Save a set of roster filters as a named personal view."""
+"""Save and delete roster views: a user's named sets of filters."""
 
 from collections.abc import Mapping
 
@@ -24,3 +24,8 @@ def save_roster_view(
     if name not in names and len(names) >= MAX_VIEWS:
         raise TooManyViews(field="name", most=MAX_VIEWS)
     return store.roster_views.save(owner, name, filters)
+
+
+def delete_roster_view(view_id: str, owner: str, *, store: Store) -> None:
+    """Delete the view. Do nothing if it is missing or belongs to someone else."""
+    store.roster_views.delete(owner, view_id)
