@@ -59,8 +59,8 @@ def evening(office: Office) -> Evening:
 
 def test_the_page_says_who_is_left_and_the_list_leads_to_it(evening: Evening) -> None:
     text = words(evening.page())
-    assert "还没签退 (1)" in text
-    assert "没有来 (1)" in text
+    assert "未签退 (1)" in text
+    assert "缺席 (1)" in text
     evening.office.store.activities.rows.update_one({}, {"$set": {"created_by": CHIEF}})
     mine = evening.chief.get("/organise")
     assert "待结项" in words(mine)

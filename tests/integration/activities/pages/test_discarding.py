@@ -17,7 +17,7 @@ def test_a_draft_is_deleted_after_one_question(office: Office, language: str) ->
     assert page.html.find("form", action=form.action).find_parent("details", class_="ask-once")
     told = form.submit().follow()
     assert "不办了" in words(told), "it says which"
-    assert {"zh": "已删除", "en": "is deleted"}[language] in words(told)
+    assert {"zh": "已删除", "en": "has been deleted"}[language] in words(told)
     assert office.store.activities.rows.count_documents({}) == 0
     assert office.publish_events() == [], "nobody knew of it"
     hers.get(f"/organise/{draft['activity_id']}", status=404)

@@ -99,7 +99,7 @@ def test_cancelling_asks_once_for_a_reason(office: Office, what: str) -> None:
     else:
         assert (now["status"], now["shifts"][0]["cancelled"]) == ("published", "台风")
     back = form_to(organiser(office).get(f"/organise/{old['activity_id']}"), "/take-back")
-    assert "已撤回" in words(back.submit().follow())
+    assert "已撤销，报名已恢复" in words(back.submit().follow())
     now = office.store.activities.require(old["activity_id"])
     assert (now["status"], now["shifts"][0]["cancelled"]) == ("published", None)
 

@@ -77,7 +77,7 @@ def test_a_tap_is_told_and_told_again(office: Office) -> None:
     assert phone.send(*taps) == first
     english = Script(site, language="en")
     english.prepared = phone.prepared
-    assert "scanning" in english.send(*taps)["taps"][1]["told"]
+    assert "by QR code" in english.send(*taps)["taps"][1]["told"]
 
 
 @pytest.mark.parametrize(("hours", "word"), [(1, "快了60分钟"), (-1, "慢了60分钟")])
