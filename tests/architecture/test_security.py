@@ -27,7 +27,7 @@ SECTIONS = {
 @pytest.mark.parametrize("row", ROWS, ids=[row["asked"] for row in ROWS])
 def test_each_requirement_has_a_test_or_says_why_not(row: re.Match[str]) -> None:
     named = NAMED.findall(row["shown"])
-    assert named or row["shown"].startswith(("nothing here", "not yet, because "))
+    assert named or row["shown"].startswith(("not applicable", "not yet, because "))
     for file, name in named:
         assert name in {one.name for one in functions_of(ROOT / "tests" / file)}, f"{file}::{name}"
 
