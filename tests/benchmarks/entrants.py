@@ -10,8 +10,8 @@ ONE_AT_A_TIME = ("nameko_stock", "celery_peer", "dramatiq_peer", "faststream_pee
 BATCHING = ("celery_batches_peer", "kombu_batches")
 NAMES = {
     "ours": "Kindhours",
-    "ours_silent": "Kindhours, its relay held back",
-    "bare_limit": "bare limit",
+    "ours_silent": "Kindhours, relay paused",
+    "bare_limit": "minimal consumer",
     "kombu_batches": "kombu loop with batches",
     "celery_batches_peer": "celery-batches",
     "nameko_stock": "nameko, stock handlers",

@@ -10,28 +10,28 @@ from tests.benchmarks.result import lead
 from tests.benchmarks.sections import figure
 
 TITLES = {
-    "S1": "The whole system while nobody uses it: CPU",
-    "S2": "The whole system while nobody uses it: memory",
-    "S6": "A certificate as PDF",
-    "P1": "Credits a second, against nameko's stock handlers",
-    "P2": "… against the best that takes one message at a time",
-    "P3": "… against the best that gathers batches",
-    "P4": "… against the bare limit",
-    "P5": "Outbox relay, against nameko's stock dispatch",
-    "P6-whole": "Check-ins a second with everything on this machine",
-    "P7": "Check-out answered → hours visible, at half load",
-    "P7-calm": "Check-out answered → hours visible, one a second",
-    "P8": "MongoDB round trips a credit, in batches of 200",
-    "P9": "One hot account, against spread accounts",
-    "P10": "Balance",
-    "P10-roster": "Roster of 10,000, pages of 100, to the last page",
-    "P11": "Bytes stored a credit, indexes included",
-    "P12": "Twice the capacity for a minute: goodput",
-    "P13": "Drain rate with a large backlog, against a small one",
-    "P14": "Cost of a credit as the ledger grows",
-    "P14-roster": "Time of a roster page as rosters grow",
-    "ledger": "The ledger by itself, against medici",
-    "limits": "Limits of the machine",
+    "S1": "Idle CPU",
+    "S2": "Idle memory",
+    "S6": "Certificate PDF",
+    "P1": "Credits/s against stock nameko",
+    "P2": "Credits/s against the fastest unbatched consumer",
+    "P3": "Credits/s against the fastest batching consumer",
+    "P4": "Credits/s against the minimal consumer",
+    "P5": "Outbox relay against nameko's dispatcher",
+    "P6-whole": "Check-ins/s, whole system",
+    "P7": "Check-out to visible hours, half load",
+    "P7-calm": "Check-out to visible hours, light load",
+    "P8": "MongoDB round trips, batches of 200",
+    "P9": "Credits/s on one account against many",
+    "P10": "Balance request",
+    "P10-roster": "Paging through a roster of 10,000, 100 rows at a time",
+    "P11": "Storage with indexes",
+    "P12": "Goodput at twice the capacity for a minute",
+    "P13": "Credits/s with a large backlog against a small one",
+    "P14": "CPU per credit as the ledger grows",
+    "P14-roster": "Roster page time as the roster grows",
+    "ledger": "Ledger against medici",
+    "limits": "Machine limits",
 }
 _OBSTACLES = Path(__file__).with_name("obstacles.toml")
 
@@ -69,14 +69,18 @@ def _head(machine: dict[str, str]) -> str:
     )
     return f"""# Benchmarks
 
-Made by `make bench`, which can be stopped and goes on by the same command; the raw figures, round
-by round, are in `var/bench.json` afterwards. A round counts only if the verifier found its ledger
-exact. Ratios are medians over interleaved rounds, all on one machine: trust them, not the rates,
-which belong to this machine.
+`make bench` generates this page, and resumes if interrupted. It saves every round in
+`var/bench.json`, and full-size runs also in `docs/benchmarks.json`. A credit is one check-out
+posted to the hours ledger.
+
+## Method
+
+A round counts only if its ledger passes verification. Each ratio is the median over interleaved
+rounds, so it can differ from the ratio of the two median rates. Rates apply only to this machine.
 
 {sections.FAIRNESS}
 
-| this machine | |
+| Environment | |
 |---|---|
 {rows}
 """
@@ -86,20 +90,22 @@ def _goals(found: dict[str, Any]) -> str:
     if not found:
         return ""
     lines = [
-        "## Goals\n",
-        "| | what | goal | value | ours | other | size | servers | exact | reached | again by |",
-        "|---|---|---|---|---|---|---|---|---|---|---|",
+        "## Results\n",
+        "Rows are measured separately and not repeated for every release. Those on servers older",
+        "than MongoDB 8.0 and RabbitMQ 4.2 may not reflect a current installation.\n",
+        "| Measurement | Result | Target | Met | Events × rounds | Servers | Verified | Command |",
+        "|---|---|---|---|---|---|---|---|",
     ]
     for name, row in found.items():
         size = f"{row['asked']['events']:,} × {row['asked']['rounds']}"
         measured = row["value"] is not None
+        rates = f" ({figure(row['ours'])} against {figure(row['other'])})" if row["other"] else ""
         lines.append(
-            f"| {name} | {TITLES[name]} | {row['goal']} | **{figure(row['value'])}** {row['unit']}"
-            f" | {figure(row['ours'])} | {figure(row['other'])} | {size}"
-            f" | {row.get('servers', '–')} | {_yes(row['exact']) if measured else '–'}"
-            f" | {_yes(row['reached']) if measured else '–'} | `make bench ONLY={name}` |"
+            f"| {TITLES[name]} | **{figure(row['value'])}** {row['unit']}{rates} | {row['goal']}"
+            f" | {_yes(row['reached']) if measured else '–'} | {size} | {row.get('servers', '–')}"
+            f" | {_yes(row['exact']) if measured else '–'} | `make bench ONLY={name}` |"
         )
-    notes = [f"- {name}: {row['note']}." for name, row in found.items() if row["note"]]
+    notes = [f"- {TITLES[name]}: {row['note']}." for name, row in found.items() if row["note"]]
     return "\n".join([*lines, "", *notes])
 
 
@@ -114,16 +120,16 @@ def _missed(found: dict[str, Any], why: dict[str, Any]) -> str:
         if not row["goal"] or row["reached"] or row["value"] is None:
             continue
         short = (1 - lead(row["goal"], row["value"])) * 100
-        far_ = f"{short:.0f} % short of the goal" if row["exact"] else "a ledger was not exact"
-        reason = why.get("missed", {}).get(name, "Not looked into yet.").strip()
-        words = f"- **{name}** {figure(row['value'])} {row['unit']}, {far_}."
+        far_ = f"{short:.0f} % short of the target" if row["exact"] else "verification failed"
+        reason = why.get("missed", {}).get(name, "Not investigated.").strip()
+        words = f"- **{TITLES[name]}**: {figure(row['value'])} {row['unit']}, {far_}."
         lines.append(" ".join([words, *_at_most(name, found), reason]))
-    return "\n".join(["## Missed, and what stands in the way\n", *lines]) if lines else ""
+    return "\n".join(["## Missed targets\n", *lines]) if lines else ""
 
 
 def _at_most(name: str, found: dict[str, Any]) -> list[str]:
-    """What nobody could do better than on this machine: the bare limit against the same rival."""
+    """Describe the upper bound: the minimal consumer's ratio to the same rival."""
     bare, rival = found.get("P4", {}).get("other"), found[name]["other"]
     if name not in ("P1", "P2", "P3") or not bare or not rival:
         return []
-    return [f"The bare limit reaches {figure(bare / rival)} times here."]
+    return [f"The minimal consumer reaches {figure(bare / rival)} times here."]

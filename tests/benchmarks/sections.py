@@ -6,20 +6,21 @@ from typing import Any
 from tests.benchmarks import pictures as draw
 from tests.benchmarks.entrants import in_words, title_of
 
-FAIRNESS = """Everybody gets the same events, 1 % of them twice, and **writes the same**: journals
-with the fields and sizes of ours, the event to be told in an outbox, balances by organisation and
-month, under the same indexes, with majority. The bench learns that shape from one real batch of
-Kindhours when it begins; the peers fill it by code of their own
-(`tests/benchmarks/contenders/books.py`). Kindhours runs as in production: it also checks contracts,
-looks for overlaps, explains, logs and, beside it all, publishes what it credited; the peers tell
-nobody. Each runs at its best setting of prefetch, concurrency and batch, which the bench finds on
-small laps and, of those that come close, on whole ones. Those who take one event at a time get a
-tenth of the stream: their rate is steady."""
-_CONTENDERS = """The lap in the middle of each. CPU is of all processes together: consumer,
-publisher, MongoDB, RabbitMQ; memory is the consumer's.
+FAIRNESS = """All consumers receive the same events, 1% of them twice, and **write the same data**:
+journals, outbox events and balances by organisation and month, with the same indexes and majority
+writes. The document shape comes from a real Kindhours batch; the other consumers fill it with
+`tests/benchmarks/contenders/books.py`. Only Kindhours also validates contracts, checks overlaps,
+builds explanations, logs and publishes its events. The **minimal consumer** is an upper bound: a
+raw kombu loop with 100 events per message and no checks.
+
+Each consumer uses its best prefetch, concurrency and batch size, chosen in short runs, with
+full-size runs for close results. Unbatched consumers have a steady rate and get a tenth of the
+events."""
+_CONTENDERS = """The median round of each consumer. CPU covers the consumer, publisher, MongoDB and
+RabbitMQ; memory covers only the consumer.
 """
-_GROWTH = """A credit: CPU of ours and of MongoDB. A roster page: 100 rows at a random place of a
-roster of that size.
+_GROWTH = """CPU per credit covers Kindhours and MongoDB. A roster page is 100 rows at a random
+position in a roster of the given size.
 """
 _OURS = [title_of(name) for name in ("ours", "ours_silent")]
 Kept = dict[str, Any]
@@ -45,10 +46,10 @@ def contenders(kept: Kept, pictures: Path, link: Path) -> str:
     rates = {title_of(name): _rate(middle[name]) for name in order}
     draw.bars(pictures / "bench-credits.svg", "credits a second", rates, _OURS)
     lines = [
-        "## The same job by everybody\n",
+        "## Throughput\n",
         f"![credits a second]({link}/bench-credits.svg)\n",
         _CONTENDERS,
-        "| | setting | credits/s | CPU s per 1,000 | memory MB | events |",
+        "| consumer | setting | credits/s | CPU s per 1,000 | memory MB | events |",
         "|---|---|---|---|---|---|",
     ]
     for name in order:
@@ -78,13 +79,14 @@ def latency(kept: Kept, pictures: Path, link: Path) -> str:
         name if name == "1/s" else f"{name}, {details[name]['rate']:,.0f}/s" for name in loads
     ]
     values = {word: [details[name][word] for name in loads] for word in ("p50", "p99", "max")}
-    title = "check-out answered → hours visible, ms"
+    title = "check-out response → hours visible, ms"
     draw.groups(pictures / "bench-latency.svg", title, labels, values, powers=True)
     lines = [
-        "## From the answered check-out to the visible hours\n",
+        "## Latency\n",
         f"![milliseconds until hours are visible]({link}/bench-latency.svg)\n",
-        "Through nginx, two services, MongoDB and RabbitMQ, all on this machine with the load.\n",
-        "| load | p50 ms | p99 ms | max ms | sent away |",
+        "Time from the check-out response until the hours are visible. nginx, two services,",
+        "MongoDB, RabbitMQ and the load generator share one machine.\n",
+        "| load | p50 ms | p99 ms | max ms | rejected |",
         "|---|---|---|---|---|",
     ]
     for label, name in zip(labels, loads, strict=True):
@@ -110,7 +112,7 @@ def growth(kept: Kept, pictures: Path, link: Path) -> str:
         values["roster page: ms at p99"] = [pages[size]["p99"] for size in sizes]
     draw.groups(pictures / "bench-growth.svg", "cost at each size", labels, values)
     lines = [
-        "## As it grows\n",
+        "## Growth\n",
         f"![cost at each size]({link}/bench-growth.svg)\n",
         _GROWTH,
         "| entries | " + " | ".join(values) + " |",
@@ -129,7 +131,7 @@ def weights(kept: Kept) -> str:
     if not details:
         return ""
     lines = [
-        "## Bytes a credit\n",
+        "## Bytes per credit\n",
         "| collection | documents | on disk | indexes |",
         "|---|---|---|---|",
     ]
@@ -145,11 +147,12 @@ def ledger(kept: Kept) -> str:
     """Against medici."""
     row = kept.get("ledger", {})
     if row.get("value") is None:
-        return f"## The ledger by itself\n\n{row['note']}." if row.get("note") else ""
+        return f"## Ledger alone\n\n{row['note']}." if row.get("note") else ""
     balance = row["details"]["balance_ms"]
-    return f"""## The ledger by itself
+    return f"""## Ledger alone
 
-No bus: events out of memory, {row["note"]}; each with what it writes by itself.
+Events come from memory, without a broker, and each ledger writes its own format.
+Comparison: {row["note"]}.
 
 | | Kindhours | medici |
 |---|---|---|
@@ -157,7 +160,7 @@ No bus: events out of memory, {row["note"]}; each with what it writes by itself.
 | balance of an account with {row["details"]["lines"]:,} lines, nothing cached, ms \
 | {figure(balance["ours"])} | {figure(balance["other"])} |
 
-Again by `make bench ONLY=ledger`."""
+Command: `make bench ONLY=ledger`."""
 
 
 def limits(kept: Kept) -> str:
@@ -166,15 +169,15 @@ def limits(kept: Kept) -> str:
     if not details:
         return ""
     if bare := kept.get("P4", {}).get("other"):
-        details["credits by the bare limit of P4"] = bare
+        details["credits by the minimal consumer"] = bare
     rows = "\n".join(f"| {name} | {figure(rate)} |" for name, rate in details.items())
-    return f"""## What the machine gives at most
+    return f"""## Machine limits
 
-| | a second |
+| operation | per second |
 |---|---|
 {rows}
 
-Again by `make bench ONLY=limits`."""
+Command: `make bench ONLY=limits`."""
 
 
 def _title(name: str) -> str:

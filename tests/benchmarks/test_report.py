@@ -33,16 +33,18 @@ def reasons(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_a_missed_goal_says_how_far_and_why(tmp_path: Path) -> None:
     text = page(tmp_path, P1=row(8.0), P5=row(4.0))
-    assert "**P1** 8 times, 20 % short of the goal. The disk is slow." in text
-    assert "**P5** 4 times, 60 % short of the goal. Not looked into yet." in text
+    assert "nameko**: 8 times, 20 % short of the target. The disk is slow." in text
+    assert "dispatcher**: 4 times, 60 % short of the target. Not investigated." in text
     assert "make bench ONLY=P1" in text
 
 
 def test_beside_a_missed_ratio_stands_what_the_bare_limit_reaches(tmp_path: Path) -> None:
     limit = {**row(0.7), "goal": "≥ 0.8", "ours": 7.0, "other": 10.0}
     text = page(tmp_path, P1=row(7.0), P4={**limit, "reached": False}, P5=row(4.0))
-    assert "short of the goal. The bare limit reaches 10 times here. The disk is slow." in text
-    assert text.count("bare limit reaches") == 1
+    assert (
+        "short of the target. The minimal consumer reaches 10 times here. The disk is slow." in text
+    )
+    assert text.count("minimal consumer reaches") == 1
 
 
 def test_a_reached_goal_says_nothing_more(tmp_path: Path) -> None:

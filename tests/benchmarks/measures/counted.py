@@ -63,7 +63,7 @@ def measure(plan: Plan) -> list[Result]:
 def _trips(plan: Plan) -> Result:
     trips, exact = round_trips(plan.parts.mongo_uri, plan.size(10_000, 2_000))
     plan.say(f"{trips:.4f} round trips a credit")
-    return Result("P8", "≤ 0.03", "round trips a credit", round(trips, 4), trips, exact=exact)
+    return Result("P8", "≤ 0.03", "round trips per credit", round(trips, 4), trips, exact=exact)
 
 
 def _hot(plan: Plan) -> Result:
@@ -87,7 +87,7 @@ def _hot(plan: Plan) -> Result:
         middle([one["other"]["rate"] for one in rounds]),
         rounds,
         not any(one[side]["faults"] for one in rounds for side in one),
-        "other: the same credits spread over twelve organisations",
+        "compared with the same credits spread over twelve organisations",
     )
 
 
@@ -101,11 +101,11 @@ def _bytes(plan: Plan) -> Result:
     return Result(
         "P11",
         "≤ 743",
-        "bytes a credit",
+        "bytes per credit",
         round(each),
         each,
         exact=not lap.faults,
-        note="after all was told, is in the outbox's history and in public notice",
+        note="including the event history and public notices",
         details={"collections": weights, "credits": count},
     )
 

@@ -14,7 +14,7 @@ RIVALS: dict[str, tuple[str, tuple[str, ...]]] = {
     "P1": ("≥ 1 ×", ("nameko_stock",)),
     "P2": ("≥ 1 ×", tuple(name for name in ONE_AT_A_TIME if name != "nameko_stock")),
     "P3": ("≥ 1 ×", BATCHING),
-    "P4": ("≥ 0.75 of the bare limit", (LIMIT,)),
+    "P4": ("≥ 0.75 ×", (LIMIT,)),
 }
 _TRIAL = 2_000
 _TENTH = 10

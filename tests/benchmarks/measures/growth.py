@@ -53,8 +53,8 @@ def _ledger(plan: Plan) -> list[Result]:
     worst = max(times.values())
     balance = round(percentile(taken, 0.99), 2)
     plan.say(f"a balance over {credited:,} journals: p99 {balance} ms")
-    note = "CPU of ours and of MongoDB for a credit, the dearest size against a ledger of "
-    note += f"{marks[0]:,} that was credited in turn with it"
+    note = "Kindhours and MongoDB, at the most expensive size against a ledger of "
+    note += f"{marks[0]:,} measured alternately"
     details = {"cpu_us": cost, "beside_us": small, "times": times, "journals": credited}
     return [
         Result(
@@ -64,7 +64,7 @@ def _ledger(plan: Plan) -> list[Result]:
             balance,
             balance,
             exact=exact,
-            note=f"over HTTP, {credited:,} journals behind it",
+            note=f"over HTTP, {credited:,} journals in the ledger",
             details={"p50": round(middle(taken), 2), "journals": credited},
         ),
         Result("P14", "≤ 1.10", "times", worst, worst, exact=exact, note=note, details=details),

@@ -31,7 +31,7 @@ def measure(plan: Plan) -> list[Result]:
     sizes: dict[str, tuple[Callable[[int], float], int]] = {
         "fdatasync of 900 bytes": (_fdatasync, plan.size(500, 50)),
         "publish without confirms": (lambda n: _publish(uri, n, window=0), many),
-        "publish with a thousand confirms on the way": (
+        "publish with 1,000 confirms outstanding": (
             lambda n: _publish(uri, n, window=1_000),
             many,
         ),
@@ -41,7 +41,7 @@ def measure(plan: Plan) -> list[Result]:
             lambda n: _bulk(plan.parts.mongo_uri, [{"at": i, "body": BODY} for i in range(n)]),
             rows,
         ),
-        f"insert journals like ours, {_BULK} at once, majority": (
+        f"insert journals, {_BULK} at once, majority": (
             lambda n: _bulk(plan.parts.mongo_uri, _journals(books, n)),
             rows,
         ),

@@ -54,7 +54,7 @@ def _at_rest(plan: Plan) -> list[Result]:
             cpu,
             exact=True,
             details=shares,
-            note="CPU seconds of all its processes, MongoDB, RabbitMQ and nginx among them",
+            note="all processes, including MongoDB, RabbitMQ and nginx",
         ),
         Result(
             "S2",
@@ -64,7 +64,7 @@ def _at_rest(plan: Plan) -> list[Result]:
             size,
             exact=True,
             details=memory,
-            note="pages that several processes share count once",
+            note="all processes; shared pages count once",
         ),
     ]
 
@@ -91,7 +91,7 @@ def _memory(pid: int) -> dict[str, float]:
 
 
 def _certificate() -> Result:
-    """One service, on one page; the first of a process also reads the font."""
+    """One service, on one page; the first in a process takes also reads the font."""
     key = Ed25519PrivateKey.generate()
     more = {
         "code": "ABCDEFGHJKLM",
@@ -127,5 +127,5 @@ def _certificate() -> Result:
         value,
         value,
         exact=True,
-        note=f"the first of a process {taken[0]:.1f} s: it reads the font",
+        note=f"the first in a process takes {taken[0]:.1f} s to load the font",
     )

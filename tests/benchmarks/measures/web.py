@@ -37,7 +37,7 @@ def measure(plan: Plan) -> list[Result]:
     found = Result(
         "P10-roster",
         "≤ 30",
-        "ms, roster page at p99",
+        "ms per page at p99",
         round(worst, 2),
         middle(taken),
         exact=rows == people,
