@@ -1,6 +1,7 @@
 """docs/limits.md names each limit as the code has it."""
 
 import re
+from collections import Counter
 
 import pytest
 
@@ -30,32 +31,39 @@ ROWS = {
 }
 OWN = ActivitySettings()
 LIMITS = {
-    "a request": [MAX_BODY_BYTES // 10**6],
-    "a list to import": [MAX_BYTES // 10**6, MAX_ROWS, MAX_COLUMNS, MAX_UNCOMPRESSED // 10**6],
-    "a PDF as proof": (proofs.MAX_MEGABYTES,),
-    "a [photo](#photos)": (pictures.MEGABYTES, *pictures.MEGAPIXELS.values()),
-    "download links for WeChat": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
-    "problems of an import": [MAX_PROBLEMS],
-    "shifts of an activity": [MAX_SHIFTS, activity_form.MAX_SHIFTS, activity_form.MAX_ROLES],
-    "length of a shift": [OWN.longest_shift_hours],
-    "weekly copies of an activity": [weeks.MAX_WEEKS],
-    "a message to those signed up": [
+    "Request body": [MAX_BODY_BYTES // 10**6],
+    "Import file": [MAX_BYTES // 10**6, MAX_ROWS, MAX_COLUMNS, MAX_UNCOMPRESSED // 10**6],
+    "PDF proof": (proofs.MAX_MEGABYTES,),
+    "[Photo](#photos)": (pictures.MEGABYTES, *set(pictures.MEGAPIXELS.values())),
+    "WeChat download links": (downloads.LINK_MINUTES, downloads.MAX_FILES_PER_PERSON),
+    "Errors per import": [MAX_PROBLEMS],
+    "Shifts per activity": [MAX_SHIFTS, activity_form.MAX_SHIFTS, activity_form.MAX_ROLES],
+    "Shift length": [OWN.longest_shift_hours],
+    "Weekly repeats": [weeks.MAX_WEEKS],
+    "Message to participants": [
         message_rules.MAX_MESSAGE_LENGTH,
         message_rules.MAX_RECIPIENTS,
         OWN.messages_a_day,
     ],
-    "photos of an activity": [OWN.photos],
-    "people of a roll call, taps sent later": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
-    "a roster's export": [OWN.export_rows],
-    "skills, kinds of service, qualifications": [MAX_TAGS],
-    "leaders of a team, teams of a person": [teams.MAX_LEADERS, teams.MAX_TEAMS],
-    "a certificate": [MAX_YEARS, MAX_SERVICES],
-    "a records export": [export.MAX_DAYS, export.MAX_ROWS],
-    "an organisation that moves or closes": [organisations.MAX_DESCENDANTS],
+    "Photos per activity": [OWN.photos],
+    "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
+    "Roster export": [OWN.export_rows],
+    "Skills, kinds of service, qualifications": [MAX_TAGS],
+    "Teams": [teams.MAX_LEADERS, teams.MAX_TEAMS],
+    "Certificate": [MAX_YEARS, MAX_SERVICES],
+    "Records export": [export.MAX_DAYS, export.MAX_ROWS],
+    "Moving or closing an organisation": [organisations.MAX_DESCENDANTS],
 }
 
 
-@pytest.mark.parametrize("what", LIMITS)
-def test_the_table_says_what_the_code_does(what: str) -> None:
-    stated = re.findall(r"\d+(?:[,.]\d+)*", ROWS[what])
-    assert [n for n in LIMITS[what] if f"{n:,}" not in stated] == []
+def numbers_in(text: str) -> Counter[float]:
+    return Counter(float(n.replace(",", "")) for n in re.findall(r"\d+(?:,\d{3})*(?:\.\d+)?", text))
+
+
+def test_part_of_a_number_does_not_match() -> None:
+    assert list(numbers_in("200, 20,000 or 1.20.")) == [200, 20_000, 1.2]
+
+
+@pytest.mark.parametrize("item", LIMITS)
+def test_the_documented_limit_matches_the_code(item: str) -> None:
+    assert Counter(LIMITS[item]) <= numbers_in(ROWS[item])
