@@ -15,10 +15,10 @@ LINK = re.compile(r'\]\(([^)\s]+)\)|src="([^"]+)"')
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 COMMAND = re.compile(r"\bkindhours ([a-z][a-z-]+)(?: ([a-z][a-z-]+))?")
 SETTING = re.compile(r"`([A-Z]+(?:_[A-Z]+)+)[`=]")
-SAID = re.compile(r'\b(?:(?:t|Both|_kind|Part)\(|Page\("[^"]*",)\s*"([^"]*)",\s*"([^"]*)"')
+SAID = re.compile(r'\b(?:(?:t|Both|_kind|Part)\(|MenuEntry\("[^"]*",)\s*"([^"]*)",\s*"([^"]*)"')
 PRESSED = {"md": re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)"), "zh.md": re.compile(r"“([^”]+)”")}
 ROW = re.compile(r"^\| (\d+) \| .+? \| (.+?) \|", re.MULTILINE)
-STATES = {"**works**": "**可用**", "ground laid": "已打基础", "not yet": "尚无"}
+STATES = {"**available**": "**可用**", "partial": "部分实现", "not available": "未实现"}
 PAGES = sorted(
     page
     for page in ROOT.rglob("*.md")
