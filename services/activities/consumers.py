@@ -63,7 +63,7 @@ def handlers(context: Context) -> dict[str, Handler]:
         "activities.keep_organisation": Handler(on_organisations),
         "activities.keep_site": keeps(site.create_replica(context.store.database).keep),
         "activities.keep_team": keeps(context.store.copies.kept["teams"].keep),
-        "activities.keep_case": keeps(context.store.copies.keep_cases),
+        "activities.keep_case": keeps(context.store.copies.replicate_cases),
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),
         "activities.accept_correction": Handler(on_correction_accepted),

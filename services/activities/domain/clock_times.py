@@ -57,11 +57,11 @@ class _ParsedTime(NamedTuple):
     """A parsed time in minutes since midnight, with hints for resolving am or pm."""
 
     minutes: int
-    word: bool
+    has_period: bool
     """Whether a period such as "pm" or 下午 was given."""
-    behind: bool
+    period_follows: bool
     """Whether the period follows the time, as in 9-11 pm, and so may apply to the start too."""
-    full: bool
+    unambiguous: bool
     """Whether the time is unambiguous, such as 14:00, 0:30 or 02:00."""
 
 
@@ -151,7 +151,7 @@ def _parse_time(match: re.Match[str]) -> _ParsedTime:
 
 def _resolve_single(clock: _ParsedTime) -> int:
     """Resolve a time that has no end. Raises TimesUnclear for an early hour such as 2:00."""
-    if not clock.word and not clock.full and clock.minutes < _EARLY:
+    if not clock.has_period and not clock.unambiguous and clock.minutes < _EARLY:
         raise TimesUnclear
     return clock.minutes
 
@@ -159,23 +159,23 @@ def _resolve_single(clock: _ParsedTime) -> int:
 def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
     """Resolve a range to start and end minutes. Raises TimesUnclear."""
     start, end = first.minutes, second.minutes
-    if first.word and not second.word and end <= _HALF_DAY:
+    if first.has_period and not second.has_period and end <= _HALF_DAY:
         # 晚上7:00-9:00 ends at the first 9:00 after the start.
         return start, next(
             candidate for candidate in range(end, 3 * _DAY, _HALF_DAY) if candidate > start
         )
-    if second.word and not first.word and start <= _HALF_DAY:
+    if second.has_period and not first.has_period and start <= _HALF_DAY:
         candidates = [
             candidate
             for candidate in (start % _HALF_DAY, start % _HALF_DAY + _HALF_DAY)
             if candidate < end
         ]
-        if len(candidates) == 1 or (candidates and second.behind):
+        if len(candidates) == 1 or (candidates and second.period_follows):
             return candidates[-1], end  # 9-11 pm starts at the last 9:00 before the end
         raise TimesUnclear
-    if first.word or second.word or start > _HALF_DAY + 59:
+    if first.has_period or second.has_period or start > _HALF_DAY + 59:
         return start, end
-    if end <= start or (start < _EARLY and end <= _HALF_DAY and not first.full):
+    if end <= start or (start < _EARLY and end <= _HALF_DAY and not first.unambiguous):
         raise TimesUnclear
     return start, end
 

@@ -125,18 +125,18 @@ def lessons_added_since_enrolment(
     ]
 
 
-def lessons_per_notification(rows: Iterable[SignUp], *, apart: bool = False) -> dict[str, int]:
+def lessons_per_notification(rows: Iterable[SignUp], *, by_status: bool = False) -> dict[str, int]:
     """Map each sign-up id to the number of lessons its notification covers.
 
     A learner is notified once per course, through the first sign-up; the others map to 0. With
-    ``apart``, there is one notification per status, since a learner may be accepted for some
+    ``by_status``, there is one notification per status, since a learner may be accepted for some
     lessons and waitlisted for others.
     """
     counts: dict[str, int] = {}
     first_ids: dict[tuple[str, str, str], str] = {}
     for row in rows:
         group_id = row["activity_id"] if get_credit_type(row) == TRAINING else row["_id"]
-        key = (row["volunteer_id"], group_id, row["status"] if apart else "")
+        key = (row["volunteer_id"], group_id, row["status"] if by_status else "")
         first_ids.setdefault(key, row["_id"])
         counts[row["_id"]] = 0
         counts[first_ids[key]] += 1

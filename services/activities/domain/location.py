@@ -54,17 +54,17 @@ def distance_metres(origin: Point, destination: Point) -> float:
 
 
 def check_distance(
-    phone: Point, accuracy: float, venue: Point, *, radius: float, vaguest: float
+    phone: Point, accuracy: float, venue: Point, *, radius: float, max_error: float
 ) -> float:
     """Check that the phone is within ``radius`` plus ``accuracy`` metres; return the distance.
 
     Positions indoors can be 50 m off, so the reported accuracy is allowed for. It is limited to
-    ``vaguest`` metres, or a client could pass from anywhere by claiming a large error.
+    ``max_error`` metres, or a client could pass from anywhere by claiming a large error.
 
     Raises LocationTooVague, TooFarAway.
     """
-    if accuracy > vaguest:
-        raise LocationTooVague(field="accuracy", accuracy=round(accuracy), limit=round(vaguest))
+    if accuracy > max_error:
+        raise LocationTooVague(field="accuracy", accuracy=round(accuracy), limit=round(max_error))
     distance = distance_metres(phone, venue)
     if distance > radius + accuracy:
         raise TooFarAway(field="latitude", distance=round(distance), radius=round(radius))

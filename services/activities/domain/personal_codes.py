@@ -49,7 +49,7 @@ class PersonalCodes:
         raw = body + self._mac(body)
         return PREFIX + base64.urlsafe_b64encode(raw).decode()
 
-    def marks(self, volunteer_id: str, opens: datetime, closes: datetime) -> list[str]:
+    def daily_hashes(self, volunteer_id: str, opens: datetime, closes: datetime) -> list[str]:
         """Return the hash of the volunteer's code for each day from ``opens`` to ``closes``."""
         first, last = (moment.astimezone(self.zone).date() for moment in (opens, closes))
         days = (first + timedelta(days=n) for n in range((last - first).days + 1))

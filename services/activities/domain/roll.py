@@ -48,16 +48,16 @@ class RollCallEntry:
     came_at: datetime | None = None
 
     @property
-    def way(self) -> str:
+    def method(self) -> str:
         """Return the check-in method, one of CHECK_WAYS."""
         return "walk_in" if self.walk_in else "roll_call"
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """An entry's result: ``word`` is "done", "repeated" or "refused"."""
+    """An entry's result: ``status`` is "done", "repeated" or "refused"."""
 
-    word: str
+    status: str
     attendance: Mapping[str, Any] = field(default_factory=dict)
     refusal: Refusal | None = None
 
@@ -70,7 +70,7 @@ def repeated(first: Outcome, same_action: bool) -> Outcome:
     """Return the outcome for a volunteer who is listed twice in one roll call."""
     if not same_action:
         return refused(CalledTwice())
-    return first if first.word == "refused" else Outcome("repeated", first.attendance)
+    return first if first.status == "refused" else Outcome("repeated", first.attendance)
 
 
 def needs_write(

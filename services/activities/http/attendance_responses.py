@@ -66,11 +66,11 @@ def problem_slug(error: Refusal) -> str:
 
 def serialise_roll_call(outcomes: Sequence[Outcome], language: str) -> dict[str, Any]:
     """Serialise roll call outcomes with totals, giving error messages in ``language``."""
-    statuses = [outcome.word for outcome in outcomes]
+    statuses = [outcome.status for outcome in outcomes]
     rows = [
         {
             "row": index,
-            "outcome": outcome.word,
+            "outcome": outcome.status,
             "attendance": outcome.attendance or None,
             "problem": outcome.refusal and problem_slug(outcome.refusal),
             "reason": outcome.refusal and outcome.refusal.text(language),

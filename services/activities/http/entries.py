@@ -103,10 +103,10 @@ def serialise_outcome(row: int, outcome: LineOutcome) -> JsonDict:
     """Serialise one person's outcome in the request's language."""
     return {
         "row": row,
-        "outcome": outcome.word,
+        "outcome": outcome.status,
         "person": _serialise_person(outcome.person) if outcome.person else None,
         "new": outcome.is_new,
-        "found": [_serialise_person(person) for person in outcome.found],
+        "found": [_serialise_person(person) for person in outcome.candidates],
         "problem": outcome.refusal and problem_slug(outcome.refusal),
         "reason": outcome.refusal and outcome.refusal.text(language()),
     }

@@ -21,8 +21,8 @@ def keep_organisation(states: Sequence[Mapping[str, Any]], *, store: Store) -> N
     for organisation_id, organisation in store.copies.organisations(moving).items():
         store.activities.move_organisation(organisation_id, organisation["path"])
         store.copies.move_organisation(organisation_id, organisation["path"])
-        store.followers.move_organisation(organisation_id, organisation["path"])
-        store.copies.has_moved(organisation)
+        store.sign_up_sync.move_organisation(organisation_id, organisation["path"])
+        store.copies.finish_move(organisation)
 
 
 def _revision(state: Mapping[str, Any]) -> int:

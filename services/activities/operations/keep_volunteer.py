@@ -40,7 +40,7 @@ def keep_volunteer(states: Sequence[Mapping[str, Any]], *, context: Context) -> 
     }
     existing_ids = {state["volunteer_id"] for state in states} - new_ids
     people = context.store.people.get_many(existing_ids)
-    context.store.followers.sync_people(
+    context.store.sign_up_sync.sync_people(
         {key: payloads.fields_from_volunteer(person) for key, person in people.items()}
     )
     active = {key for key, person in people.items() if person["status"] == "active"}

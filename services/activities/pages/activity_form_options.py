@@ -81,7 +81,9 @@ def list_venues(identity: Identity, chosen: str, store: Store) -> list[Document]
 def last_used_links(identity: Identity, year: int, store: Store) -> list[str]:
     """Return the plan items and projects of the caller's last activity still open in ``year``."""
     recent = list_recent(identity, store=store)
-    return store.copies.open_in(year, recent[0].get("belongs_to", ()) if recent else ())
+    return store.copies.open_case_ids_for_year(
+        year, recent[0].get("belongs_to", ()) if recent else ()
+    )
 
 
 def deadline_options(chosen: str) -> list[tuple[str, str]]:

@@ -41,7 +41,9 @@ def pages(context: Context) -> Pages:
             )
         except NotFound as error:
             return Response(error.text("en"), 404, mimetype="text/plain")
-        rows = context.store.mine.list_since(person["_id"], context.clock() - _HISTORY, _MAX_EVENTS)
+        rows = context.store.own_sign_ups.list_since(
+            person["_id"], context.clock() - _HISTORY, _MAX_EVENTS
+        )
         english = request.args.get("lang") == "en"
         text = calendar_file(rows, context.zone, context.url, english=english)
         response = Response(text, mimetype="text/calendar")

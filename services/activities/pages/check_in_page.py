@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
 def _add_code_routes(routes: Pages, context: Context) -> None:
     def render_page(form: Form) -> Response:
         store, now = context.store, context.clock()
-        rows = store.mine.list_open_for_attendance(current().volunteer_id, now)
+        rows = store.own_sign_ups.list_open_for_attendance(current().volunteer_id, now)
         return show(
             "activities/code.html",
             title=t("签到", "Check in"),
@@ -67,7 +67,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
             by_location=bool(rows) and _allows_location(rows[0]["shift_id"], store),
             code_seconds=context.settings.code_seconds,
             state=state,
-            next=None if rows else store.mine.get_next(current().volunteer_id, now),
+            next=None if rows else store.own_sign_ups.get_next(current().volunteer_id, now),
         )
 
     @routes.get("")

@@ -78,7 +78,7 @@ def caption_form(photo: JsonDict, *, sent: bool = False) -> EditForm:
 
 def _archive_form(activity: Activity, context: Context, *, sent: bool = False) -> EditForm:
     """Build the form for summary and results; new results start from the last similar activity."""
-    results = activity.get("results") or context.store.organised.last_results(activity)
+    results = activity.get("results") or context.store.organiser_queries.last_results(activity)
     values = {
         "summary": activity.get("summary", ""),
         **(results_form_values(results) if results else {}),
@@ -195,7 +195,7 @@ def _check_out_selected(
     activity_id: str, sign_up_ids: Sequence[str], context: Context
 ) -> tuple[int, list[str]]:
     """Check out the sign-ups. Return the number checked out and a message for each failure."""
-    rows = context.store.organised.list_names(activity_id, sign_up_ids)
+    rows = context.store.organiser_queries.list_names(activity_id, sign_up_ids)
     shifts: dict[str, list[SignUp]] = {}
     for row in rows:
         shifts.setdefault(row["shift_id"], []).append(row)

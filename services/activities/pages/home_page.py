@@ -23,7 +23,9 @@ def pages(context: Context) -> Pages:
     @allow("public")
     def show_home() -> Response:
         now, caller = context.clock(), current_or_none()
-        next_sign_up = context.store.mine.get_next(caller.volunteer_id, now) if caller else None
+        next_sign_up = (
+            context.store.own_sign_ups.get_next(caller.volunteer_id, now) if caller else None
+        )
         return show(
             "activities/home.html",
             title=t("近期志愿活动", "Volunteering near you"),

@@ -153,7 +153,7 @@ def _validation_problem(error: ValidationError) -> Response:
 def _serialise_sync(synced: SyncResult) -> JsonDict:
     """Serialise a sync result. ``clock`` is a warning about the device's clock, or None."""
     return {
-        "taps": [_serialise_tap(result) for result in synced.settled],
+        "taps": [_serialise_tap(result) for result in synced.results],
         "clock": _clock_warning(synced),
     }
 
@@ -162,7 +162,7 @@ def _serialise_tap(result: TapResult) -> JsonDict:
     error = result.outcome.refusal
     return {
         "id": result.tap_id,
-        "outcome": result.outcome.word,
+        "outcome": result.outcome.status,
         "at": result.at and result.at.isoformat(timespec="milliseconds"),
         "problem": error and problem_slug(error),
         "told": _describe_outcome(result.outcome),
@@ -192,7 +192,7 @@ def _describe_outcome(outcome: Outcome) -> str:
     if outcome.refusal:
         return outcome.refusal.text(language())
     attendance: Mapping[str, Any] = outcome.attendance
-    if outcome.word == "done":
+    if outcome.status == "done":
         return _format_times(attendance)
     method = METHOD_LABELS[attendance.get("checked_out_by") or attendance["checked_in_by"]]
     return t(

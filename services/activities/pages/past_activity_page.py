@@ -97,6 +97,6 @@ def _render_page(form: Form, context: Context) -> Response:
             (venue["_id"], venue["title"])
             for venue in activity_form_options.list_venues(caller, "", store)
         ],
-        kinds=store.organised.kinds(caller.paths("organiser")),
+        kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         back=("/organise", t("活动", "Activities")),
     )

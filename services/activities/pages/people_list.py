@@ -52,7 +52,7 @@ class Row:
 
     @property
     def is_accepted(self) -> bool:
-        return self.entry.word in ("done", "repeated")
+        return self.entry.status in ("done", "repeated")
 
 
 def read_people(field_name: str) -> PeopleList:
@@ -85,13 +85,13 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
     parts = _describe_details(details) if details else []
     person = _describe_person(entry.person, None, context) if entry.person else ""
     new_person = t("登记为新人员", "New person")
-    candidates = list(entry.found)
+    candidates = list(entry.candidates)
     if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
         candidates = [chosen]
     options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
     if entry.person:
         options.append(("", new_person if entry.is_new else person))
-    elif not entry.found:
+    elif not entry.candidates:
         options.append(("", t("按上面填写的内容登记", "Use the line above")))
     if line.new or ((candidates or entry.person) and not entry.is_new):
         options.append(("new", new_person))

@@ -167,7 +167,9 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
     first = min((shift["start"] for shift in moved["shifts"]), default=None)
     day = first.astimezone(settings.zone).date().isoformat() if first else ""
     year = int(day[:4] or context.today.year)
-    moved["belongs_to"] = context.store.copies.open_in(year, moved.get("belongs_to", ()))
+    moved["belongs_to"] = context.store.copies.open_case_ids_for_year(
+        year, moved.get("belongs_to", ())
+    )
     copy_fields = {"from": copied["_id"], "weeks": "0", "first_day": day, "shown_day": day}
     return activity_form_options.activity_form_values(moved, context.store) | copy_fields
 
@@ -194,7 +196,7 @@ def render_form(
             caller, form.list("belongs_to"), store
         ),
         venues=activity_form_options.list_venues(caller, form.value("place_id"), store),
-        kinds=store.organised.kinds(caller.paths("organiser")),
+        kinds=store.organiser_queries.kinds(caller.paths("organiser")),
         deadlines=activity_form_options.deadline_options(form.value("withdrawal_minutes")),
         gives=CREDIT_TYPES,
         unmet_labels=UNMET_LABELS,

@@ -100,7 +100,7 @@ def pages(context: Context) -> Pages:
             sheet=sheet,
             roles=_find_shift(shift_id, store).get("roles", ()),
             form=form,
-            number=sum(entry.word in ("done", "repeated") for entry in entries),
+            number=sum(entry.status in ("done", "repeated") for entry in entries),
             errors=[
                 (form.value(f"name.{key}"), entry.refusal.text(language()))
                 for key, entry in zip(ticked, entries, strict=False)

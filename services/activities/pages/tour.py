@@ -31,7 +31,10 @@ def pages(context: Context) -> Pages:
             sign_up = progress.sign_up
         else:
             sign_up = next(
-                iter(context.store.mine.list_open_for_attendance(current().volunteer_id, now)), None
+                iter(
+                    context.store.own_sign_ups.list_open_for_attendance(current().volunteer_id, now)
+                ),
+                None,
             )
         codes = get_check_in_codes(context.settings)
         return fragment(

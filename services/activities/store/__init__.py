@@ -58,19 +58,19 @@ class Store:
         self.series = SeriesQueries(database)
         self.places = Places(database)
         self.sign_ups = SignUps(database)
-        self.mine = OwnSignUps(database)
-        self.followers = SignUpSync(database)
+        self.own_sign_ups = OwnSignUps(database)
+        self.sign_up_sync = SignUpSync(database)
         self.attendance = Attendance(database)
         self.credits = Credits(database)
         self.rosters = Rosters(database, clock)
-        self.accesses = AccessLog(database)
+        self.access_log = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = RosterViews(database)
         self.on_site = OnSite(database, clock)
         self.people = People(database)
         self.learners = Learners(database)
         self.copies = Copies(database)
-        self.organised = OrganiserQueries(database, clock)
+        self.organiser_queries = OrganiserQueries(database, clock)
         self.messages = Messages(database)
         self.reminders = Reminders(database)
         self.photos = Photos(database)
@@ -82,16 +82,16 @@ class Store:
         migrate(self.database, FORMAT)
 
     def transaction(
-        self, work: Callable[[ClientSession], Result], *, turn: str | None = None
+        self, work: Callable[[ClientSession], Result], *, lock_key: str | None = None
     ) -> Result:
         """Run ``work`` atomically; see shared.storage.mongo.transaction.
 
-        Transactions with the same ``turn`` key are serialised within this process, because on a
+        Transactions with the same ``lock_key`` are serialised within this process, because on a
         contended counter queueing is faster than retrying conflicts. Raises Busy.
         """
-        if turn is None:
+        if lock_key is None:
             return transaction(self.database, work)
-        lock = self._locks[crc32(turn.encode()) % len(self._locks)]
+        lock = self._locks[crc32(lock_key.encode()) % len(self._locks)]
         if not lock.acquire(timeout=RETRY_TIMEOUT_SECONDS):
             raise Busy(seconds=2)
         try:

@@ -177,7 +177,7 @@ class Activities:
             list[Activity], list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
         )
 
-    def over(self, now: datetime) -> Iterable[Activity]:
+    def list_due_to_end(self, now: datetime) -> Iterable[Activity]:
         """Return published activities whose last shift is over."""
         return cast(
             Iterable[Activity],

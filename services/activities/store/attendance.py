@@ -42,7 +42,7 @@ class Attendance:
         self.rows = database["sign_ups"]
         self._people = database["people"]
 
-    def enter(self, entry: CheckInUpdate, session: ClientSession | None = None) -> bool:
+    def check_in(self, entry: CheckInUpdate, session: ClientSession | None = None) -> bool:
         """Record a check-in with one conditional write and no read."""
         result = self.rows.update_one(entry.filter(), entry.change(), hint="_id_", session=session)
         return result.matched_count == 1

@@ -43,7 +43,7 @@ class Credits:
         }
         return [credit for credit in new_credits if credit.attendance_id not in known]
 
-    def enter(self, row: SignUp, changes: SignUpChanges) -> bool:
+    def save_back_entry(self, row: SignUp, changes: SignUpChanges) -> bool:
         """Store a back-entry, inserting the sign-up if its revision is 0; False on a conflict."""
         first_check_in = first_check_in_time(row, changes["intervals"])
         if row["revision"] == 0:

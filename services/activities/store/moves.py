@@ -16,7 +16,7 @@ class CheckInUpdate:
 
     ``tries``: the limit on incorrect codes since ``tries_since``; None unless a code was typed.
     ``command``: the idempotency id, if any; a retry has no effect, even after a check-out.
-    ``kept``: recorded offline; requires that no later attendance exists, and clears a no-show.
+    ``offline``: recorded offline; requires that no later attendance exists, and clears a no-show.
     """
 
     sign_up_id: str
@@ -28,7 +28,7 @@ class CheckInUpdate:
     tries_since: datetime | None = None
     marks: tuple[str, ...] = ()
     command: str = ""
-    kept: bool = False
+    offline: bool = False
 
     def filter(self) -> Document:
         """Express the rules of domain/check_in_rules.py as the write's condition."""
@@ -43,7 +43,7 @@ class CheckInUpdate:
         }
         if self.command:
             query[COMMANDS] = {"$ne": self.command}
-        if self.kept:
+        if self.offline:
             query["status"] = {"$in": ["accepted", "no_show"]}
             query["intervals.check_out_at"] = {"$not": {"$gt": now}}
         if self.by_code:
@@ -62,7 +62,7 @@ class CheckInUpdate:
         }
         if commands := marking():
             change["$push"] = commands
-        if self.kept:
+        if self.offline:
             change["$set"]["status"] = "accepted"
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
@@ -98,12 +98,12 @@ class Exit:
 
 @dataclass(frozen=True, slots=True)
 class IntervalUpdate:
-    """A check-in and check-out in one update. ``left`` is the check-out's command id."""
+    """A check-in and check-out in one update. ``check_out_command`` is the check-out's command id."""
 
     entry: CheckInUpdate
     interval: Interval
     event: OutboxEntry
-    left: str
+    check_out_command: str
 
     @property
     def sign_up_id(self) -> str:
@@ -115,6 +115,6 @@ class IntervalUpdate:
     def change(self) -> Document:
         change = self.entry.change()
         del change["$set"]["open"]
-        commands = {"$each": [self.entry.command, self.left], "$slice": -8}
+        commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
         pushed = {"intervals": dict(self.interval), "outbox": self.event, COMMANDS: commands}
         return {key: value for key, value in change.items() if value} | {"$push": pushed}

@@ -40,7 +40,7 @@ class News:
         """Return the latest news items, including scheduled and withdrawn ones."""
         return list(self._news.find({}, sort=[("shown_from", DESCENDING)], limit=limit))
 
-    def keep(self, item: Document) -> None:
+    def save(self, item: Document) -> None:
         """Insert or replace a news item."""
         self._news.replace_one({"_id": item["_id"]}, item, upsert=True)
 
@@ -58,7 +58,7 @@ class News:
         query = {"place": {"$in": positions}}
         return {row["place"]: row["_id"] for row in self._pictures.find(query, {"place": 1})}
 
-    def put(self, place: str, data: bytes | None) -> None:
+    def set_picture(self, place: str, data: bytes | None) -> None:
         """Replace the picture at a page position. None restores the default."""
         self._pictures.delete_many({"place": place})
         if data is not None:

@@ -75,7 +75,7 @@ class OnSite:
         rows = self.list_for_offline(shift_id, statuses, limit)
         return sorted(rows, key=lambda row: str(row["role"]))
 
-    def known(
+    def search_volunteers(
         self, text: str, phones: Sequence[str], scopes: Sequence[str], limit: int
     ) -> list[Document]:
         """Find active volunteers by volunteer number.

@@ -69,12 +69,12 @@ class People(Replica):
             raise LookupError(f"no person {volunteer_id}")
         return person
 
-    def of_team(self, team_id: str, limit: int) -> list[Document]:
+    def list_team_members(self, team_id: str, limit: int) -> list[Document]:
         """Return a team's active members with their qualifications and course results."""
         query = {"team_ids": team_id, "status": "active"}
         return list(self.rows.find(query, {"qualifications": 1, "earned": 1}, limit=limit))
 
-    def to_call(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
+    def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.
 
         The name and personal phone of someone who has left or is suspended are withheld.
@@ -90,7 +90,7 @@ class People(Replica):
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
         return contacts
 
-    def begin(self, state: Mapping[str, Any], session: ClientSession) -> bool:
+    def insert_if_missing(self, state: Mapping[str, Any], session: ClientSession) -> bool:
         """Create a replica ahead of the volunteers service's event. Return False if it exists."""
         replica = {name: state[name] for name in (*_FIELDS, "revision") if name in state}
         result = self.rows.update_one(
@@ -111,12 +111,12 @@ class People(Replica):
             session=session,
         )
 
-    def renew_calendar(self, volunteer_id: str) -> bool:
+    def rotate_calendar_key(self, volunteer_id: str) -> bool:
         """Rotate the volunteer's calendar key. Return False if the volunteer is unknown."""
         result = self.rows.update_one({"_id": volunteer_id}, {"$inc": {"calendar_turn": 1}})
         return result.matched_count == 1
 
-    def note_shower(self, volunteer_id: str, shift_id: str) -> None:
+    def mark_code_presenter(self, volunteer_id: str, shift_id: str) -> None:
         """Record that the volunteer displayed a shift's check-in code.
 
         A concurrent sign-up conflicts with this write, retries and sees it.
@@ -126,7 +126,7 @@ class People(Replica):
             {"$push": {"shown": {"$each": [shift_id], "$slice": -_MAX_PRESENTED_SHIFTS}}},
         )
 
-    def free(self, sign_ups: Iterable[tuple[str, str]]) -> None:
+    def remove_busy_times(self, sign_ups: Iterable[tuple[str, str]]) -> None:
         """Remove the busy times for these (volunteer id, sign-up id) pairs."""
         writes = [
             UpdateOne(
@@ -138,7 +138,7 @@ class People(Replica):
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
-    def occupy(self, entries: Iterable[tuple[str, Mapping[str, Any]]]) -> None:
+    def add_busy_times(self, entries: Iterable[tuple[str, Mapping[str, Any]]]) -> None:
         """Add these (volunteer id, entry) pairs to the busy times, skipping duplicates."""
         writes = []
         for volunteer_id, entry in entries:
@@ -147,7 +147,9 @@ class People(Replica):
         if writes:
             self.rows.bulk_write(writes, ordered=False)
 
-    def move(self, moves: Iterable[tuple[Document, Sequence[Mapping[str, Any]]]]) -> None:
+    def replace_busy_times(
+        self, moves: Iterable[tuple[Document, Sequence[Mapping[str, Any]]]]
+    ) -> None:
         """Replace people's busy times, skipping anyone whose times changed since they were read."""
         writes = [
             UpdateOne(

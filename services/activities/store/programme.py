@@ -34,14 +34,14 @@ class Programme:
         self._rows = database[COLLECTION]
 
     def list_starting_between(
-        self, begin: datetime, end: datetime, limit: int, *, over: bool
+        self, begin: datetime, end: datetime, limit: int, *, include_ended: bool
     ) -> list[Activity]:
         """Return up to ``limit`` activities with an uncancelled shift starting in [begin, end).
 
-        With ``over``, include ended and closed activities. The order is undefined.
+        With ``include_ended``, include ended and closed activities. The order is undefined.
         """
         match: Document = {
-            "status": {"$in": list(_PUBLIC_STATUSES)} if over else "published",
+            "status": {"$in": list(_PUBLIC_STATUSES)} if include_ended else "published",
             "shifts": {"$elemMatch": {"cancelled": None, "start": {"$gte": begin, "$lt": end}}},
         }
         return cast(list[Activity], list(self._rows.find(match, _SUMMARY_PROJECTION, limit=limit)))

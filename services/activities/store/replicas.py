@@ -40,7 +40,7 @@ class Copies(copies.Copies):
         self.kept["cases"] = Replica(database, "cases", "case_id", _CASE_FIELDS)
         self._organisations = self.kept["organisations"].rows
 
-    def called(self, text: str, scope: str) -> list[Document]:
+    def find_organisations(self, text: str, scope: str) -> list[Document]:
         """Return the organisations in the subtree ``scope`` with this name, area code or id."""
         alternatives: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
         inside = {"path": {"$regex": f"^{re.escape(scope)}"}}
@@ -68,7 +68,7 @@ class Copies(copies.Copies):
         rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
         return list(rows.sort("name", 1))
 
-    def keep_cases(self, states: Iterable[State]) -> None:
+    def replicate_cases(self, states: Iterable[State]) -> None:
         self.kept["cases"].keep(map(with_year, states))
 
     def case(self, case_id: str) -> Document | None:
@@ -77,12 +77,12 @@ class Copies(copies.Copies):
     def cases(self, case_ids: Iterable[str]) -> dict[str, Document]:
         return self.kept["cases"].get_many(case_ids)
 
-    def tasks_of(self, year: int) -> list[str]:
+    def plan_item_ids(self, year: int) -> list[str]:
         """Return the ids of a year's plan items, in any status."""
         query = {"kind": TASK, "year": year}
         return [row["_id"] for row in self.kept["cases"].rows.find(query, {"_id": 1})]
 
-    def open_in(self, year: int, case_ids: Iterable[str]) -> list[str]:
+    def open_case_ids_for_year(self, year: int, case_ids: Iterable[str]) -> list[str]:
         """Return the ids of the given cases that are open.
 
         A plan item is replaced by the item of ``year`` with the same organisation and title.
@@ -123,7 +123,7 @@ class Copies(copies.Copies):
             {"organisation_id": organisation_id}, {"$set": {"organisation_path": path}}
         )
 
-    def has_moved(self, organisation: Document) -> None:
+    def finish_move(self, organisation: Document) -> None:
         """Clear the ``moving`` flag, unless the replica has changed since it was read."""
         unchanged = {"_id": organisation["_id"], "revision": organisation["revision"]}
         self._organisations.update_one(unchanged, {"$unset": {"moving": ""}})

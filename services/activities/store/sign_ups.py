@@ -40,14 +40,14 @@ INDEXES = [
 class Change:
     """An update to a sign-up, with its events. The revision increases only if there are events.
 
-    ``left`` is the attendance interval to close, if the volunteer is checked in. ``open_until``
+    ``closed_interval`` is the attendance interval to close, if the volunteer is checked in. ``open_until``
     caps the automatic check-out of a check-in that stays open.
     """
 
     row: SignUp
     fields: SignUpChanges
     events: Sequence[OutboxEntry] = ()
-    left: Interval | None = None
+    closed_interval: Interval | None = None
     open_until: datetime | None = None
 
     def update(self) -> Document:
@@ -55,8 +55,8 @@ class Change:
         fields = dict(self.fields)
         if self.open_until:
             fields["open.until"] = self.open_until
-        if self.left:
-            pushed["intervals"] = dict(self.left)
+        if self.closed_interval:
+            pushed["intervals"] = dict(self.closed_interval)
             fields["open"] = None
         return {
             "$set": fields,

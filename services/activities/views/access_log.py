@@ -19,7 +19,7 @@ def list_access_log(
 ) -> dict[str, Any]:
     """Return a page of the log as {items, next_cursor}, newest first. Raises CursorInvalid."""
     before = str(paging.decode(cursor, 1)[0]) if cursor else None
-    rows = store.accesses.page(identity.paths("coordinator"), by, since, before, limit + 1)
+    rows = store.access_log.page(identity.paths("coordinator"), by, since, before, limit + 1)
     page = rows[:limit]
     next_cursor = paging.encode([page[-1]["_id"]]) if len(rows) > limit else None
     return {"items": [{"id": row["_id"], **row} for row in page], "next_cursor": next_cursor}

@@ -109,7 +109,7 @@ def serialise_activity(row: Activity, store: Store) -> ActivityView:
 def serialise_activities(rows: Sequence[Activity], store: Store) -> list[ActivityView]:
     """Serialise activities with names and place counts, using three queries in total."""
     counters = {c["_id"]: c for c in store.places.list_for_activities([row["_id"] for row in rows])}
-    contacts = store.people.to_call(rows)
+    contacts = store.people.contacts_by_activity(rows)
     organisations = store.copies.organisations({row["organisation_id"] for row in rows})
     return [_serialise(row, counters, contacts, organisations) for row in rows]
 

@@ -33,7 +33,11 @@ def get_activity_details(
     Each shift gains ``over``, ``begun`` and ``mine`` (the caller's sign-up, or None).
     """
     activity = activities.serialise_activity(stored, context.store)
-    rows = context.store.mine.in_activity(identity.volunteer_id, stored["_id"]) if identity else {}
+    rows = (
+        context.store.own_sign_ups.in_activity(identity.volunteer_id, stored["_id"])
+        if identity
+        else {}
+    )
     own_sign_ups = sign_ups.serialise_sign_ups(list(rows.values()), context=context, now=now)
     by_shift = {
         sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}

@@ -36,7 +36,7 @@ def archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any
     activity_id = activity["_id"]
     return {
         "photos": store.photos.list_for_activity(activity_id),
-        "numbers": store.organised.attendance_totals(activity_id, now),
+        "numbers": store.organiser_queries.attendance_totals(activity_id, now),
         "messages": store.messages.list_for_activity(activity_id, _MAX_MESSAGES),
         "summary": activity.get("summary", ""),
     }

@@ -52,7 +52,7 @@ def list_cards_between(
     begin: datetime, end: datetime, *, store: Store, now: datetime, most: int
 ) -> list[JsonDict]:
     """Return cards for activities that start in this period and have a place available."""
-    rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, over=False)
+    rows = store.programme.list_starting_between(begin, end, _MAX_SCANNED, include_ended=False)
     counters = store.places.get_many(_counter_ids(rows, begin, end))
     items = [
         _card_source(
@@ -92,7 +92,7 @@ def _available_cards(store: Store, now: datetime, until: datetime) -> list[JsonD
 
 def _cards_starting_before(store: Store, now: datetime, until: datetime) -> list[JsonDict]:
     """Return cards for all activities starting before ``until``."""
-    rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, over=False)
+    rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, include_ended=False)
     counters = store.places.get_many(_counter_ids(rows, now, until))
     items = [_card_source(row, shifts_with_counts(row, counters)) for row in rows]
     candidates = (build_card(item, now, now, until) for item in items)
@@ -190,7 +190,9 @@ def shifts_by_day(first: date, context: Context) -> dict[date, list[JsonDict]]:
     """
     begin = datetime.combine(first, time(), context.zone)
     end = datetime.combine(first_of_next_month(first), time(), context.zone)
-    rows = context.store.programme.list_starting_between(begin, end, _MAX_PER_MONTH, over=True)
+    rows = context.store.programme.list_starting_between(
+        begin, end, _MAX_PER_MONTH, include_ended=True
+    )
     days: dict[date, list[JsonDict]] = defaultdict(list)
     for row in rows:
         for shift in row["shifts"]:

@@ -17,8 +17,8 @@ def closing(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any
     role, start, end, check_in_at, interval}. ``interval`` is the one closed automatically.
     """
     activity_id = activity["_id"]
-    totals = store.organised.attendance_totals(activity_id, now)
-    rows = store.organised.list_for_review(
+    totals = store.organiser_queries.attendance_totals(activity_id, now)
+    rows = store.organiser_queries.list_for_review(
         activity_id, now, MAX_REVIEW_ROWS, absent=totals["absent"] > 0
     )
     if len(rows["still_in"]) < MAX_REVIEW_ROWS:

@@ -24,7 +24,7 @@ def my_activities(
     Each activity has ``numbers``: places, taken, waiting, applied, missing, still_in, forgotten.
     """
     owner_filter = _owner_filter(identity, all_units, context.store)
-    find = context.store.organised.list_in_stage
+    find = context.store.organiser_queries.list_in_stage
     drafts = find(owner_filter, "draft", now, _MAX_PER_GROUP)
     upcoming = find(owner_filter, "upcoming", now, _MAX_PER_GROUP)
     to_close = find(owner_filter, "to_close", now, _MAX_PER_GROUP)
@@ -54,7 +54,7 @@ def list_running(
     rows = {
         row["_id"]: row
         for all_units in (False, True)
-        for row in store.organised.list_running(
+        for row in store.organiser_queries.list_running(
             _owner_filter(identity, all_units, store), now, starts_by, limit
         )
     }
@@ -66,7 +66,7 @@ def done(
 ) -> tuple[list[JsonDict], bool]:
     """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""
     owner_filter = _owner_filter(identity, all_units, store)
-    rows = store.organised.list_in_stage(
+    rows = store.organiser_queries.list_in_stage(
         owner_filter, "finished", now, _PAGE_SIZE + 1, skip=page * _PAGE_SIZE
     )
     by_id = _with_counts(rows[:_PAGE_SIZE], store, now)
@@ -76,7 +76,7 @@ def done(
 def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
     """Return the caller's latest activities, offered as templates to copy."""
     owner_filter = _owner_filter(identity, False, store)
-    return store.organised.list_recent(owner_filter, _MAX_RECENT)
+    return store.organiser_queries.list_recent(owner_filter, _MAX_RECENT)
 
 
 def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> Shift | None:
@@ -87,15 +87,15 @@ def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> S
 
 def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document:
     paths = identity.paths("organiser") if all_units else None
-    return store.organised.owner_filter(identity.volunteer_id, paths or None)
+    return store.organiser_queries.owner_filter(identity.volunteer_id, paths or None)
 
 
 def _with_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, JsonDict]:
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
     still_in, forgotten = (
-        store.organised.count_still_checked_in(ids, now),
-        store.organised.count_forgotten_check_outs(ended_ids),
+        store.organiser_queries.count_still_checked_in(ids, now),
+        store.organiser_queries.count_forgotten_check_outs(ended_ids),
     )
     by_id = {}
     for activity in serialise_activities(rows, store):

@@ -37,5 +37,5 @@ def count_pending_tasks(identity: Identity, *, store: Store, now: datetime) -> P
         without_charge=store.overview.count_without_person_in_charge(paths),
         to_close=store.overview.count_ended(paths),
         imports=pending_imports,
-        flagged=store.followers.list_flagged_activities(paths, now, _MAX_FLAGGED),
+        flagged=store.sign_up_sync.list_flagged_activities(paths, now, _MAX_FLAGGED),
     )

@@ -88,5 +88,5 @@ def get_managed_interval(
 
 def list_attendance_history(volunteer_id: str, *, store: Store) -> list[JsonDict]:
     """Return a volunteer's latest sign-ups, newest first, with time volunteered as ``given``."""
-    rows = store.mine.list_latest(volunteer_id, _MAX_RECENT)
+    rows = store.own_sign_ups.list_latest(volunteer_id, _MAX_RECENT)
     return [{**row, "given": summarise_attendance(row)} for row in rows]

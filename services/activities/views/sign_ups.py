@@ -65,7 +65,7 @@ def serialise_sign_ups(
     if not rows:
         return []
     activities = context.store.activities.get_many({row["activity_id"] for row in rows})
-    contacts = context.store.people.to_call(activities.values())
+    contacts = context.store.people.contacts_by_activity(activities.values())
     accepted_ids = {row["volunteer_id"] for row in rows if row["status"] == "accepted"}
     people = context.store.people.get_many(accepted_ids) if accepted_ids else {}
     return [

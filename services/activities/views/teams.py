@@ -16,10 +16,10 @@ def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[
     and ``course`` is the next course that awards it.
     """
     store = context.store
-    upcoming = store.organised.list_for_team(team_id, now, _MAX_ACTIVITIES, past=False)
-    past = store.organised.list_for_team(team_id, now, _MAX_ACTIVITIES, past=True)
+    upcoming = store.organiser_queries.list_for_team(team_id, now, _MAX_ACTIVITIES, past=False)
+    past = store.organiser_queries.list_for_team(team_id, now, _MAX_ACTIVITIES, past=True)
     needed = sorted({name for activity in upcoming for name in activity["qualifications"]})
-    members = store.people.of_team(team_id, _MAX_MEMBERS) if needed else []
+    members = store.people.list_team_members(team_id, _MAX_MEMBERS) if needed else []
     member_qualifications = [courses.qualifications_on(member, context.today) for member in members]
     lacking = [
         {

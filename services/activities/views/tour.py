@@ -37,7 +37,9 @@ def next_free_start(volunteer_id: str, *, context: Context) -> datetime:
     """Return the first start for the tour's shift at which the volunteer has no other shift."""
     now = context.clock()
     start = _whole_minute(now) + _LEAD_TIME
-    for sign_up in context.store.mine.list_since(volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS):
+    for sign_up in context.store.own_sign_ups.list_since(
+        volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS
+    ):
         overlaps = sign_up["start"] < start + SHIFT_LENGTH and start < sign_up["end"]
         if overlaps and sign_up["status"] in ACTIVE_STATUSES:
             start = sign_up["end"]

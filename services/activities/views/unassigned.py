@@ -29,13 +29,13 @@ def list_unassigned(
     ]
     if not items:
         return [], []
-    owner_filter = store.organised.owner_filter(by.volunteer_id, paths)
+    owner_filter = store.organiser_queries.owner_filter(by.volunteer_id, paths)
     year_start, year_end = (
         datetime(number, 1, 1, tzinfo=context.zone) for number in (year, year + 1)
     )
     period = year_start, min(now, year_end)
-    activities = store.organised.list_by_plan_items(
-        owner_filter, period, store.copies.tasks_of(year), MAX_UNASSIGNED + 1, linked=False
+    activities = store.organiser_queries.list_by_plan_items(
+        owner_filter, period, store.copies.plan_item_ids(year), MAX_UNASSIGNED + 1, linked=False
     )
     suggestions = (
         _suggest_items(owner_filter, period, {item["_id"] for item in items}, context)
@@ -51,7 +51,7 @@ def _suggest_items(
     owner_filter: Document, period: tuple[datetime, datetime], items: set[str], context: Context
 ) -> dict[str, Any]:
     """Map each activity kind to the plan item of its latest linked activity."""
-    rows = context.store.organised.list_by_plan_items(
+    rows = context.store.organiser_queries.list_by_plan_items(
         owner_filter, period, items, _MAX_SAMPLED, linked=True
     )
     return {

@@ -155,7 +155,7 @@ def test_last_years_are_assigned_in_january(known: Office) -> None:
 
 def test_a_project_is_not_taken_for_another_of_the_same_title(known: Office) -> None:
     known.case("d6" * 12, "project", title="寸草心")
-    assert known.store.copies.open_in(2027, [PROJECT]) == [PROJECT]
+    assert known.store.copies.open_case_ids_for_year(2027, [PROJECT]) == [PROJECT]
 
 
 def test_assigning_asks_what_choosing_asks(known: Office) -> None:

@@ -278,4 +278,4 @@ def test_the_write_allows_what_the_rules_allow(office: Office, found: Any, minut
     office.store.sign_ups.rows.replace_one({"_id": found["_id"]}, found, upsert=True)
     entry = CheckInUpdate(found["_id"], new_check_in("e" * 24, now, "qr", None), RULES.day(now), 3)
     allowed = check_in_refusal(found, now, RULES) is None and found["open"] is None
-    assert office.store.attendance.enter(entry) is allowed
+    assert office.store.attendance.check_in(entry) is allowed

@@ -49,7 +49,7 @@ def test_a_database_that_is_away_is_asked_once_and_told(
         asked.append(1)
         raise AutoReconnect("away")
 
-    monkeypatch.setattr(Attendance, "enter", away)
+    monkeypatch.setattr(Attendance, "check_in", away)
     answer = ask(site, {"token": site.code()["url"]})
     assert (answer.status_code, answer.headers["Retry-After"]) == (503, "2")
     assert asked == [1]

@@ -103,7 +103,7 @@ def test_a_worker_that_dies_while_rows_move_leaves_them_to_the_next(
         raise Died
 
     with monkeypatch.context() as patch:
-        patch.setattr(office.store.followers, "move_organisation", die)
+        patch.setattr(office.store.sign_up_sync, "move_organisation", die)
         with pytest.raises(Died):
             office.organisation(TOWN, **state)
     office.organisation(TOWN, **state)

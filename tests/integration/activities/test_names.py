@@ -48,7 +48,7 @@ def test_people_are_found_on_rosters_and_on_site(site: Site) -> None:
         path = f"/rosters?shift_id={site.shift_id}&q={quote(typed)}"
         answer = site.office.ask("GET", path, by=site.chief())
         assert [one["name"] for one in answer.json["items"]] == [name], typed
-        known = site.office.store.on_site.known(typed, [], [PATHS[TOWN]], 20)
+        known = site.office.store.on_site.search_volunteers(typed, [], [PATHS[TOWN]], 20)
         assert [one["name"] for one in known] == [name], typed
 
 

@@ -159,7 +159,9 @@ def test_all_say_the_same_of_weeks_of_service(county: County, site: Site, drawn:
     together = tuple(map(sum, zip(*sums, strict=True)))
     year = county.ask("GET", f"records/year?organisation_id={TOWN}&year=2026").json
     assert (year["minutes"], year["attendances"]) == together
-    file = site.office.store.organised.attendance_totals(site.activity_id, site.office.clock.now)
+    file = site.office.store.organiser_queries.attendance_totals(
+        site.activity_id, site.office.clock.now
+    )
     assert (file["credited"], file["came"]) == together
     assert together[1] > DAYS * PEOPLE // 2
     county.bank.recount()

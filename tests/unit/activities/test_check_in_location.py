@@ -38,17 +38,17 @@ def test_distances_as_on_the_map() -> None:
 
 @pytest.mark.parametrize(("away", "accuracy"), [(0, 0), (199, 0), (240, 50), (299, 100)])
 def test_near_enough(away: float, accuracy: float) -> None:
-    distance = check_distance(north(away), accuracy, SQUARE, radius=200, vaguest=100)
+    distance = check_distance(north(away), accuracy, SQUARE, radius=200, max_error=100)
     assert distance == pytest.approx(away, abs=0.5)
 
 
 @pytest.mark.parametrize(("away", "accuracy"), [(202, 0), (252, 50), (5_000, 100)])
 def test_too_far(away: float, accuracy: float) -> None:
     with pytest.raises(TooFarAway) as no:
-        check_distance(north(away), accuracy, SQUARE, radius=200, vaguest=100)
+        check_distance(north(away), accuracy, SQUARE, radius=200, max_error=100)
     assert str(round(away)) in no.value.text("zh")
 
 
 def test_a_claim_of_great_vagueness_opens_no_door() -> None:
     with pytest.raises(LocationTooVague):
-        check_distance(north(5_000), 10_000, SQUARE, radius=200, vaguest=100)
+        check_distance(north(5_000), 10_000, SQUARE, radius=200, max_error=100)

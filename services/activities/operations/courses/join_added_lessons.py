@@ -78,7 +78,7 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
                 person["busy"] = sign_up_rules.add_busy_time(person["busy"], row, now)
             new_sign_ups.append((row, extra))
         store.people.set_busy(volunteer_id, person["busy"], session)
-        lessons = courses.lessons_per_notification((row for row, _ in new_sign_ups), apart=True)
+        lessons = courses.lessons_per_notification((row for row, _ in new_sign_ups), by_status=True)
         for row, extra in new_sign_ups:
             lesson_count = lessons[row["_id"]]
             if lesson_count > 1:

@@ -22,4 +22,4 @@ def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Cont
         if data is None
         else resize_photo(data, _MAX_SIDE_BY_SLOT.get(slot, _DEFAULT_MAX_SIDE), "picture")[0]
     )
-    context.store.news.put(slot, resized)
+    context.store.news.set_picture(slot, resized)

@@ -39,9 +39,9 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     texts = {"title": command.title, "text": command.text, "about": command.about}
     shown_from = command.shown_from or before.get("shown_from", now)
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
-    store.keep(news)
+    store.save(news)
     if picture:
-        store.put(f"news/{news['_id']}", picture)
+        store.set_picture(f"news/{news['_id']}", picture)
     return str(news["_id"])
 
 

@@ -51,13 +51,13 @@ class PersonLine:
 class LineOutcome:
     """The outcome of a line.
 
-    ``word`` is done, repeated (already had a place), choose (among ``found``), unknown (nobody
+    ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown (nobody
     matches and the line does not describe a new person) or refused.
     """
 
-    word: str
+    status: str
     person: Document | None = None
-    found: Sequence[Document] = ()
+    candidates: Sequence[Document] = ()
     refusal: Refusal | None = None
     details: PersonDetails | None = None
     is_new: bool = False
@@ -94,7 +94,7 @@ class Admission:
         entry = LineOutcome("refused")
         try:
             entry = self._identify(line, index)
-            return replace(entry, word=enter(entry.person)) if entry.person else entry
+            return replace(entry, status=enter(entry.person)) if entry.person else entry
         except _ConcurrentRegistration:
             return self.process(line, index, enter)
         except Refusal as refusal:
@@ -125,11 +125,11 @@ class Admission:
 
         if person not in self._previewed_people:
             with suppress(_RollBack, AlreadySignedUp):  # a concurrent request may have won
-                self._store.transaction(work, turn=request.shift_id)
+                self._store.transaction(work, lock_key=request.shift_id)
 
     def log_access(self, shift_id: str, entries: Sequence[LineOutcome]) -> None:
         """Log how many people the response shows without putting them on the roster."""
-        count = sum(len(entry.found) for entry in entries)
+        count = sum(len(entry.candidates) for entry in entries)
         if self._dry_run:
             count += sum(bool(entry.person) and not entry.is_new for entry in entries)
         if count:
@@ -153,7 +153,7 @@ class Admission:
         if match.person:
             return LineOutcome("done", match.person, details=details)
         if match.candidates:
-            return LineOutcome("choose", found=match.candidates, details=details)
+            return LineOutcome("choose", candidates=match.candidates, details=details)
         try:
             person = self._new_person(person_id, details)
         except Refusal as refusal:
@@ -194,7 +194,7 @@ class Admission:
         }
 
     def _register(self, person: Document, session: ClientSession) -> None:
-        if not self._store.people.begin(person, session):
+        if not self._store.people.insert_if_missing(person, session):
             return
         data = {name: person[name] for name in _EVENT_FIELDS}
         data["entered_by"] = self._by.volunteer_id

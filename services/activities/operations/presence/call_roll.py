@@ -61,9 +61,9 @@ def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
     )
     if shares_a_day(roll.shift_id, activity["shifts"], early, rules):
         return context.store.transaction(
-            lambda session: processor.read(roll.calls, resolved_ids, session)
+            lambda session: processor.apply(roll.calls, resolved_ids, session)
         )
-    return processor.read(roll.calls, resolved_ids, None)
+    return processor.apply(roll.calls, resolved_ids, None)
 
 
 @dataclass(slots=True)
@@ -77,7 +77,7 @@ class _RollCallProcessor:
     now: datetime
     rules: CheckInRules
 
-    def read(
+    def apply(
         self,
         calls: Sequence[RollCallEntry],
         resolved_ids: Sequence[str | Refusal],
@@ -161,9 +161,9 @@ class _RollCallProcessor:
 
     def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | Exit:
         if call.action == "out":
-            interval = closed(required(row["open"]), self.now, call.way, self.recorder)
+            interval = closed(required(row["open"]), self.now, call.method, self.recorder)
             return closing(row, interval, self.now)
-        opened = new_check_in(new_id(), self.now, call.way, self.recorder)
+        opened = new_check_in(new_id(), self.now, call.method, self.recorder)
         marks = ("walk_in",) if call.walk_in else ()
         day = self.rules.day(self.now)
         return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)

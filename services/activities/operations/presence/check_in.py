@@ -61,7 +61,7 @@ def _check_in(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
         if proof.shared_day:
             checked_in, check_in_count = _check_in_with_lock(entry, context.store)
         else:
-            checked_in = context.store.attendance.enter(entry)
+            checked_in = context.store.attendance.check_in(entry)
         if checked_in:
             return serialise_check_in(
                 {"_id": entry.sign_up_id, "shift_id": proof.shift_id}, entry.opened
@@ -69,7 +69,7 @@ def _check_in(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
         row = context.store.sign_ups.get(entry.sign_up_id)
         if (
             row
-            and proof.way == "code"
+            and proof.method == "code"
             and (error := lockout_refusal(row, now, get_check_in_rules(context.settings)))
         ):
             raise error  # checked first, so that a locked-out caller cannot confirm a guess
@@ -84,11 +84,11 @@ def _build_check_in(
     claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings
 ) -> CheckInUpdate:
     rules = get_check_in_rules(settings)
-    used_digits = proof.way == "code"
+    used_digits = proof.method == "code"
     return CheckInUpdate(
         sign_up_id=id_from(proof.shift_id, claim.volunteer_id),
         opened={
-            **new_check_in(new_id(), now, proof.way, None),
+            **new_check_in(new_id(), now, proof.method, None),
             **build_device_data(claim, proof, settings),
         },
         day=rules.day(now),
@@ -96,7 +96,7 @@ def _build_check_in(
         by_code=proof.by_code,
         tries=rules.tries if used_digits else None,
         tries_since=now - rules.tries_window if used_digits else None,
-        marks=("by_location",) if proof.way == "location" else (),
+        marks=("by_location",) if proof.method == "location" else (),
         command=command_key.get(),
     )
 
@@ -128,7 +128,7 @@ def _check_in_with_lock(entry: CheckInUpdate, store: Store) -> tuple[bool, int |
         )
         check_in_count = counts[row["volunteer_id"]]
         allowed = check_in_count < entry.pairs_a_day
-        return allowed and store.attendance.enter(entry, session), check_in_count
+        return allowed and store.attendance.check_in(entry, session), check_in_count
 
     return store.transaction(work)
 

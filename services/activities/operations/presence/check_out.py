@@ -56,7 +56,7 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
         row = context.store.sign_ups.get(sign_up_id)
         if row is None:
             raise NotSignedUp()
-        if proof.way == "code" and (
+        if proof.method == "code" and (
             error := lockout_refusal(row, now, get_check_in_rules(context.settings))
         ):
             raise error
@@ -71,7 +71,7 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
 def _exit(row: SignUp, proof: Proof, now: datetime) -> Exit:
     if proof.by_code and (error := own_code_refusal(row)):
         raise error
-    return closing(row, closed(required(row["open"]), now, proof.way, None), now)
+    return closing(row, closed(required(row["open"]), now, proof.method, None), now)
 
 
 def closing(row: SignUp, interval: Interval, now: datetime, *marks: str) -> Exit:

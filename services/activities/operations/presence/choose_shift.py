@@ -37,7 +37,7 @@ def choose_shift(message: ChooseShift, *, context: Context) -> str:
     Raises NoShiftNow, TooManyTries.
     """
     now = context.clock()
-    rows = context.store.mine.list_open_for_attendance(message.volunteer_id, now)
+    rows = context.store.own_sign_ups.list_open_for_attendance(message.volunteer_id, now)
     if not rows:
         raise NoShiftNow()
     for row in rows:

@@ -75,4 +75,4 @@ def _sign_up(person: Document, message: EnterPeople, admission: Admission, conte
     [outcome] = call_roll(Roll(message.shift_id, [call], message.by), context=context)
     if outcome.refusal:
         raise outcome.refusal
-    return outcome.word
+    return outcome.status

@@ -38,7 +38,9 @@ def find_walk_in(
     if len(query) < _MIN_QUERY_LENGTH:
         raise TooShort(field="q", letters=_MIN_QUERY_LENGTH)
     scopes = identity.paths("organiser") or [activity["organisation_path"]]
-    people = context.store.on_site.known(query, _phone_variants(query), scopes, MAX_RESULTS)
+    people = context.store.on_site.search_volunteers(
+        query, _phone_variants(query), scopes, MAX_RESULTS
+    )
     ids = {person["_id"]: id_from(shift_id, person["_id"]) for person in people}
     rows = context.store.attendance.get_many_in_shift(shift_id, ids.values())
     log_search(shift_id, query, len(people), activity, identity, context)
@@ -65,7 +67,7 @@ def log_search(
     context: Context,
 ) -> None:
     """Write an access-log entry. Call this before returning the results."""
-    context.store.accesses.record(
+    context.store.access_log.record(
         {
             "_id": new_id(),
             "at": context.clock(),

@@ -51,7 +51,7 @@ def _apply_back_entry(credit: Credit, context: Context) -> None:
     if row is None:
         return
     changes = back_entry_changes(row, credit)
-    if changes and not context.store.credits.enter(row, changes):
+    if changes and not context.store.credits.save_back_entry(row, changes):
         raise Hold(f"the sign-up for attendance {credit.attendance_id} is being updated")
 
 

@@ -68,7 +68,7 @@ def apply_offline_check_out(
 
     Raises RowChanged, LaterRecord, the check-out errors, and ``deadline_error`` if given.
     """
-    if outcome := stands(tap, row, sync):
+    if outcome := previous_outcome(tap, row, sync):
         return outcome
     check_not_own_attendance(sync.recorder, row["volunteer_id"])
     if deadline_error:
@@ -112,7 +112,7 @@ def _correct_auto_check_out(
     return Outcome("done", serialise_interval(row, interval))
 
 
-def stands(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None:
+def previous_outcome(tap: Tap, row: SignUp, sync: SyncContext) -> Outcome | None:
     """Return the outcome of a tap that has already been applied, or None."""
     command = tap_command_id(tap, sync)
     if command not in row.get("commands", ()):
@@ -173,7 +173,7 @@ def _check_in(
     deadline_error: Refusal | None,
     session: ClientSession | None,
 ) -> VisitOutcomes:
-    existing = stands(visit.tap, row, sync) or _outcome_if_checked_in(visit, row)
+    existing = previous_outcome(visit.tap, row, sync) or _outcome_if_checked_in(visit, row)
     if existing is None:
         _validate_check_in(visit.at, row, sync, deadline_error, session)
         entry = _build_check_in(visit, row, sync)
@@ -235,7 +235,7 @@ def _build_check_in(visit: Visit, row: SignUp, sync: SyncContext) -> CheckInUpda
         pairs_a_day=sync.rules.pairs_a_day,
         marks=(OFFLINE, "walk_in") if visit.tap.walk_in else (OFFLINE,),
         command=command,
-        kept=True,
+        offline=True,
     )
 
 

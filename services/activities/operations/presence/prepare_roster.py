@@ -50,7 +50,7 @@ def prepare_roster(shift_id: str, identity: Identity, *, context: Context) -> di
         "until": context.settings.offline_deadline(shift),
         "day": get_check_in_rules(context.settings).day(shift["start"]),
         "people": [
-            _serialise_volunteer(row, codes.marks(row["volunteer_id"], opens, closes))
+            _serialise_volunteer(row, codes.daily_hashes(row["volunteer_id"], opens, closes))
             for row in rows
         ],
     }

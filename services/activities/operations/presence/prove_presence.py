@@ -43,18 +43,18 @@ class Claim:
 class Proof:
     """A verified claim.
 
-    ``way`` is the method (CHECK_WAYS), ``shared_day`` is as in domain/codes.py, and ``distance`` is
+    ``method`` is the method (CHECK_WAYS), ``shared_day`` is as in domain/codes.py, and ``distance`` is
     in metres, for check-in by location.
     """
 
     shift_id: str
-    way: str
+    method: str
     shared_day: bool
     distance: int | None = None
 
     @property
     def by_code(self) -> bool:
-        return self.way in ("qr", "code")
+        return self.method in ("qr", "code")
 
 
 def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
@@ -104,7 +104,7 @@ def _verify_location(claim: Claim, shift_id: str, context: Context) -> Proof:
         claim.accuracy,
         Point(latitude, longitude),
         radius=required(activity["check_in"]["radius"]),
-        vaguest=context.settings.location_accuracy_metres,
+        max_error=context.settings.location_accuracy_metres,
     )
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     shared_day = shares_a_day(

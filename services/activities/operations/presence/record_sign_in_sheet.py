@@ -64,7 +64,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     Raises NoSuchShift, OutOfScope, NotPrinted, Busy.
     """
     activity = get_managed_activity(message.shift_id, message.by, context.store)
-    printed_at = context.store.accesses.first_accessed_at(PAPER, message.shift_id)
+    printed_at = context.store.access_log.first_accessed_at(PAPER, message.shift_id)
     if printed_at is None:
         raise NotPrinted()
     now = context.clock()
@@ -92,7 +92,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     if message.dry_run:
         return entries
     taps = [
-        _build_taps(row, entry.person) if entry.word == "done" else []
+        _build_taps(row, entry.person) if entry.status == "done" else []
         for row, entry in zip(message.rows, entries, strict=True)
     ]
     download = RosterDownload(message.shift_id, message.by.volunteer_id, printed_at)
@@ -105,7 +105,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
         by=message.by,
     )
     outcomes = {
-        result.tap_id: result.outcome for result in sync_taps(batch, context=context).settled
+        result.tap_id: result.outcome for result in sync_taps(batch, context=context).results
     }
     return [
         _combine_outcomes([outcomes[tap.tap_id] for tap in pair], entry) if pair else entry
@@ -162,6 +162,6 @@ def _combine_outcomes(outcomes: Sequence[Outcome], entry: LineOutcome) -> LineOu
     """Combine the outcomes of a line's taps; the first refusal takes precedence."""
     refused = next((outcome for outcome in outcomes if outcome.refusal), None)
     if refused:
-        return replace(entry, word="refused", refusal=refused.refusal)
-    status = "done" if any(outcome.word == "done" for outcome in outcomes) else "repeated"
-    return replace(entry, word=status)
+        return replace(entry, status="refused", refusal=refused.refusal)
+    status = "done" if any(outcome.status == "done" for outcome in outcomes) else "repeated"
+    return replace(entry, status=status)

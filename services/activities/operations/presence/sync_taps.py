@@ -62,7 +62,7 @@ class TapResult:
 class SyncResult:
     """The tap results, with the phone's clock offset (``ahead``) and stability (``steady``)."""
 
-    settled: list[TapResult]
+    results: list[TapResult]
     ahead: timedelta
     steady: bool
 

@@ -9,7 +9,7 @@ from services.activities.operations.courses.settle_course import settle
 def end_activities(*, context: Context) -> None:
     """End every finished activity. One edited concurrently is left for the next run."""
     now = context.clock()
-    for activity in context.store.activities.over(now):
+    for activity in context.store.activities.list_due_to_end(now):
         if is_over(activity, now):
             settle(activity, context=context)
             changes: ActivityChanges = {"status": "ended", "ended_at": activity["ends_at"]}

@@ -59,4 +59,4 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
     if not store.activities.save(old, changes, [event], session):
         raise Changed()
     store.places.set_places(new, new["revision"], session)
-    store.places.set_counts(activity_id, store.followers.counts(new, session), session)
+    store.places.set_counts(activity_id, store.sign_up_sync.counts(new, session), session)

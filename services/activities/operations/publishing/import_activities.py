@@ -122,7 +122,7 @@ class ImportActivities:
         """Find the named organisation within the job's scope. Raises UnknownOrganisation."""
         replicas, scope = self._store.copies, job["organisation_path"]
         matches = (
-            replicas.called(text, scope)
+            replicas.find_organisations(text, scope)
             if text
             else [replicas.organisation(job["organisation_id"])]
         )

@@ -87,7 +87,7 @@ def _effects_on(
     new: Activity, context: Context
 ) -> Iterator[tuple[SignUp, list[str], Document | None]]:
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
-    rows = list(context.store.followers.list_live(new["_id"]))
+    rows = list(context.store.sign_up_sync.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
     requirements, now = context.settings.requirements_of(new), context.clock()
     for row in rows:

@@ -60,7 +60,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
         context.store.places.set_places(restored, restored["revision"], session)
         context.store.places.remove(edit_rules.removed_counter_ids(restored, counters), session)
         context.store.places.set_counts(
-            activity["_id"], context.store.followers.counts(restored, session), session
+            activity["_id"], context.store.sign_up_sync.counts(restored, session), session
         )
         return restored
 

@@ -66,7 +66,7 @@ def log_roster_access(
         for name, value in asdict(criteria).items()
         if value
     }
-    context.store.accesses.record(
+    context.store.access_log.record(
         {
             "_id": new_id(),
             "at": context.clock(),

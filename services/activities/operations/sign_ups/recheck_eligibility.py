@@ -23,12 +23,12 @@ from shared.storage.outbox import fact
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
     if volunteer_ids:
         _recheck(
-            context.store.followers.list_live_for_people(volunteer_ids, context.clock()), context
+            context.store.sign_up_sync.list_live_for_people(volunteer_ids, context.clock()), context
         )
 
 
 def recheck_activity(activity_id: str, *, context: Context) -> None:
-    _recheck(context.store.followers.list_live(activity_id), context)
+    _recheck(context.store.sign_up_sync.list_live(activity_id), context)
 
 
 def recheck_everyone(*, context: Context) -> None:

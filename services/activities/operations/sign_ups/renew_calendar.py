@@ -13,5 +13,5 @@ class RenewCalendar:
 
 def renew_calendar(message: RenewCalendar, *, store: Store) -> None:
     """Reset the URL. A retry resets it again, which is harmless. Raises PersonNotYet."""
-    if not store.people.renew_calendar(message.volunteer_id):
+    if not store.people.rotate_calendar_key(message.volunteer_id):
         raise PersonNotYet()

@@ -42,7 +42,7 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
     """
     stalled_rounds = 0
     while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":
-        rows = context.store.followers.list_outdated(activity, BATCH_SIZE)
+        rows = context.store.sign_up_sync.list_outdated(activity, BATCH_SIZE)
         if not rows:
             break
         saved_count = _update_batch(rows, activity, context, context.clock())
@@ -62,7 +62,7 @@ def recount(activity_id: str, store: Store) -> None:
 
     def work(session: ClientSession) -> None:
         activity = store.activities.require(activity_id, session)
-        store.places.set_counts(activity_id, store.followers.counts(activity, session), session)
+        store.places.set_counts(activity_id, store.sign_up_sync.counts(activity, session), session)
 
     store.transaction(work)
 
@@ -117,7 +117,7 @@ def _move_busy_times(rows: Sequence[SignUp], activity: Activity, store: Store) -
     }
     if not moved:
         return people
-    store.people.move((people[key], busy) for key, busy in moved.items())
+    store.people.replace_busy_times((people[key], busy) for key, busy in moved.items())
     return store.people.get_many(ids)
 
 
@@ -126,7 +126,7 @@ def _cancel_rows(rows: Rows, activity: Activity, store: Store, now: datetime) ->
 
     Busy times are freed first, so that an interrupted run still finds the sign-ups.
     """
-    store.people.free((row["volunteer_id"], row["_id"]) for row, _ in rows)
+    store.people.remove_busy_times((row["volunteer_id"], row["_id"]) for row, _ in rows)
     lessons = courses.lessons_per_notification(row for row, _ in rows)
     for row, _ in rows:
         shift = lifecycle.find_shift(activity, row["shift_id"])
@@ -156,12 +156,12 @@ def _restore_rows(
         (row["volunteer_id"], sign_up_rules.busy_entry({**row, **target}))
         for row, target in accepted
     ]
-    context.store.people.occupy(entries)
+    context.store.people.add_busy_times(entries)
     people = context.store.people.get_many({row["volunteer_id"] for row, _ in rows})
     previous_rows: Iterable[SignUp] = (
         {**row, "status": required(row["ended"])["was"]} for row, _ in rows
     )
-    lessons = courses.lessons_per_notification(previous_rows, apart=True)
+    lessons = courses.lessons_per_notification(previous_rows, by_status=True)
     for row, target in rows:
         person = people.get(row["volunteer_id"])
         if person is None or person["status"] != "active":
@@ -181,7 +181,7 @@ def _restore_rows(
             **edit_effects.overlap_event_data(after, target, person),
         }
         if previous_status == "waitlisted":
-            extra["position"] = context.store.followers.waitlist_position(after)
+            extra["position"] = context.store.sign_up_sync.waitlist_position(after)
         lesson_count = lessons[row["_id"]]
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
         data = placement_event_data(after, activity, context.settings, person["busy"], **extra)

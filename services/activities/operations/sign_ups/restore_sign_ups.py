@@ -41,7 +41,7 @@ def restore_sign_ups(
         )
     ]
     lessons = courses.lessons_per_notification(
-        ({**row, "status": placement.status} for row, placement in placements), apart=True
+        ({**row, "status": placement.status} for row, placement in placements), by_status=True
     )
     for row, placement in placements:
         lesson_count, position = lessons[row["_id"]], placement.position

@@ -86,7 +86,7 @@ def sign_up(message: SignUpRequest, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         return sign_up_in_transaction(message, context, session)
 
-    row = context.store.transaction(work, turn=message.shift_id)
+    row = context.store.transaction(work, lock_key=message.shift_id)
     return _promote_and_reload(row, context) if row["status"] == "waitlisted" else row
 
 
@@ -104,7 +104,7 @@ def sign_up_in_transaction(
         _prepare_sign_up(request, mode, activity, context, now, session) for request in requests
     ]
     rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
-    lessons = courses.lessons_per_notification(rows, apart=True)
+    lessons = courses.lessons_per_notification(rows, by_status=True)
     first, *_ = [
         _save(pending, lessons[pending.row["_id"]], activity, context, session)
         for pending in unsaved
@@ -147,7 +147,7 @@ class _UnsavedSignUp:
 
     row: SignUp
     old: SignUp | None
-    more: dict[str, Any]
+    extra: dict[str, Any]
 
 
 def _prepare_sign_up(
@@ -206,7 +206,7 @@ def _save(
     """Save one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
     row = pending.row
     state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
-    extra = pending.more | ({"lessons": lessons} if lessons > 1 else {})
+    extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
     data = placement_event_data(state, activity, context.settings, **extra)
     event = fact(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
     return save_sign_up(

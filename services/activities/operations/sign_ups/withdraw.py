@@ -111,7 +111,7 @@ def _check_deadline(
 ) -> None:
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
     store, session = transaction.store, transaction.session
-    in_charge = store.people.to_call([activity])[activity["_id"]]
+    in_charge = store.people.contacts_by_activity([activity])[activity["_id"]]
     if not in_charge["name"]:
         organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
         in_charge["name"] = organisation["name"]

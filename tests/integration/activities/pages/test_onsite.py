@@ -236,9 +236,9 @@ def test_my_code_names_me_today_and_is_on_the_roster(office: Office) -> None:
     code = codes.generate(site.people[0], now.astimezone(office.own.zone).date())
     assert codes.read(code, now) == site.people[0]
     row = site.row()
-    marks = codes.marks(site.people[0], row["opens_at"], row["closes_at"])
+    marks = codes.daily_hashes(site.people[0], row["opens_at"], row["closes_at"])
     assert hash_code(code) in marks
-    assert hash_code(code) not in codes.marks(
+    assert hash_code(code) not in codes.daily_hashes(
         site.people[0], row["opens_at"] + timedelta(days=1), row["closes_at"] + timedelta(days=1)
     )
     assert "/sign-in" in reader(office).get("/my/code").location

@@ -130,7 +130,12 @@ def test_the_counts_of_many_stand_for_a_moment(crowd: Site, watched: Any) -> Non
         (2, lambda: store.on_site.counts(crowd.shift_id)),
         (2, lambda: store.rosters.count_by_status(whole)),
         (2, lambda: store.rosters.count_by_status(one)),
-        (10, lambda: store.organised.attendance_totals(crowd.activity_id, crowd.office.clock())),
+        (
+            10,
+            lambda: store.organiser_queries.attendance_totals(
+                crowd.activity_id, crowd.office.clock()
+            ),
+        ),
     ]
     for seconds, read in reads:
         first = read()
