@@ -212,7 +212,7 @@ def course_result(
         "title": activity["title"],
         "qualification": terms["qualification"],
         "date": day.isoformat(),
-        "until": later(day, terms["months"]).isoformat() if expires else None,
+        "until": add_months(day, terms["months"]).isoformat() if expires else None,
         "lessons": len(all_lessons),
         "attended": attended_count,
         "minutes": sum(minutes_attended(lesson, row) for lesson, row in enrolled),
@@ -221,7 +221,7 @@ def course_result(
     }
 
 
-def later(day: date, months: int) -> date:
+def add_months(day: date, months: int) -> date:
     """Add months to a date, clamping to the last day of a shorter month."""
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))

@@ -68,7 +68,7 @@ class TooFewForLocation(Invalid):
     en = "Check-in by location is for large activities with at least {people} places."
 
 
-def compose(fields: Record, new_id: Callable[[], str]) -> Activity:
+def normalise_activity(fields: Record, new_id: Callable[[], str]) -> Activity:
     """Prepare fields for storage: assign ids, sort the shifts and set the overall start and end."""
     composed = cast(Activity, dict(fields))  # validated by the input schema
     shifts = [_normalise_shift(shift, new_id) for shift in fields.get("shifts", ())]
@@ -95,7 +95,12 @@ def _normalise_shift(shift: Record, new_id: Callable[[], str]) -> Shift:
 def role_without_id(role: Record) -> dict[str, Any]:
     """Return a role's fields without its id, omitting an unset ``minimum``."""
     minimum = {"minimum": role["minimum"]} if role.get("minimum") else {}
-    return {"name": role["name"], "places": role["places"], **minimum, **role_credits.said(role)}
+    return {
+        "name": role["name"],
+        "places": role["places"],
+        **minimum,
+        **role_credits.credit_type_field(role),
+    }
 
 
 def span(shifts: Sequence[Shift]) -> ActivityChanges:
@@ -107,7 +112,7 @@ def span(shifts: Sequence[Shift]) -> ActivityChanges:
     }
 
 
-def check(activity: Activity, longest_hours: int, location_people: int) -> None:
+def validate_activity(activity: Activity, longest_hours: int, location_people: int) -> None:
     """Raise an error for the first inconsistent field."""
     opens, closes = activity["opens_at"], activity["closes_at"]
     if opens is not None and closes is not None and closes <= opens:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.domain import role_credits
-from services.activities.domain.drafting import compose
+from services.activities.domain.drafting import normalise_activity
 from services.activities.domain.lifecycle import InThePast, check_complete
 from services.activities.domain.records import Activity, ActivityChanges, Role, Shift
 from services.activities.domain.sign_up_rules import count_active_sign_ups, counter_id
@@ -62,7 +62,7 @@ def merge(old: Activity, changes: Record, new_id: Callable[[], str]) -> Activity
             if s.get("shift_id") not in cancelled_ids
         ]
         merged["shifts"] = [*cancelled, *active_shifts]
-    return compose(merged, new_id)
+    return normalise_activity(merged, new_id)
 
 
 def _with_stored_values(shift: Record, before: Mapping[str, Record]) -> Record:

@@ -203,7 +203,7 @@ def _build_shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[
             raise PlacesMissing(field="places")
         shift = shifts.setdefault((start, end), {"start": start, "end": end, "roles": []})
         role = {"name": row["role"] or _DEFAULT_ROLE, "places": row["places"] or 0}
-        shift["roles"].append(role | role_credits.said(row))
+        shift["roles"].append(role | role_credits.credit_type_field(row))
     return list(shifts.values())
 
 

@@ -56,7 +56,7 @@ def fields_from_activity(
         "organisation_id": activity["organisation_id"],
         **organisation_fields(activity["organisation_path"]),
         "role": role["name"],
-        **role_credits.said(role),
+        **role_credits.credit_type_field(role),
         **_roster_fields(OF_ACTIVITY, activity),
         "start": shift["start"],
         "end": shift["end"],

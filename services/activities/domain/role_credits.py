@@ -39,6 +39,6 @@ def credit_types_by_shift(shifts: Iterable[Shift]) -> dict[str, dict[str, list[s
     }
 
 
-def said(record: Record) -> SignUpChanges:
+def credit_type_field(record: Record) -> SignUpChanges:
     """Return the ``gives`` field to store, omitting the default."""
     return {} if get_credit_type(record) == SERVICE else {"gives": get_credit_type(record)}

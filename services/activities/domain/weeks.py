@@ -19,7 +19,7 @@ class NothingToRepeat(Conflict):
     en = "This activity has no shifts to repeat."
 
 
-def later(moment: datetime, weeks: int, zone: tzinfo) -> datetime:
+def add_weeks(moment: datetime, weeks: int, zone: tzinfo) -> datetime:
     """Add whole weeks, keeping the local time in ``zone``."""
     return add_local_time(moment, timedelta(weeks=weeks), zone)
 
@@ -48,8 +48,8 @@ def copy_shifts_to_week(shifts: Sequence[Shift], weeks: int, zone: tzinfo) -> li
     """Copy the uncancelled shifts to a later week, without ids."""
     return [
         {
-            "start": later(shift["start"], weeks, zone),
-            "end": later(shift["end"], weeks, zone),
+            "start": add_weeks(shift["start"], weeks, zone),
+            "end": add_weeks(shift["end"], weeks, zone),
             "roles": [role_without_id(role) for role in shift["roles"]],
         }
         for shift in shifts
@@ -65,7 +65,7 @@ def weeks_until_future(starts_at: datetime | None, now: datetime, zone: tzinfo) 
     if starts_at is None:
         raise NothingToRepeat()
     weeks = max(1, (now - starts_at) // timedelta(weeks=1))
-    while later(starts_at, weeks, zone) <= now:
+    while add_weeks(starts_at, weeks, zone) <= now:
         weeks += 1
     return weeks
 
@@ -73,6 +73,6 @@ def weeks_until_future(starts_at: datetime | None, now: datetime, zone: tzinfo) 
 def move_window(activity: Activity, weeks: int, zone: tzinfo) -> dict[str, datetime | None]:
     """Return the sign-up window moved by ``weeks``."""
     return {
-        name: later(moment, weeks, zone) if (moment := activity[name]) else None
+        name: add_weeks(moment, weeks, zone) if (moment := activity[name]) else None
         for name in ("opens_at", "closes_at")
     }

@@ -72,7 +72,7 @@ def blueprint(context: Context) -> Blueprint:
     def draft(fields: JsonDict) -> Any:
         """Create a draft activity."""
         message = DraftActivity(fields, current())
-        return made(draft_activity(message, context=context), context.store)
+        return created_response(draft_activity(message, context=context), context.store)
 
     @routes.post("/<string:activity_id>/copy")
     @allow("organiser")
@@ -80,7 +80,7 @@ def blueprint(context: Context) -> Blueprint:
     def copy(activity_id: str) -> Any:
         """Copy an activity to a new draft."""
         message = CopyActivity(activity_id, current())
-        return made(copy_activity(message, context=context), context.store)
+        return created_response(copy_activity(message, context=context), context.store)
 
     @routes.patch("/<string:activity_id>")
     @allow("organiser")
@@ -117,7 +117,7 @@ class EffectsArgs(Schema):
     series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
 
 
-def made(activity: Activity, store: Store) -> Any:
+def created_response(activity: Activity, store: Store) -> Any:
     """Build the 201 response for a new activity."""
     body = views.serialise_activity(activity, store)
     location = {"Location": f"/api/v1/activities/{body['activity_id']}"}

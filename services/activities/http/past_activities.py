@@ -7,7 +7,7 @@ from marshmallow import fields
 
 from services.activities.context import Context
 from services.activities.domain.records import Activity
-from services.activities.http.activities import made
+from services.activities.http.activities import created_response
 from services.activities.http.archive import ResultsInput
 from services.activities.http.responses import ActivityAnswer
 from services.activities.operations.publishing.log_past_activity import (
@@ -47,7 +47,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(201, ActivityAnswer())
     def record(body: dict[str, Any]) -> Any:
         """Log a past activity that was never published."""
-        return made(log_from_input(body, context), context.store)
+        return created_response(log_from_input(body, context), context.store)
 
     return routes
 

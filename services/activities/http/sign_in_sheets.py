@@ -74,7 +74,7 @@ def blueprint(context: Context) -> Blueprint:
 
         Allowed until a day after the shift.
         """
-        rows = [signed(row) for row in body["rows"]]
+        rows = [parse_sheet_row(row) for row in body["rows"]]
         message = RecordSignInSheet(shift_id, rows, current(), body["dry_run"])
         outcomes = record_sign_in_sheet(message, context=context)
         return {
@@ -84,7 +84,7 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def signed(row: JsonDict) -> SheetLine:
+def parse_sheet_row(row: JsonDict) -> SheetLine:
     """Convert a loaded ``SignedInput`` for the operation."""
     times = {name: row.pop(name, None) for name in ("came_at", "left_at", "role_id")}
     if "sign_up_id" in row:

@@ -54,7 +54,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, SignUpAnswer())
     def one(sign_up_id: str) -> views.SignUpView:
         """Get a sign-up, as its volunteer or organiser."""
-        return views.one(sign_up_id, current(), context=context, now=context.clock())
+        return views.get_sign_up_view(sign_up_id, current(), context=context, now=context.clock())
 
     @routes.post("/sign-ups/<string:sign_up_id>/withdraw")
     @allow("volunteer", provisional=True)

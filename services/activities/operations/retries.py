@@ -11,7 +11,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def again(command: Callable[P, T]) -> Callable[P, T]:
+def retry_on_conflict(command: Callable[P, T]) -> Callable[P, T]:
     """Decorate a command to be retried when it raises Changed.
 
     For example, the worker may end an activity just as an organiser saves its results.

@@ -43,7 +43,7 @@ def _add_read_routes(routes: Pages, context: Context) -> None:
             title=t("活动档案", "Activity archive"),
             back=(f"/organise/{activity_id}", record["title"]),
             activity=as_shown(record, store),
-            archive=views.archive(record, store=store, now=context.clock()),
+            archive=views.load_archive(record, store=store, now=context.clock()),
             labels=labels,
             manages=current().reaches("organiser", record["organisation_path"]),
         )

@@ -55,7 +55,7 @@ def render_page(
         back=(f"/organise/{activity_id}", activity["title"]),
         activity=activity,
         course=get_course_terms(activity),
-        review=views.closing(activity, store=context.store, now=now),
+        review=views.load_closing_review(activity, store=context.store, now=now),
         form=form or Form(),
         error_row=error_row,
         summary=form if "summary" in request.form else _archive_form(activity, context),

@@ -67,7 +67,7 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
     def show_finished() -> Any:
         page, all_units = request.args.get("page", "0"), request.args.get("all") == "1"
         number = int(page) if page.isdecimal() and len(page) < 5 else 0
-        rows, has_more = views.done(
+        rows, has_more = views.list_finished(
             current(), number, all_units=all_units, store=context.store, now=context.clock()
         )
         return show(

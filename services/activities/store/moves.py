@@ -98,7 +98,7 @@ class Exit:
 
 @dataclass(frozen=True, slots=True)
 class IntervalUpdate:
-    """A check-in and check-out in one update. ``check_out_command`` is the check-out's command id."""
+    """A check-in and check-out in one update, which stores both command ids."""
 
     entry: CheckInUpdate
     interval: Interval

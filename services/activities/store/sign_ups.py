@@ -40,7 +40,7 @@ INDEXES = [
 class Change:
     """An update to a sign-up, with its events. The revision increases only if there are events.
 
-    ``closed_interval`` is the attendance interval to close, if the volunteer is checked in. ``open_until``
+    ``closed_interval`` ends the open check-in, if there is one. ``open_until``
     caps the automatic check-out of a check-in that stays open.
     """
 

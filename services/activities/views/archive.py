@@ -31,7 +31,7 @@ def get_archive_photo(
     return row
 
 
-def archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
+def load_archive(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
     """Return {photos, numbers, messages, summary}. The caller must check access first."""
     activity_id = activity["_id"]
     return {

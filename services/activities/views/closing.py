@@ -10,7 +10,7 @@ from services.activities.store import Store
 MAX_REVIEW_ROWS = 200
 
 
-def closing(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
+def load_closing_review(activity: Activity, *, store: Store, now: datetime) -> dict[str, Any]:
     """Return {numbers, still_in, forgotten, absent, photos} for an activity the caller manages.
 
     Each list has up to 200 people, sorted by name: {sign_up_id, shift_id, name, number, phone,

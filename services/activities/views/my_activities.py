@@ -61,7 +61,7 @@ def list_running(
     return list(_with_counts(list(rows.values())[:limit], store, now).values())
 
 
-def done(
+def list_finished(
     identity: Identity, page: int, *, all_units: bool, store: Store, now: datetime
 ) -> tuple[list[JsonDict], bool]:
     """Return a page (from 0) of closed or cancelled activities, latest first, and if more exist."""

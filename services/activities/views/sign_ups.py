@@ -42,7 +42,9 @@ def list_own_sign_ups(
     return {"items": serialise_sign_ups(page, context=context, now=now), "next_cursor": next_cursor}
 
 
-def one(sign_up_id: str, identity: Identity, *, context: Context, now: datetime) -> SignUpView:
+def get_sign_up_view(
+    sign_up_id: str, identity: Identity, *, context: Context, now: datetime
+) -> SignUpView:
     """Return a sign-up. Raises NoSuchSignUp, also if the caller may not see it."""
     row = context.store.sign_ups.get(sign_up_id)
     if row is None:

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from services.activities.domain.courses import DEFAULT_TERMS, later, required_lesson_count
+from services.activities.domain.courses import DEFAULT_TERMS, add_months, required_lesson_count
 from services.activities.operations.courses.expiry_reminders import remind_of_end
 from services.activities.operations.publishing.end_activities import end_activities
 from services.notifications.domain.messages import message_of
@@ -74,7 +74,7 @@ def test_two_lessons_of_three_are_enough_and_let_her_in(school: Course) -> None:
     data = told["data"]
     assert (data["attended"], data["lessons"], data["minutes"]) == (2, 3, 190)
     assert (data["qualification"], data["void"]) == ("急救证", False)
-    assert data["until"] == later(date.fromisoformat(data["date"]), 24).isoformat()
+    assert data["until"] == add_months(date.fromisoformat(data["date"]), 24).isoformat()
     assert school.passes() == [], "once"
     assert office.sign_up(ids(needs)[0], school.her).status_code == 201
     message = message_of(told, office.own.zone)
@@ -187,5 +187,5 @@ def test_so_many_lessons_are_the_usual_share(lessons: int, least: int) -> None:
 
 
 def test_months_end_where_a_month_is_shorter() -> None:
-    assert later(date(2026, 1, 31), 1) == date(2026, 2, 28)
-    assert later(date(2026, 12, 15), 24) == date(2028, 12, 15)
+    assert add_months(date(2026, 1, 31), 1) == date(2026, 2, 28)
+    assert add_months(date(2026, 12, 15), 24) == date(2028, 12, 15)

@@ -49,4 +49,4 @@ def activity(*shifts: dict[str, Any], **more: Any) -> dict[str, Any]:
         "revision": 2,
     }
     numbers = count(1)
-    return drafting.compose(fields | more, lambda: str(next(numbers)))
+    return drafting.normalise_activity(fields | more, lambda: str(next(numbers)))

@@ -101,7 +101,7 @@ def test_foreign_ids_are_refused() -> None:
         merged(old, shifts=[same(old, roles=[{"role_id": "foreign", "name": "a", "places": 1}])])
     twice = merged(old, shifts=[same(old), same(old)])
     with pytest.raises(drafting.ShiftTwice):
-        drafting.check(twice, 24, 100)
+        drafting.validate_activity(twice, 24, 100)
 
 
 def test_the_last_shift_cannot_be_cancelled_twice_or_afterwards() -> None:

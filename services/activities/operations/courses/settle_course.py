@@ -36,14 +36,16 @@ def settle_course(events: Sequence[Event], *, context: Context) -> None:
     )
     for activity_id, activity in activities.items():
         if is_over(activity, context.clock()):
-            settle(
+            record_course_results(
                 activity,
                 () if activity_id in closed_ids else learners[activity_id],
                 context=context,
             )
 
 
-def settle(activity: Activity, volunteer_ids: Collection[str] = (), *, context: Context) -> None:
+def record_course_results(
+    activity: Activity, volunteer_ids: Collection[str] = (), *, context: Context
+) -> None:
     """Store results on the learners' volunteer replicas and publish those that changed.
 
     An empty ``volunteer_ids`` means all learners. Raises Hold.

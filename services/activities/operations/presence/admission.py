@@ -51,8 +51,8 @@ class PersonLine:
 class LineOutcome:
     """The outcome of a line.
 
-    ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown (nobody
-    matches and the line does not describe a new person) or refused.
+    ``status`` is done, repeated (already had a place), choose (among ``candidates``), unknown
+    (nobody matches and the line does not describe a new person) or refused.
     """
 
     status: str

@@ -43,7 +43,7 @@ class Claim:
 class Proof:
     """A verified claim.
 
-    ``method`` is the method (CHECK_WAYS), ``shared_day`` is as in domain/codes.py, and ``distance`` is
+    ``method`` is one of CHECK_WAYS, ``shared_day`` is as in domain/codes.py, and ``distance`` is
     in metres, for check-in by location.
     """
 

@@ -8,7 +8,7 @@ from services.activities.domain import lifecycle, payloads
 from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.draft_activity import check_references
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
-from services.activities.operations.retries import again
+from services.activities.operations.retries import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.refusal import Changed
@@ -25,7 +25,7 @@ class AssignActivity:
     by: Identity
 
 
-@again
+@retry_on_conflict
 def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
     """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
     old = get_activity_in_scope(message.activity_id, message.by, context.store)

@@ -91,7 +91,9 @@ def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> A
     new = merge_edit(old, message, context.store)
     new |= edit_rules.move_sign_up_window(old, new, context.clock())
     check_organisation_open(new, context)
-    drafting.check(new, context.settings.longest_shift_hours, context.settings.location_people)
+    drafting.validate_activity(
+        new, context.settings.longest_shift_hours, context.settings.location_people
+    )
     return new
 
 

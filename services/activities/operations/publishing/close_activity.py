@@ -10,7 +10,7 @@ from services.activities.domain import lifecycle, payloads
 from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.publishing.edit_archive import archive_changes
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
-from services.activities.operations.retries import again
+from services.activities.operations.retries import retry_on_conflict
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
@@ -33,7 +33,7 @@ class CloseActivity:
     summary: str | None = None
 
 
-@again
+@retry_on_conflict
 def close_activity(message: CloseActivity, *, context: Context) -> Activity:
     """Close and return the activity.
 
@@ -53,7 +53,7 @@ def close_activity(message: CloseActivity, *, context: Context) -> Activity:
     return closed
 
 
-@again
+@retry_on_conflict
 def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Activity:
     """Undo a closing, so that the summary and photos can change. Figures stay as they are.
 

@@ -102,8 +102,10 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     path = organisation_path(fields["organisation_id"], by, context.store)
     by.must_reach("organiser", path)
     check_references(fields, by, context.store, before=copied)
-    activity = drafting.compose(fields, new_id)
-    drafting.check(activity, context.settings.longest_shift_hours, context.settings.location_people)
+    activity = drafting.normalise_activity(fields, new_id)
+    drafting.validate_activity(
+        activity, context.settings.longest_shift_hours, context.settings.location_people
+    )
     activity |= {
         "_id": message.key or command_id(),
         "status": "draft",

@@ -10,7 +10,7 @@ from services.activities.domain import lifecycle, payloads, photos
 from services.activities.domain.not_found import NoSuchActivity
 from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.operations.permissions import require_activity_manager
-from services.activities.operations.retries import again
+from services.activities.operations.retries import retry_on_conflict
 from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityClosed
@@ -29,7 +29,7 @@ class SaveSummary:
     seen: int | None = None
 
 
-@again
+@retry_on_conflict
 def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity:
     """Save the summary, if changed, and return the activity.
 
@@ -47,7 +47,7 @@ def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity
     return {**activity, **changes, "revision": activity["revision"] + 1}
 
 
-@again
+@retry_on_conflict
 def save_activity_results(
     activity_id: str,
     results: Mapping[str, Any],

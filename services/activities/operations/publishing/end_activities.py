@@ -3,7 +3,7 @@
 from services.activities.context import Context
 from services.activities.domain.edit_undo import is_over
 from services.activities.domain.records import ActivityChanges
-from services.activities.operations.courses.settle_course import settle
+from services.activities.operations.courses.settle_course import record_course_results
 
 
 def end_activities(*, context: Context) -> None:
@@ -11,6 +11,6 @@ def end_activities(*, context: Context) -> None:
     now = context.clock()
     for activity in context.store.activities.list_due_to_end(now):
         if is_over(activity, now):
-            settle(activity, context=context)
+            record_course_results(activity, context=context)
             changes: ActivityChanges = {"status": "ended", "ended_at": activity["ends_at"]}
             context.store.activities.save(activity, changes)

@@ -102,11 +102,15 @@ class ImportActivities:
         """Normalise and validate an activity, attributing shift errors to spreadsheet columns."""
 
         settings = self._settings
-        activity = drafting.compose({**fields, "point": as_point(fields["point"])}, new_id)
+        activity = drafting.normalise_activity(
+            {**fields, "point": as_point(fields["point"])}, new_id
+        )
         if "starts_at" in fields:  # an archived activity may have dates but no shifts
             activity |= {"starts_at": fields["starts_at"], "ends_at": fields["ends_at"]}
         try:
-            drafting.check(activity, settings.longest_shift_hours, settings.location_people)
+            drafting.validate_activity(
+                activity, settings.longest_shift_hours, settings.location_people
+            )
         except Invalid as error:
             column = "role" if (error.field or "").endswith("name") else "times"
             error.field = column if (error.field or "").startswith("shifts") else error.field

@@ -35,7 +35,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
         if is_repeat(activity):
             return activity
         lifecycle.check_publishable(activity, now)
-        drafting.check(
+        drafting.validate_activity(
             activity, context.settings.longest_shift_hours, context.settings.location_people
         )
         changes: ActivityChanges = {"status": "published", "published_at": now}

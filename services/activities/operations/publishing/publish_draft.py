@@ -44,7 +44,7 @@ class PublishDraft:
 def publish_draft(message: PublishDraft, *, context: Context) -> Activity:
     """Return the published activity. Raises the errors of drafting, editing and publishing."""
     if message.activity_id is None:
-        draft = drafting.compose(with_defaults(message.fields), new_id)
+        draft = drafting.normalise_activity(with_defaults(message.fields), new_id)
         lifecycle.check_publishable(draft | {"status": "draft"}, context.clock())
         draft = draft_activity(
             DraftActivity(message.fields, message.by, message.copied), context=context

@@ -90,7 +90,7 @@ def weeks_ahead(activity: Activity, times: int, *, context: Context) -> list[Wee
             by_monday.setdefault(monday, []).append(occurrence)
     later_weeks = []
     for number in range(1, times + 1):
-        starts_at = weeks.later(activity["starts_at"], number, context.zone)
+        starts_at = weeks.add_weeks(activity["starts_at"], number, context.zone)
         occurrences = by_monday.get(weeks.monday_of(starts_at, context.zone), [])
         later_weeks.append(_build_week(number, starts_at, series, occurrences, context.settings))
     return later_weeks

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.domain import payloads, voiding
 from services.activities.domain.records import Activity
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
-from services.activities.operations.retries import again
+from services.activities.operations.retries import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
@@ -24,7 +24,7 @@ class VoidActivity:
     undo: bool = False
 
 
-@again
+@retry_on_conflict
 def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     """Return the voided or restored activity.
 
