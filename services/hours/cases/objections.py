@@ -6,6 +6,7 @@ become final.
 
 from typing import Any
 
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.notice.refusals import (
     NeedsAnotherPerson,
     NoSuchObjection,
@@ -38,7 +39,7 @@ def _open_objection(case: Case) -> Record | None:
     case.record["_id"] = id_from("objection", key, case.by.volunteer_id)
     if existing := case.rows.find(case.record["_id"], case.session):
         return existing
-    journal = store.journals.find(key, case.session)
+    journal: Journal | None = store.journals.find(key, case.session)
     if journal is None or "volunteer_id" not in journal:
         raise NoSuchJournal
     _must_be_a_member(case.by, journal, store)
@@ -52,7 +53,7 @@ def _open_objection(case: Case) -> Record | None:
     return None
 
 
-def _must_be_a_member(by: Identity, journal: Record, store: Any) -> None:
+def _must_be_a_member(by: Identity, journal: Journal, store: Any) -> None:
     if journal["volunteer_id"] == by.volunteer_id:
         raise OwnLine
     person = store.copies.person(by.volunteer_id)
@@ -69,16 +70,18 @@ def _must_be_a_member(by: Identity, journal: Record, store: Any) -> None:
 
 def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> None:
     """Raise NeedsAnotherPerson if the caller recorded or approved the disputed entry."""
-    journal = context.store.journals.find(record["journal_id"]) or {}
-    approved_by = journal.get("evidence", {}).get("approved_by")
-    if by.volunteer_id in (journal.get("recorded_by"), approved_by):
+    journal: Journal | None = context.store.journals.find(record["journal_id"])
+    if journal is None:
+        return
+    approved_by = journal["evidence"]["approved_by"] if "evidence" in journal else None
+    if by.volunteer_id in (journal["recorded_by"], approved_by):
         raise NeedsAnotherPerson
 
 
 def _reverse_credit(case: Case) -> None:
     """Reverse the credit, unless it is already reversed, and release the hold."""
     store, key = case.context.store, case.record["journal_id"]
-    journal = store.journals.find(key, case.session)
+    journal: Journal | None = store.journals.find(key, case.session)
     chain = store.journals.chains([journal["attendance_id"]], case.session) if journal else []
     if journal and not any(entry.get("reverses") == key for entry in chain):
         reason = case.record["decision"]["reason"]
@@ -98,7 +101,7 @@ def _release_hold(case: Case) -> None:
 
 def _entry_details(record: Record, context: Any) -> list[Fact]:
     """Return the detail rows that describe the disputed entry."""
-    journal = context.store.journals.find(record["journal_id"])
+    journal: Journal | None = context.store.journals.find(record["journal_id"])
     if journal is None:
         return []
     line = serialise_entry(journal, context.zone, language())

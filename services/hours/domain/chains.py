@@ -1,19 +1,16 @@
 """Compare incoming claims with existing journals to find duplicates, overlaps and corrections."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import date, datetime
-from typing import Any
+from collections.abc import Iterable, Sequence
+from datetime import date
 
 from services.hours.domain.claims import Claim, Impossible
 from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journal_types import Journal, Window
 from services.hours.domain.journals import entry_number
 
-JournalSummaries = Iterable[Mapping[str, Any]]
-"""Journals, or projections of them."""
 
-
-def newer(claims: Sequence[Claim], journals: JournalSummaries) -> list[Claim]:
+def newer(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
     """Return the claims whose revision is newer than any in ``journals``.
 
     Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
@@ -33,14 +30,14 @@ def newer(claims: Sequence[Claim], journals: JournalSummaries) -> list[Claim]:
 
 
 def interacting_claims(
-    claims: Sequence[Claim], journals: JournalSummaries, days: DailyLimits
+    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
 ) -> list[Claim]:
     """Return all claims of each volunteer whose new claims interact with ``journals``.
 
     A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
     the daily limit together with it.
     """
-    by_person: defaultdict[str, list[Mapping[str, Any]]] = defaultdict(list)
+    by_person: defaultdict[str, list[Journal]] = defaultdict(list)
     for journal in journals:
         by_person[journal["volunteer_id"]].append(journal)
     if not by_person:
@@ -60,7 +57,7 @@ def interacting_claims(
     ]
 
 
-def _interacts(claim: Claim, journal: Mapping[str, Any]) -> bool:
+def _interacts(claim: Claim, journal: Journal) -> bool:
     if (
         claim.attendance_id == journal["attendance_id"]
         or claim.session.shift_id == journal["shift_id"]
@@ -74,7 +71,7 @@ def _interacts(claim: Claim, journal: Mapping[str, Any]) -> bool:
 
 
 def _may_exceed_daily_limit(
-    claims: Sequence[Claim], journals: JournalSummaries, days: DailyLimits
+    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
 ) -> bool:
     """Return whether the claims and journals together may exceed a daily limit."""
     # A credit and its reversal share a window; any corrected window may be the active one.
@@ -98,12 +95,12 @@ def _may_exceed_daily_limit(
     )
 
 
-def _window_minutes(window: Mapping[str, datetime]) -> int:
+def _window_minutes(window: Window) -> int:
     """Return the window's length in minutes."""
     return int((window["end"] - window["start"]).total_seconds() // 60)
 
 
-def next_entry_numbers(journals: JournalSummaries) -> dict[str, int]:
+def next_entry_numbers(journals: Iterable[Journal]) -> dict[str, int]:
     """Return the next journal sequence number of each attendance that has journals."""
     next_entries: dict[str, int] = {}
     for journal in journals:

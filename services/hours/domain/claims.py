@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, tzinfo
 from typing import Any, NamedTuple
 
+from services.hours.domain.journal_types import AttendanceSnapshot
 from services.hours.domain.rules import DAY, Rules, Source
 from services.hours.domain.rules.terms import Terms
 from services.hours.domain.times import (
@@ -82,7 +83,7 @@ class Claim:
     needed: int
     """Minimum minutes required in the session; 0 if this claim alone is long enough."""
     terms: Terms
-    record: dict[str, Any]
+    record: AttendanceSnapshot
     entry: int = -1
     count: Count = ZERO_COUNT
 
@@ -97,10 +98,9 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     shift_start, begins = parse_timestamp(data["shift_start"])
     shift_end, ends = parse_timestamp(data["shift_end"])
     check_in, check_out = to_epoch_minute(check_in_at), to_epoch_minute(check_out_at)
-    times = (check_in_at, check_out_at, shift_start, shift_end)
     void = data["void"]
     if not _is_plausible(check_in, check_out, begins, ends):
-        _validate_times(*times, void)
+        _validate_times(check_in_at, check_out_at, shift_start, shift_end, void)
     rules = rules_for_record(data, begins, source, zone)
     start, end = rules.window(check_in, check_out, begins, ends)
     if void:
@@ -108,35 +108,8 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     day = begins + (check_in - begins + _SESSION_LEAD_MINUTES) // DAY * DAY
     account = f"issued:{data['organisation_id']}:{to_local_month(day, zone)}"
     needed = rules.required_minutes(begins, ends) if rules.minimum_share and not void else 0
-    record = _journal_fields(data, times, (start, end))
-    record |= {"volume": volume_of(check_in), "day": day}
-    record["rules"] = rules_snapshot = rules.to_snapshot(end - start, needed)
-    return Claim(
-        data["attendance_id"],
-        data["volunteer_id"],
-        data["revision"],
-        check_in,
-        start,
-        end,
-        void,
-        Session(account, data["shift_id"], day),
-        rules_snapshot["needed"],
-        rules.terms,
-        record,
-    )
-
-
-def rules_for_record(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
-    """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
-    rules = source.rules_for(record["organisation_path"], local(begins, zone)[0])
-    return rules.for_back_entries() if record["checked_in_by"] == BACK_ENTRY else rules
-
-
-def _journal_fields(
-    data: Mapping[str, Any], times: tuple[datetime, ...], window: tuple[int, int]
-) -> dict[str, Any]:
-    check_in_at, check_out_at, shift_start, shift_end = times
-    return {
+    rules_snapshot = rules.to_snapshot(end - start, needed)
+    record: AttendanceSnapshot = {
         "attendance_id": data["attendance_id"],
         "attendance_revision": data["revision"],
         "volunteer_id": data["volunteer_id"],
@@ -156,8 +129,30 @@ def _journal_fields(
         "recorded_by": data["recorded_by"],
         "void": data["void"],
         "reason": data["reason"] and data["reason"][:_MAX_REASON_LENGTH],
-        "window": {"start": from_epoch_minute(window[0]), "end": from_epoch_minute(window[1])},
+        "window": {"start": from_epoch_minute(start), "end": from_epoch_minute(end)},
+        "volume": volume_of(check_in),
+        "day": day,
+        "rules": rules_snapshot,
     }
+    return Claim(
+        data["attendance_id"],
+        data["volunteer_id"],
+        data["revision"],
+        check_in,
+        start,
+        end,
+        void,
+        Session(account, data["shift_id"], day),
+        rules_snapshot["needed"],
+        rules.terms,
+        record,
+    )
+
+
+def rules_for_record(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
+    """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
+    rules = source.rules_for(record["organisation_path"], local(begins, zone)[0])
+    return rules.for_back_entries() if record["checked_in_by"] == BACK_ENTRY else rules
 
 
 def _is_plausible(check_in: int, check_out: int, begins: int, ends: int) -> bool:

@@ -4,10 +4,10 @@ Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited
 09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟
 """
 
-from collections.abc import Mapping
 from datetime import date, tzinfo
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import local, to_epoch_minute
 
@@ -29,18 +29,18 @@ _NOTES = {
     },
     "short": {
         "zh": "在场不足所要求的 {needed} 分钟，不计时",
-        "en": "attended for less than the required {asked}",
+        "en": "attended for less than the required {needed_text}",
     },
-    "rest": {"zh": "扣除休息 {rest} 分钟", "en": "{resting} deducted for breaks"},
+    "rest": {"zh": "扣除休息 {rest} 分钟", "en": "{rest_text} deducted for breaks"},
     "step": {"zh": "按 {step} 分钟向下取整", "en": "rounded down to a multiple of {step} minutes"},
     "nearest": {
         "zh": "按 {step} 分钟就近取整",
         "en": "rounded to the nearest multiple of {step} minutes",
     },
-    "travel": {"zh": "含路途 {travel} 分钟", "en": "includes {travelling} of travel time"},
+    "travel": {"zh": "含路途 {travel} 分钟", "en": "includes {travel_text} of travel time"},
     "held": {
         "zh": "另有 {held} 分钟超出每日 {limit} 分钟的上限，经上级组织批准后计入",
-        "en": "{held} more {are} over the limit of {limiting} a day and will count once approved",
+        "en": "{held} more {are} over the limit of {limit_text} a day and will count once approved",
     },
     "forgotten": {
         "zh": "未签退，由系统代为签退",
@@ -69,7 +69,7 @@ _DAYS = {
 class ExplanationParts(NamedTuple):
     """The language-independent parts of an explanation."""
 
-    journal: Mapping[str, Any]
+    journal: Journal
     minutes: int
     today: date
     clocks: tuple[LocalTime, LocalTime, LocalTime, LocalTime, LocalTime, LocalTime]
@@ -77,7 +77,7 @@ class ExplanationParts(NamedTuple):
     notes: list[str]
 
 
-def explain(journal: Mapping[str, Any], zone: tzinfo, language: str) -> str:
+def explain(journal: Journal, zone: tzinfo, language: str) -> str:
     """Explain a credit or reversal in one language, with times in ``zone``."""
     if journal["kind"] == "reversal":
         minutes, reason = -minutes_of(journal), journal["reason"]
@@ -87,7 +87,7 @@ def explain(journal: Mapping[str, Any], zone: tzinfo, language: str) -> str:
     return _render(_collect_parts(journal, zone), language)
 
 
-def explain_in_all_languages(journal: Mapping[str, Any], zone: tzinfo) -> dict[str, str]:
+def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
     """Return the explanation of a credit or reversal in each language."""
     if journal["kind"] == "reversal":
         return {language: explain(journal, zone, language) for language in LANGUAGES}
@@ -95,7 +95,7 @@ def explain_in_all_languages(journal: Mapping[str, Any], zone: tzinfo) -> dict[s
     return {language: _render(parts, language) for language in LANGUAGES}
 
 
-def _collect_parts(credit: Mapping[str, Any], zone: tzinfo) -> ExplanationParts:
+def _collect_parts(credit: Journal, zone: tzinfo) -> ExplanationParts:
     window = credit["window"]
     start, end = to_epoch_minute(window["start"]), to_epoch_minute(window["end"])
     check_in, check_out = (
@@ -131,23 +131,29 @@ def _render(parts: ExplanationParts, language: str) -> str:
     if not parts.notes:
         return sentence
     journal = parts.journal
-    facts = {"start": first, "end": last, "overlap": journal["overlap"], **journal["rules"]}
-    facts |= {"reason": journal["reason"] or "—", "counts": _count_verb(journal["overlap"])}
-    facts["after"] = to_epoch_minute(journal["check_out_at"]) - to_epoch_minute(
-        journal["shift_end"]
-    )
-    facts["asked"] = _format_minutes(journal["rules"]["needed"])
-    for name in ("rest", "travel", "held", "limit"):
-        facts[name] = journal.get(name, 0)
-    facts |= {
-        "resting": _format_minutes(facts["rest"]),
-        "travelling": _format_minutes(facts["travel"]),
+    rest, travel = journal.get("rest", 0), journal.get("travel", 0)
+    held, limit = journal.get("held", 0), journal.get("limit", 0)
+    values = {
+        **journal["rules"],
+        "start": first,
+        "end": last,
+        "overlap": journal["overlap"],
+        "reason": journal["reason"] or "—",
+        "counts": _count_verb(journal["overlap"]),
+        "after": to_epoch_minute(journal["check_out_at"]) - to_epoch_minute(journal["shift_end"]),
+        "needed_text": _format_minutes(journal["rules"]["needed"]),
+        "rest": rest,
+        "rest_text": _format_minutes(rest),
+        "travel": travel,
+        "travel_text": _format_minutes(travel),
+        "limit": limit,
+        "limit_text": _format_minutes(limit),
+        "held": held,
+        "are": "is" if held == 1 else "are",
     }
     if evidence := journal.get("evidence"):
-        facts |= {"filed": evidence["filed_number"], "approved": evidence["approved_number"]}
-    facts["limiting"] = _format_minutes(facts["limit"])
-    facts["are"] = "is" if facts["held"] == 1 else "are"
-    notes = (_NOTES[note][language].format_map(facts) for note in parts.notes)
+        values |= {"filed": evidence["filed_number"], "approved": evidence["approved_number"]}
+    notes = (_NOTES[note][language].format_map(values) for note in parts.notes)
     return ("；" if language == "zh" else "; ").join([sentence, *notes])
 
 
@@ -160,7 +166,7 @@ def _format_times(parts: ExplanationParts, language: str) -> list[str]:
     ]
 
 
-def _note_keys(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
+def _note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
     """Return the keys of the notes to append. ``inside`` is the minutes within the shift."""
     if credit["void"]:
         return ["void"]
@@ -184,13 +190,13 @@ def _note_keys(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str
     return notes
 
 
-def _is_corrected(credit: Mapping[str, Any]) -> bool:
-    return bool(credit["attendance_revision"] > 1)
+def _is_corrected(credit: Journal) -> bool:
+    return credit["attendance_revision"] > 1
 
 
-def _adjustment_note_keys(credit: Mapping[str, Any], minutes: int, inside: int) -> list[str]:
+def _adjustment_note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
     """Return the note keys for breaks, rounding, travel time and held minutes."""
-    rest, travel, held = (credit.get(name, 0) for name in ("rest", "travel", "held"))
+    rest, travel, held = credit.get("rest", 0), credit.get("travel", 0), credit.get("held", 0)
     notes = ["rest"] if rest else []
     if minutes + held - travel != inside - credit["overlap"] - rest:
         notes.append("nearest" if credit["rules"].get("nearest") else "step")

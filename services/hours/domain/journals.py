@@ -4,25 +4,27 @@ An attendance's journals form a chain, numbered from 0 in their ids: credit, rev
 the last can be an active (unreversed) credit, so an attendance never counts twice.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
+from typing import Final, cast
 
 from services.hours.domain.allocation import Posting
 from services.hours.domain.claims import Claim, Count, Session
+from services.hours.domain.journal_types import (
+    AttendanceSnapshot,
+    Journal,
+    JournalLine,
+    OptionalFields,
+)
 from services.hours.domain.rules.terms import Terms
 from services.hours.domain.times import to_epoch_minute
 
-Journal = dict[str, Any]
 OVERLAP_REASON = (
     "与另一次服务重叠的时间重新计算 / time shared with another service was counted anew"
 )
 CORRECTED_REASON = "考勤已更正 / the attendance was corrected"
-_JOURNAL_ONLY_FIELDS = {
-    "_id", "kind", "lines", "overlap", "short", "at", "reverses", "commands",
-    "rest", "travel", "held", "limit",
-}  # fmt: skip
-_OPTIONAL_FIELDS = ("rest", "travel", "held", "limit")
+_JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
+_OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")
 
 
 def journal_id(attendance_id: str, entry: int) -> str:
@@ -30,7 +32,7 @@ def journal_id(attendance_id: str, entry: int) -> str:
     return f"{attendance_id}-{entry:03d}"
 
 
-def entry_number(journal: Mapping[str, Any]) -> int:
+def entry_number(journal: Journal) -> int:
     """Return the journal's sequence number in its attendance's chain."""
     return int(journal["_id"].rpartition("-")[2])
 
@@ -39,9 +41,9 @@ def volunteer_account(volunteer_id: str) -> str:
     return f"volunteer:{volunteer_id}"
 
 
-def minutes_of(journal: Mapping[str, Any]) -> int:
+def minutes_of(journal: Journal) -> int:
     """Return the minutes added to the volunteer's hours; negative for a reversal."""
-    return int(journal["lines"][0]["minutes"])
+    return journal["lines"][0]["minutes"]
 
 
 def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
@@ -49,7 +51,9 @@ def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
 
     A claim worth zero minutes also gets a journal, which records why.
     """
-    journal = {
+    is_adjusted = count.rest or count.travel or count.held
+    adjustments: OptionalFields = _optional_fields(count) if is_adjusted else {}
+    return {
         "_id": journal_id(claim.attendance_id, entry),
         "kind": "credit",
         **claim.record,
@@ -57,10 +61,8 @@ def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
         "short": count.short,
         "lines": _lines(claim, count.minutes),
         "at": at,
+        **adjustments,
     }
-    return (
-        journal | _optional_fields(count) if count.rest or count.travel or count.held else journal
-    )
 
 
 def build_reversal(claim: Claim, reason: str, at: datetime) -> Journal:
@@ -116,10 +118,11 @@ def unreversed_claims(journals: Iterable[Journal]) -> list[Claim]:
     ]
 
 
-def claim_from_journal(journal: Mapping[str, Any]) -> Claim:
+def claim_from_journal(journal: Journal) -> Claim:
     """Rebuild a credit's claim, with the rules that applied when it was posted."""
     source = journal["lines"][1]["account"]
     window = journal["window"]
+    attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}
     return Claim(
         journal["attendance_id"],
         journal["volunteer_id"],
@@ -131,23 +134,30 @@ def claim_from_journal(journal: Mapping[str, Any]) -> Claim:
         Session(source, journal["shift_id"], journal["day"]),
         journal["rules"]["needed"],
         Terms.from_snapshot(journal["rules"]),
-        {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS},
+        cast("AttendanceSnapshot", attendance),
         entry_number(journal),
         Count(
             minutes_of(journal),
             journal["overlap"],
             journal["short"],
-            *(journal.get(name, 0) for name in _OPTIONAL_FIELDS),
+            journal.get("rest", 0),
+            journal.get("travel", 0),
+            journal.get("held", 0),
+            journal.get("limit", 0),
         ),
     )
 
 
-def _optional_fields(count: Count) -> dict[str, int]:
+def _optional_fields(count: Count) -> OptionalFields:
     """Return the count's optional fields that are not zero."""
-    return {name: value for name in _OPTIONAL_FIELDS if (value := getattr(count, name))}
+    adjustments: OptionalFields = {}
+    for name in _OPTIONAL_FIELDS:
+        if value := getattr(count, name):
+            adjustments[name] = value
+    return adjustments
 
 
-def _lines(claim: Claim, minutes: int) -> list[dict[str, Any]]:
+def _lines(claim: Claim, minutes: int) -> list[JournalLine]:
     return [
         {"account": volunteer_account(claim.volunteer_id), "minutes": minutes},
         {"account": claim.session.account, "minutes": -minutes},

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from services.hours.domain.claims import Claim, Count
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.rules.approval_levels import combine_approvals, required_approval
 
-_SUMMARY_FIELDS = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
+_SUMMARY_FIELDS: Final = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
 
 
 class LongDay(NamedTuple):
@@ -68,7 +68,8 @@ def build_approval_request(
 
 def _recorders(claim: Claim) -> list[str | None]:
     """Return the ids of the staff who recorded or approved the attendance."""
-    return [claim.record["recorded_by"], claim.record.get("evidence", {}).get("approved_by")]
+    evidence = claim.record.get("evidence")
+    return [claim.record["recorded_by"], evidence["approved_by"] if evidence else None]
 
 
 def _summarise_claim(claim: Claim, count: Count) -> dict[str, Any]:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from services.hours.domain.allocation import Claims
 from services.hours.domain.claims import ZERO_COUNT, Claim, rules_for_record
+from services.hours.domain.journal_types import Window
 from services.hours.domain.rules import Source
 from services.hours.domain.times import from_epoch_minute, local, to_epoch_minute
 
@@ -62,7 +63,7 @@ def rebuild_claim(claim: Claim, source: Source, zone: tzinfo) -> Claim:
         end = start
     needed = rules.required_minutes(begins, ends) if rules.minimum_share and not claim.void else 0
     rules_snapshot = rules.to_snapshot(end - start, needed)
-    window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
+    window: Window = {"start": from_epoch_minute(start), "end": from_epoch_minute(end)}
     return replace(
         claim,
         start=start,

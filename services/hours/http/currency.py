@@ -5,7 +5,7 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.hours.context import Context
-from services.hours.domain.ledger.currency import team_wallet, volunteer_wallet
+from services.hours.domain.ledger.currency import CurrencyJournal, team_wallet, volunteer_wallet
 from services.hours.http import currency_schemas as schemas
 from services.hours.operations.ledger.donate_minutes import donate_for_team, donate_minutes
 from services.hours.operations.ledger.transfer_minutes import transfer_minutes
@@ -17,7 +17,6 @@ from services.hours.views.ledger.wallet import (
     read_wallet,
 )
 from services.hours.views.ledger.wallet_statement import serialise_wallet_entries, wallet_statement
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -100,7 +99,7 @@ def _add_statement_routes(routes: Blueprint, context: Context) -> None:
 
 
 def _add_gift_routes(routes: Blueprint, context: Context) -> None:
-    def line(journal: Document, wallet: str) -> dict[str, Any]:
+    def line(journal: CurrencyJournal, wallet: str) -> dict[str, Any]:
         return serialise_wallet_entries([journal], wallet, context=context, language=language())[0]
 
     @routes.post("/donations")

@@ -14,7 +14,8 @@ from services.hours.domain.chains import interacting_claims, newer, next_entry_n
 from services.hours.domain.claims import Claim, Impossible, build_claim
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.findings.credit_rows import extract_device_trace
-from services.hours.domain.journals import Journal, unreversed_claims
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import unreversed_claims
 from services.hours.operations.allocate_all import allocate_all
 from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store

@@ -9,8 +9,8 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.allocation import Allocation, Posting
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import (
-    Journal,
     entry_number,
     journals_for_posting,
     reversal_reason,

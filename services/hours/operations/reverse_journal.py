@@ -6,8 +6,8 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.daily_limits import DailyLimits
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import (
-    Journal,
     claim_from_journal,
     entry_number,
     journal_id,

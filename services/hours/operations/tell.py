@@ -10,7 +10,9 @@ from functools import lru_cache
 from typing import Any
 
 from services.hours.domain.explanations import explain_in_all_languages
-from services.hours.domain.journals import Journal, minutes_of
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import minutes_of
+from services.hours.domain.ledger.currency import CurrencyJournal
 from shared.context import request_id as current_request
 from shared.contracts.envelope import Contract, Event, format_instant
 from shared.contracts.hours import HoursCorrected, HoursCredited, StarReached
@@ -44,7 +46,7 @@ def star_reached_event(
     return _build_event(StarReached, event_id, volunteer_id, at, data, request_id)
 
 
-def minutes_received_event(journal: Mapping[str, Any], data: Mapping[str, Any]) -> Event:
+def minutes_received_event(journal: CurrencyJournal, data: Mapping[str, Any]) -> Event:
     """Build ``minutes_received`` for a transfer from another volunteer."""
     request_id, key = current_request.get(), journal["_id"]
     return _build_event(MinutesReceived, new_id(), key, journal["at"], dict(data), request_id)

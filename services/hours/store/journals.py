@@ -1,30 +1,21 @@
 """The ``journals`` collection: the append-only hours ledger.
 
-_id               "<attendance_id>-000", then -001 and so on: the attendance's chain
-kind              "credit" | "reversal"; ``reverses`` and ``reason`` say what and why
-lines             [{account, minutes}, {account, minutes}]: the volunteer's first; they sum to 0
-volume            the month (UTC) of check_in_at, 202605: what is written now lies together in the
-                  index, so that old volumes, however many, are not touched
-attendance_id, attendance_revision, volunteer_id, activity_*, organisation_*, shift_*, role, day,
-check_in_at, check_out_at, checked_in_by, checked_out_by, recorded_by, void: what it is about
-window, overlap, short, rules: why so many minutes count (domain/explanations.py)
-at                when it was written
-commands          by which command it was written, where that had a key (shared/storage/repeats.py)
-
 The collection also holds the hash-chain blocks, of kind "page" (domain/ledger/blocks.py).
 The ``outbox`` of a block carries the events of its journals until they are published; no state.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
 from services.hours.domain.allocation import REACH
 from services.hours.domain.claims import Claim
-from services.hours.domain.journals import Journal, journal_id
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import journal_id
 from services.hours.domain.ledger.blocks import BLOCK, Block
 from services.hours.domain.rules import DAY
 from services.hours.domain.times import from_epoch_minute, to_epoch_minute, volume_of
@@ -59,6 +50,11 @@ _SUMMARY_PROJECTION = dict.fromkeys(
 _BATCH_SIZE = 100_000
 
 
+def journal_collection(database: Db) -> Collection[Journal]:
+    """Return the collection, typed for queries that match journals and no blocks."""
+    return cast("Collection[Journal]", database[COLLECTION])
+
+
 class Journals:
     """Repository of hours journals. Each method is one round trip.
 
@@ -66,7 +62,8 @@ class Journals:
     """
 
     def __init__(self, database: Db, chain: Chain) -> None:
-        self._rows = database[COLLECTION]
+        self._rows = journal_collection(database)
+        self._database = database
         self._chain = chain
 
     def nearby_summaries(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
@@ -127,7 +124,7 @@ class Journals:
             else journals
         )
         encoded, block = self._chain.build_block(documents, accounts, events, at)
-        run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
+        run(self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
     def statement(

@@ -13,7 +13,8 @@ from operator import itemgetter
 from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.journals import Journal, volunteer_account
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import volunteer_account
 from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.store import accounts, journals
 from services.hours.store.ledger.comparison import Difference, Numbers, compare
@@ -103,7 +104,7 @@ class Reconciler:
 
     def _volunteer_totals(self) -> Iterator[tuple[str, Numbers]]:
         """Yield each volunteer's totals in id order, accumulating the other accounts' totals."""
-        rows = self._database[journals.COLLECTION].find(
+        rows = journals.journal_collection(self._database).find(
             journals.NO_BLOCK,
             _PROJECTION,
             batch_size=_BATCH_SIZE,

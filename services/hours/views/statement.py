@@ -1,16 +1,16 @@
 """Build a volunteer's hours statement: one entry per journal, each with an explanation."""
 
-from collections.abc import Mapping
 from datetime import datetime, tzinfo
-from typing import Any
+from typing import Any, Final
 
 from services.hours.context import Context
 from services.hours.domain.explanations import explain
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
 from services.hours.views.notice.notice_state import FINAL, NoticeState, get_notice_states
 from shared import paging
 
-_COPIED_FIELDS = (
+_COPIED_FIELDS: Final = (
     "kind", "attendance_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
     "shift_id", "role", "shift_start", "shift_end", "check_in_at", "check_out_at",
     "checked_in_by", "checked_out_by", "reason", "at",
@@ -39,7 +39,7 @@ def read_statement(
 
 
 def serialise_entry(
-    journal: Mapping[str, Any], zone: tzinfo, language: str, progress: NoticeState | None = None
+    journal: Journal, zone: tzinfo, language: str, progress: NoticeState | None = None
 ) -> dict[str, Any]:
     """Serialise a journal as a statement entry; ``minutes`` is negative for a reversal.
 

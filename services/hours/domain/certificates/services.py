@@ -19,7 +19,8 @@ from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.domain.certificates.period import DateRange
-from services.hours.domain.journals import Journal, minutes_of
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import local
 
 ServiceLine = dict[str, Any]

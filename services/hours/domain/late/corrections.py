@@ -6,11 +6,12 @@ and a second person decides.
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.late.refusals import NothingToCorrect
 
-_JOURNAL_FIELDS = (
+_JOURNAL_FIELDS: Final = (
     "volunteer_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
     "organisation_path", "shift_id", "shift_start", "shift_end", "role",
 )  # fmt: skip
@@ -37,14 +38,14 @@ class Verdict(NamedTuple):
 
 
 def corrected_fields(
-    journal: Mapping[str, Any], check_in_at: datetime, check_out_at: datetime
+    journal: Journal, check_in_at: datetime, check_out_at: datetime
 ) -> dict[str, Any]:
     """Return the journal's attendance fields with new check-in and check-out times."""
     times = {"check_in_at": check_in_at, "check_out_at": check_out_at}
     return {name: journal[name] for name in _JOURNAL_FIELDS} | times
 
 
-def must_differ(record: Mapping[str, Any], last: Mapping[str, Any]) -> None:
+def must_differ(record: Mapping[str, Any], last: Journal) -> None:
     """Raise NothingToCorrect if the attendance's ``last`` journal already credits these times."""
     same = all(record[name] == last[name] for name in ("check_in_at", "check_out_at"))
     if same and last["kind"] == "credit" and not last["void"]:

@@ -10,6 +10,7 @@ from typing import Any
 
 from services.hours.domain.claims import BACK_ENTRY as BACK_ENTRY
 from services.hours.domain.claims import Claim, build_claim
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.rules import Source
 
 _COPIED_FIELDS = (
@@ -47,6 +48,6 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
     return claim
 
 
-def back_minutes_of(journal: Mapping[str, Any], minutes: int) -> int:
+def back_minutes_of(journal: Journal, minutes: int) -> int:
     """Return ``minutes`` if the journal is for a back-entry, otherwise 0."""
     return minutes if journal["checked_in_by"] == BACK_ENTRY else 0

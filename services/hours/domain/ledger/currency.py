@@ -6,15 +6,31 @@ posting idempotent.
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
-
-CurrencyJournal = dict[str, Any]
-"""{_id, kind, lines: [{purse, minutes}], at, by, reason, refers}; a journal is never changed."""
+from typing import TypedDict
 
 EARN, EARN_REVERSAL = "earn", "earn_reversal"
 DONATE, TRANSFER, CAP, EXPIRE = "donate", "transfer", "cap", "expire"
 REDEEM, REFUND = "redeem", "give_back"
 KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE)
+
+
+class CurrencyLine(TypedDict):
+    """The change to one wallet."""
+
+    purse: str  # the wallet's id
+    minutes: int
+
+
+class CurrencyJournal(TypedDict):
+    """An immutable movement of time credits between wallets."""
+
+    _id: str  # derived from the cause
+    kind: str  # one of KINDS
+    lines: list[CurrencyLine]  # the minutes sum to 0
+    at: datetime
+    by: str | None  # the actor; None for the system
+    reason: str | None
+    refers: str | None  # id of the related record, or the cutoff month of an expiry
 
 
 class Unbalanced(ValueError):

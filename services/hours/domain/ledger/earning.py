@@ -1,9 +1,8 @@
 """Build the journals that earn, reverse, cap and expire time credits."""
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.currency import (
     CAP,
     EARN,
@@ -18,7 +17,7 @@ from services.hours.domain.ledger.currency import (
 )
 
 
-def build_earning(credit: Mapping[str, Any], minutes: int, at: datetime) -> CurrencyJournal:
+def build_earning(credit: Journal, minutes: int, at: datetime) -> CurrencyJournal:
     """Build the journal that mints time credits for an hours credit, from its organisation and
     month.
 

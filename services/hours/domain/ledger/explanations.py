@@ -1,7 +1,8 @@
 """Describe a time-credit journal for the wallet's owner."""
 
 from collections.abc import Mapping
-from typing import Any
+
+from services.hours.domain.ledger.currency import CurrencyJournal
 
 _TEXTS = {
     ("earn", True): {
@@ -39,18 +40,18 @@ _FALLBACK_TEXTS = {
 }
 
 
-def wallet_change(journal: Mapping[str, Any], wallet: str) -> int:
+def wallet_change(journal: CurrencyJournal, wallet: str) -> int:
     """Return the minutes a journal adds to a wallet; negative for a debit."""
     return sum(line["minutes"] for line in journal["lines"] if line["purse"] == wallet)
 
 
-def counterparty_wallets(journal: Mapping[str, Any], wallet: str) -> list[str]:
+def counterparty_wallets(journal: CurrencyJournal, wallet: str) -> list[str]:
     """Return the ids of the journal's other wallets."""
     return [line["purse"] for line in journal["lines"] if line["purse"] != wallet]
 
 
 def explain(
-    journal: Mapping[str, Any], wallet: str, details: Mapping[str, str], language: str
+    journal: CurrencyJournal, wallet: str, details: Mapping[str, str], language: str
 ) -> str:
     """Describe the journal's effect on ``wallet``.
 

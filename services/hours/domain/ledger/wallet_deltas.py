@@ -46,7 +46,7 @@ class WalletDelta:
             self.spent -= minutes
 
 
-def sum_by_wallet(journals: Iterable[Mapping[str, Any]]) -> dict[str, WalletDelta]:
+def sum_by_wallet(journals: Iterable[CurrencyJournal]) -> dict[str, WalletDelta]:
     """Sum the journals by wallet."""
     deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
     for journal in journals:

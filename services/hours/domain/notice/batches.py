@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime, time, timedelta, tzinfo
 from typing import Any, TypedDict
 
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.notice.working_days import WorkingDays
 from services.hours.domain.rules import Source
 
@@ -28,7 +29,7 @@ class Deadline(TypedDict):
 
 def build_batches(
     block: Mapping[str, Any],
-    journals: Iterable[Mapping[str, Any]],
+    journals: Iterable[Journal],
     rules: Source,
     days: WorkingDays,
     zone: tzinfo,
@@ -71,7 +72,7 @@ def compute_deadline(batch: Batch, rules: Source, days: WorkingDays, zone: tzinf
     return {"due": due, "notice_days": length, "calendar": days.fingerprint()}
 
 
-def weighted_minutes(credit: Mapping[str, Any], rules: Source, zone: tzinfo) -> int:
+def weighted_minutes(credit: Journal, rules: Source, zone: tzinfo) -> int:
     """Return the time credits earned by a final credit, rounded down to whole minutes.
 
     The weight of the activity kind on the date of the shift applies.

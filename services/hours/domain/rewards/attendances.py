@@ -1,15 +1,16 @@
 """Merge credits into attendances (人次): one per volunteer, shift and day, as accounts do."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, Final
 
-from services.hours.domain.journals import Journal, minutes_of
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import minutes_of
 from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.domain.rules import DAY
 from services.hours.domain.times import volume_of
 
 Key = tuple[str, str, int]
-_SHARED_FIELDS = (
+_SHARED_FIELDS: Final = (
     "volunteer_id", "day", "activity_title", "activity_kind", "role", "organisation_id",
 )  # fmt: skip
 
@@ -38,7 +39,7 @@ class AttendanceMerger:
         self._waiting.clear()
 
 
-def _merge_credits(credits_: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def _merge_credits(credits_: Sequence[Journal]) -> dict[str, Any]:
     """Merge credits into one attendance; ``back_minutes`` is the back-entered part."""
     return {
         **{name: credits_[0][name] for name in _SHARED_FIELDS},

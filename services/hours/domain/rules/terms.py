@@ -1,7 +1,8 @@
 """Convert minutes attended into credited minutes: breaks, rounding and travel time."""
 
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from services.hours.domain.journal_types import TermsSnapshot
 
 
 class Terms(NamedTuple):
@@ -30,9 +31,9 @@ class Terms(NamedTuple):
             return (2 * minutes + self.step) // (2 * self.step) * self.step, rest
         return minutes - minutes % self.step, rest
 
-    def to_snapshot(self, present: int) -> dict[str, Any]:
+    def to_snapshot(self, present: int) -> TermsSnapshot:
         """Return the settings relevant to a claim of ``present`` minutes, for its journal."""
-        snapshot: dict[str, Any] = {"step": self.step}
+        snapshot: TermsSnapshot = {"step": self.step}
         if self.nearest:
             snapshot["nearest"] = True
         if self.break_minutes and present > self.break_after:
@@ -43,6 +44,12 @@ class Terms(NamedTuple):
         return snapshot
 
     @classmethod
-    def from_snapshot(cls, snapshot: Mapping[str, Any]) -> "Terms":
+    def from_snapshot(cls, snapshot: TermsSnapshot) -> "Terms":
         """Rebuild the terms from a journal's stored settings."""
-        return cls(*(snapshot.get(name, cls._field_defaults[name]) for name in cls._fields))
+        return cls(
+            snapshot.get("step", 1),
+            snapshot.get("nearest", False),
+            snapshot.get("break_after", 0),
+            snapshot.get("break_minutes", 0),
+            snapshot.get("travel", 0),
+        )

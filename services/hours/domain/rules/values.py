@@ -8,8 +8,9 @@ common office practice.
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any, Self
+from typing import Self
 
+from services.hours.domain.journal_types import RulesSnapshot
 from services.hours.domain.rules.terms import Terms
 
 DAY = 24 * 60
@@ -66,7 +67,7 @@ class Rules:
     """A label for the values that affect credited minutes, stored in each journal."""
     terms: Terms = field(init=False, compare=False)
     """The rounding, break and travel settings."""
-    _plain: dict[str, Any] = field(init=False, compare=False, repr=False)
+    _plain: RulesSnapshot = field(init=False, compare=False, repr=False)
     """The precomputed journal snapshot for rules without breaks, rounding or travel."""
 
     def __post_init__(self) -> None:
@@ -109,7 +110,7 @@ class Rules:
         """Return the minimum minutes of attendance for a shift, per day if it spans several."""
         return -(-min(shift_end - shift_start, DAY) * self.minimum_share // 100)
 
-    def to_snapshot(self, present: int, needed: int) -> dict[str, Any]:
+    def to_snapshot(self, present: int, needed: int) -> RulesSnapshot:
         """Return the rule values to store in the journal of a claim of ``present`` minutes.
 
         ``needed`` is stored as 0 if the claim alone meets that minimum.

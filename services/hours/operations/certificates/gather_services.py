@@ -13,7 +13,7 @@ from services.hours.domain.certificates.services import (
     active_credits,
     build_service_lines,
 )
-from services.hours.domain.journals import Journal
+from services.hours.domain.journal_types import Journal
 from services.hours.operations.certificates.find_issuer import find_issuer, with_signatories
 from services.hours.store import Store
 

@@ -5,7 +5,8 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journals import Journal, entry_number, unreversed_claims
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import entry_number, unreversed_claims
 from services.hours.domain.late.corrections import (
     CorrectionInput,
     corrected_fields,

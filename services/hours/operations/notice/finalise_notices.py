@@ -10,7 +10,8 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journals import Journal, entry_number, journal_id
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import journal_id
 from services.hours.domain.ledger.currency import CurrencyJournal, volunteer_wallet
 from services.hours.domain.ledger.earning import build_cap_donation, build_earning, minutes_over_cap
 from services.hours.domain.notice.batches import Batch, compute_deadline, weighted_minutes
@@ -69,7 +70,8 @@ def _unreversed_credits(keys: list[str], store: Store, session: ClientSession) -
 
 
 def _reversal_id(key: str) -> str:
-    return journal_id(key.rpartition("-")[0], entry_number({"_id": key}) + 1)
+    attendance_id, _, number = key.rpartition("-")
+    return journal_id(attendance_id, int(number) + 1)
 
 
 def _earning_journals(

@@ -9,7 +9,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journals import Journal
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.blocks import Block
 from services.hours.domain.ledger.earning import build_earning_reversal
 from services.hours.domain.notice.batches import build_batches

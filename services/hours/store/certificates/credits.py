@@ -5,9 +5,9 @@ from datetime import datetime
 
 from pymongo import ASCENDING
 
-from services.hours.domain.journals import Journal
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.times import to_epoch_minute, volume_of
-from services.hours.store.journals import COLLECTION
+from services.hours.store.journals import journal_collection
 from services.hours.store.notice.batches import COLLECTION as NOTICES
 from shared.storage.mongo import Db
 
@@ -26,7 +26,7 @@ class Credits:
     """Read-only queries on credits. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._rows = journal_collection(database)
         self._notices = database[NOTICES]
 
     def between(self, volunteer_id: str, first: datetime, last: datetime) -> list[Journal]:

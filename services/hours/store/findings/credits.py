@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
-from typing import Any
 
 from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.times import to_epoch_minute, volume_of
+from services.hours.store.journals import journal_collection
 from services.hours.store.late.submissions import BACK_ENTRIES
 from shared.storage.mongo import Db, Document
 
@@ -24,7 +25,7 @@ class DetectorQueries:
     """Read-only queries that feed the anomaly detectors."""
 
     def __init__(self, database: Db) -> None:
-        self._journals = database["journals"]
+        self._journals = journal_collection(database)
         self._back_entries = database[BACK_ENTRIES]
         self._activities = database["activities"]
         self._objections = database["objections"]
@@ -64,11 +65,11 @@ class DetectorQueries:
         activity_ids = list({line.activity_id for line in lines if line.way == BACK_ENTRY})
         return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
 
-    def _recent_journals(self, at: datetime) -> Iterator[Document]:
+    def _recent_journals(self, at: datetime) -> Iterator[Journal]:
         query = {"volume": {"$gte": volume_of(to_epoch_minute(at))}, "check_in_at": {"$gte": at}}
         return iter(self._journals.find(query, _PROJECTION, hint="volumes"))
 
-    def _back_entry_journals(self, at: datetime) -> Iterator[Document]:
+    def _back_entry_journals(self, at: datetime) -> Iterator[Journal]:
         approved = {"decision.at": {"$gte": at}, "status": {"$in": ["approved", "accepted"]}}
         keys = [row["_id"] for row in self._back_entries.find(approved, {"_id": 1})]
         for first in range(0, len(keys), _BATCH_SIZE):
@@ -89,8 +90,8 @@ class DetectorQueries:
         }
 
 
-def _to_credit_row(row: Document, trace: Document, places: dict[str, Location]) -> CreditRow:
-    evidence: dict[str, Any] = row.get("evidence") or {}
+def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -> CreditRow:
+    evidence = row.get("evidence")
     return CreditRow(
         journal_id=row["_id"],
         volunteer_id=row["volunteer_id"],
@@ -103,7 +104,7 @@ def _to_credit_row(row: Document, trace: Document, places: dict[str, Location]) 
         way=row["checked_in_by"],
         left_by=row["checked_out_by"],
         recorded_by=row["recorded_by"],
-        approved_by=evidence.get("approved_by"),
+        approved_by=evidence["approved_by"] if evidence else None,
         at=row["at"],
         device=trace.get("device"),
         distance=trace.get("distance"),

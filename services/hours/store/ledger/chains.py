@@ -7,7 +7,7 @@ head and the later one retries; separate partitions avoid that.
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import bson
 from bson.raw_bson import RawBSONDocument
@@ -42,7 +42,7 @@ class Chain:
 
     def build_block(
         self,
-        journals: Sequence[Document],
+        journals: Sequence[Mapping[str, Any]],
         accounts: Mapping[str, Document],
         events: Sequence[Event],
         at: datetime,

@@ -1,18 +1,15 @@
 """The ``currency_journals`` collection: the append-only time-credit ledger.
 
-_id      derived from the cause: "earn:<journal>", "redeem:<reservation>", "donate:<command>" …
-kind     earn, earn_reversal, donate, transfer, redeem, give_back, cap, expire; "page" for a block
-lines    [{purse, minutes}, …], which sum to 0
-at, by, reason, refers   time, actor, reason and the id of the related record
-
 A block (domain/ledger/blocks.py) holds its journals' events in its ``outbox``.
 """
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
 from services.hours.domain.ledger.blocks import Block
 from services.hours.domain.ledger.currency import EARN_REVERSAL, REFUND, CurrencyJournal
@@ -37,7 +34,8 @@ class CurrencyJournals:
     """Repository of time-credit journals. Each method is one round trip."""
 
     def __init__(self, database: Db, chain: Chain) -> None:
-        self._rows = database[COLLECTION]
+        self._database = database
+        self._rows = cast("Collection[CurrencyJournal]", database[COLLECTION])
         self._chain = chain
 
     def known(self, keys: Sequence[str], session: ClientSession | None = None) -> set[str]:
@@ -58,7 +56,7 @@ class CurrencyJournals:
         Raises BulkWriteError if a journal already exists.
         """
         encoded, block = self._chain.build_block(journals, wallets, events, at)
-        run(self._rows.database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
+        run(self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
         return block
 
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:
@@ -88,7 +86,7 @@ class CurrencyJournals:
                 }
             },
         ]
-        rows = self._rows.aggregate(pipeline, session=session)
+        rows = self._database[COLLECTION].aggregate(pipeline, session=session)
         return {row["_id"]: (row["came"], row["back"]) for row in rows}
 
     def statement(

@@ -11,9 +11,10 @@ from datetime import datetime
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.journals import Journal
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.ledger.blocks import BLOCK, Block, block_id, block_journal_ids
 from services.hours.domain.notice.batches import Batch, Deadline
+from services.hours.store.journals import journal_collection
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "notices"
@@ -49,14 +50,15 @@ class Notices:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._followed = database["followed"]
-        self._journals = database["journals"]
+        self._journals = journal_collection(database)
+        self._blocks = database["journals"]
 
     def unprocessed_blocks(self, chain: str, limit: int) -> list[Block]:
         """Return a chain's next unprocessed blocks; two round trips."""
         row = self._followed.find_one({"_id": chain})
         after = row["page"] if row else 0
         id_range = {"$gt": block_id(chain, after), "$lt": block_id(chain, 10**12 - 1)}
-        rows = self._journals.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
+        rows = self._blocks.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
         return list(rows.sort("_id", ASCENDING))
 
     def follow(self, block: Block) -> None:

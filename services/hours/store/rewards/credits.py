@@ -6,8 +6,9 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING, DESCENDING
 
 from services.hours.domain.claims import BACK_ENTRY
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.times import to_epoch_minute, volume_of
-from services.hours.store.journals import COLLECTION
+from services.hours.store.journals import COLLECTION, journal_collection
 from shared.storage.mongo import Db, Document
 
 _A_DAY = timedelta(days=1)
@@ -25,7 +26,8 @@ class ServiceQueries:
     """Read-only queries on credited service. Each method is one round trip or a stream."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._rows = journal_collection(database)
+        self._aggregate = database[COLLECTION].aggregate
 
     def at_activity(self, volunteer_id: str, activity: Document) -> bool:
         """Return whether the volunteer has an active credit for the activity."""
@@ -47,7 +49,7 @@ class ServiceQueries:
             for journal in at_activity
         )
 
-    def journals_in_month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
+    def journals_in_month(self, volume: int, organisation_ids: Sequence[str]) -> Iterator[Journal]:
         """Yield the organisations' credits and reversals for one UTC month, sorted by volunteer."""
         query = {"volume": volume, "organisation_id": {"$in": list(organisation_ids)}}
         order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
@@ -57,7 +59,7 @@ class ServiceQueries:
         """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes}."""
         key = {"volunteer": "$volunteer_id", "activity": "$activity_id", "kind": "$activity_kind"}
         pipeline = [_match_year(year, organisation_ids), {"$group": {"_id": key, **_MINUTES}}]
-        yield from self._rows.aggregate(pipeline, allowDiskUse=True)
+        yield from self._aggregate(pipeline, allowDiskUse=True)
 
     def totals_by_kind(self, year: int, organisation_ids: Sequence[str]) -> list[Document]:
         """Return the year's {_id: activity kind, minutes, attendances}.
@@ -81,7 +83,7 @@ class ServiceQueries:
             {"$group": per_attendance},
             {"$group": kinds},
         ]
-        return list(self._rows.aggregate([*pipeline, {"$sort": {"_id": 1}}], allowDiskUse=True))
+        return list(self._aggregate([*pipeline, {"$sort": {"_id": 1}}], allowDiskUse=True))
 
 
 _FIRST = {"$first": "$lines.minutes"}

@@ -6,8 +6,10 @@ from datetime import datetime, timedelta
 from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.journals import Journal, volunteer_account
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import volunteer_account
 from services.hours.domain.times import to_epoch_minute, volume_of
+from services.hours.store.journals import journal_collection
 from services.hours.store.ledger.chains import RECORD
 from shared.storage.mongo import Db
 
@@ -22,7 +24,7 @@ class RecountQueries:
     """Read-only queries for recounts. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[RECORD.journals]
+        self._rows = journal_collection(database)
         self._accounts = database[RECORD.accounts]
 
     def count(self) -> int:

@@ -5,6 +5,7 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.domain.findings.explanations import describe_anomaly
+from services.hours.domain.journal_types import Journal
 from services.hours.store import Store
 from services.hours.store.findings.rows import FindingFilter
 from services.hours.views.access import log_read
@@ -94,7 +95,7 @@ def _person_summaries(ids: Iterable[str], people: dict[str, Document]) -> Iterat
         }
 
 
-def _journal_summary(journal: Document) -> dict[str, Any]:
+def _journal_summary(journal: Journal) -> dict[str, Any]:
     return {
         "activity_title": journal["activity_title"],
         "check_in_at": journal["check_in_at"],

@@ -5,10 +5,11 @@ from datetime import tzinfo
 from typing import Any
 
 from services.hours.context import Context
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.ledger.currency import CurrencyJournal
 from services.hours.domain.ledger.explanations import counterparty_wallets, explain, wallet_change
 from services.hours.store import Store
 from shared import paging
-from shared.storage.mongo import Document
 
 _EARNING_KINDS = ("earn", "earn_reversal", "cap")
 
@@ -26,14 +27,18 @@ def wallet_statement(
 
 
 def serialise_wallet_entries(
-    journals: Sequence[Document], wallet: str, *, context: Context, language: str
+    journals: Sequence[CurrencyJournal], wallet: str, *, context: Context, language: str
 ) -> list[dict[str, Any]]:
     """Serialise journals for the owner of ``wallet``; ``minutes`` is negative for a debit.
 
     Other volunteers are identified only by number (order 685, article 20).
     """
     services = context.store.journals.services(
-        [journal["refers"] for journal in journals if journal["kind"] in _EARNING_KINDS]
+        [
+            journal["refers"]
+            for journal in journals
+            if journal["refers"] and journal["kind"] in _EARNING_KINDS
+        ]
     )
     names = _owner_names(
         {name for journal in journals for name in counterparty_wallets(journal, wallet)},
@@ -59,9 +64,9 @@ def serialise_wallet_entries(
 
 
 def _explanation_details(
-    journal: Document,
+    journal: CurrencyJournal,
     wallet: str,
-    services: Mapping[str, Document],
+    services: Mapping[str, Journal],
     names: Mapping[str, str],
     zone: tzinfo,
 ) -> dict[str, str]:

@@ -1,10 +1,11 @@
 """Determine whether credits are on public notice, held by an objection, or final."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from services.hours.context import Context
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.notice.batches import weighted_minutes
 
 NOTICE, HELD, FINAL = "notice", "held", "final"
@@ -17,9 +18,7 @@ class NoticeState(NamedTuple):
     until: datetime | None = None
 
 
-def get_notice_states(
-    journals: Sequence[Mapping[str, Any]], *, context: Context
-) -> dict[str, NoticeState]:
+def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[str, NoticeState]:
     """Return the notice state of each credit by journal id; two round trips.
 
     Journals that earn no time credits are omitted, because they are final at once.

@@ -5,6 +5,7 @@ from datetime import tzinfo
 from typing import Any
 
 from services.hours.context import Context
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.notice.refusals import NotInNotice, NotOfTheOrganisation
 from services.hours.domain.refusals import NoSuchOrganisation
 from services.hours.store import Store
@@ -92,7 +93,7 @@ def _with_details(items: list[dict[str, Any]], context: Context) -> list[dict[st
 
 
 def _serialise_entry(
-    item: Mapping[str, Any], journal: Mapping[str, Any], person: Mapping[str, Any], zone: tzinfo
+    item: Mapping[str, Any], journal: Journal, person: Mapping[str, Any], zone: tzinfo
 ) -> dict[str, Any]:
     return {
         "journal_id": journal["_id"],

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 
 from services.hours.context import Context
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.refusals import NoSuchJournal
 from services.hours.domain.rules.refusals import NoSuchLongDay, NoSuchRule
 from services.hours.store import Store
@@ -46,7 +47,7 @@ def read_rule_change(key: str, *, by: Identity, store: Store) -> Document:
 
 def read_credit(
     key: str, *, by: Identity, context: Context, language: str
-) -> tuple[Document, Document]:
+) -> tuple[Document, Journal]:
     """Return (statement entry, journal); the entry's ``reversed_by`` is its reversal or None.
 
     Raises NoSuchJournal, OutOfScope.

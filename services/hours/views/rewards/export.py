@@ -11,6 +11,7 @@ from typing import Any
 
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.services import active_credits
+from services.hours.domain.journal_types import Journal
 from services.hours.domain.rewards.attendances import AttendanceMerger
 from services.hours.domain.rewards.export import (
     AWARD,
@@ -174,9 +175,9 @@ def as_csv(export: Export) -> bytes:
     return out.getvalue()
 
 
-def _batch_by_volunteer(journals: Iterable[Document]) -> Iterator[list[Document]]:
+def _batch_by_volunteer(journals: Iterable[Journal]) -> Iterator[list[Journal]]:
     """Yield batches of journals without splitting one volunteer's across batches."""
-    batch: list[Document] = []
+    batch: list[Journal] = []
     for journal in journals:
         if len(batch) >= _BATCH_SIZE and journal["volunteer_id"] != batch[-1]["volunteer_id"]:
             yield batch

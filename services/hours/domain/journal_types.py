@@ -1,0 +1,97 @@
+"""The stored form of an hours journal and its parts."""
+
+from datetime import datetime
+from typing import Literal, NotRequired, TypedDict
+
+
+class JournalLine(TypedDict):
+    """One side of a double entry."""
+
+    account: str  # "volunteer:<id>" or "issued:<organisation id>:<month>"
+    minutes: int
+
+
+class Window(TypedDict):
+    """The part of an attendance that is eligible for credit."""
+
+    start: datetime
+    end: datetime
+
+
+class TermsSnapshot(TypedDict):
+    """The rounding, break and travel settings that applied, in minutes."""
+
+    step: int
+    nearest: NotRequired[bool]  # round to the nearest step instead of down
+    break_after: NotRequired[int]
+    break_minutes: NotRequired[int]
+    travel: NotRequired[int]
+
+
+class RulesSnapshot(TermsSnapshot):
+    """The hour rules that applied when a journal was posted."""
+
+    version: str
+    needed: int  # minimum minutes in the session; 0 if this attendance alone meets it
+
+
+class Evidence(TypedDict):
+    """The submitter, approver and proof of a back-entry."""
+
+    back_entry_id: str
+    filed_by: str
+    filed_number: str
+    approved_by: str
+    approved_number: str
+    proof_sha256: str
+
+
+class AttendanceSnapshot(TypedDict):
+    """The attendance details that a claim copies into each of its journals."""
+
+    attendance_id: str
+    attendance_revision: int
+    volunteer_id: str
+    activity_id: str
+    activity_title: str
+    activity_kind: str
+    organisation_id: str
+    organisation_path: str
+    shift_id: str
+    role: str
+    shift_start: datetime
+    shift_end: datetime
+    check_in_at: datetime
+    check_out_at: datetime
+    checked_in_by: str  # the method, not a person
+    checked_out_by: str
+    recorded_by: str | None  # id of the staff member who entered the times
+    void: bool
+    reason: str | None  # why it was corrected, voided or reversed
+    window: Window
+    volume: int  # UTC month of the check-in (202605); keeps recent writes together in the index
+    day: int  # start of the session, in minutes since 1970
+    rules: RulesSnapshot
+    evidence: NotRequired[Evidence]  # back-entries only
+
+
+class OptionalFields(TypedDict, total=False):
+    """Journal fields that are stored only when they apply. Amounts are in minutes."""
+
+    rest: int  # deducted for breaks
+    travel: int  # added for travel
+    held: int  # over the daily limit, awaiting approval
+    limit: int  # the daily limit, if minutes are held
+    reverses: str  # id of the credit that a reversal cancels
+    commands: list[str]  # id of the idempotent command that posted the journal
+
+
+class Journal(AttendanceSnapshot, OptionalFields):
+    """An immutable credit or reversal. A query with a projection returns only some fields."""
+
+    _id: str  # "<attendance id>-000", then -001 and so on
+    kind: Literal["credit", "reversal"]
+    overlap: int  # minutes of the window already credited to an earlier attendance
+    short: bool  # attended less than the required share of the shift
+    lines: list[JournalLine]  # two lines that sum to 0, the volunteer's first
+    at: datetime  # when it was posted
