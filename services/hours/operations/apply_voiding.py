@@ -38,7 +38,7 @@ def _update_back_entry(entry_id: str, context: Context, session: ClientSession) 
         )
     else:
         return
-    store.back_entries.save(entry_id, {"$set": {"voided": reason is not None}}, session)
+    store.back_entries.set_voided(entry_id, reason is not None, session)
 
 
 def _update_evaluations(activity_id: str, context: Context, session: ClientSession) -> None:

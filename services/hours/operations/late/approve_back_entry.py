@@ -17,7 +17,7 @@ from shared.auth import Identity
 from shared.context import request_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.repeats import is_repeat
 
 
 def approve_back_entry(
@@ -40,10 +40,7 @@ def approve_back_entry(
         at = context.clock()
         decision = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": at}
         approved = {"status": "approved", "decision": decision}
-        writes: Document = {"$set": approved}
-        if command_update := marking():
-            writes["$push"] = command_update
-        saved = entries.save(key, writes, session)
+        saved = entries.save(key, approved, session)
         credit_back_entry(saved, context=context, session=session, at=at)
         return saved
 

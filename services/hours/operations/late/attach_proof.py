@@ -12,7 +12,6 @@ from services.hours.store.late.submissions import Submissions
 from shared import pictures
 from shared.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.repeats import marking
 
 _MAX_SIDE_PIXELS = 3000  # an A4 sheet at about 250 dpi
 
@@ -54,10 +53,7 @@ def attach_proof(
         must_be_open(record, "filed", "checked")
         old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
         context.store.proofs.name(file_id, old_file_id, at, session)
-        proof: Document = {"$set": {"proof": {"file_id": file_id, **metadata}}}
-        if command_update := marking():
-            proof["$push"] = command_update
-        return among.save(key, proof, session)
+        return among.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
 
     try:
         return context.store.transaction(link_file)

@@ -8,8 +8,8 @@ from services.hours.domain.late.guards import must_be_open, must_be_second_perso
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionChecked
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
 
 
 def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
@@ -29,10 +29,7 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
         check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at}
         data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
         events = [fact(CorrectionChecked, key, data, at=at)]
-        writes = {
-            "$set": {"status": "checked", "check": check},
-            "$push": {FIELD: {"$each": events}, **marking()},
-        }
-        return context.store.corrections.save(key, writes, session)
+        changes = {"status": "checked", "check": check}
+        return context.store.corrections.save(key, changes, session, events=events)
 
     return context.store.transaction(write)

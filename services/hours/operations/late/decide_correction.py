@@ -21,8 +21,8 @@ from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionAccepted, CorrectionDecided
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
 
 
 class DecisionTransaction(NamedTuple):
@@ -78,12 +78,9 @@ def _decide(
         "reason": verdict.reason,
     }
     events.append(fact(CorrectionDecided, key, data, at=at))
-    writes = {
-        "$set": decided,
-        "$unset": {"standing": ""},
-        "$push": {FIELD: {"$each": events}, **marking()},
-    }
-    return transaction.context.store.corrections.save(key, writes, transaction.session)
+    return transaction.context.store.corrections.save(
+        key, decided, transaction.session, events=events, allow_resubmission=True
+    )
 
 
 def _apply_correction(request: Document, transaction: DecisionTransaction) -> Document | None:

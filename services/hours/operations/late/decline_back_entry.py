@@ -10,8 +10,8 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, OutboxEntry, fact
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.repeats import is_repeat
 
 
 def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
@@ -30,15 +30,9 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
         must_be_open(entry, "filed")
         at = context.clock()
         decision = {"by": by.volunteer_id, "number": by.number, "reason": reason, "at": at}
-        writes: Document = {
-            "$set": {"status": "declined", "decision": decision},
-            "$unset": {"standing": ""},
-            "$push": {
-                FIELD: {"$each": [_declined_event(entry, reason, at, context.store)]},
-                **marking(),
-            },
-        }
-        return entries.save(key, writes, session)
+        changes = {"status": "declined", "decision": decision}
+        event = _declined_event(entry, reason, at, context.store)
+        return entries.save(key, changes, session, events=[event], allow_resubmission=True)
 
     return context.store.transaction(write)
 

@@ -22,5 +22,5 @@ def find_duplicate_or_release(
     chain = store.journals.chains([existing["_id"]], session)
     if max(chain, key=entry_number)["kind"] == "credit":
         return existing
-    store.back_entries.save(existing["_id"], {"$unset": {"standing": ""}}, session)
+    store.back_entries.allow_resubmission(existing["_id"], session)
     return None

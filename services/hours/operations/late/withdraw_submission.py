@@ -21,7 +21,6 @@ def withdraw_submission(key: str, *, by: Identity, among: Submissions, store: St
         if record["status"] == "withdrawn":
             return record
         must_be_open(record, "filed", "checked")
-        writes = {"$set": {"status": "withdrawn"}, "$unset": {"standing": ""}}
-        return among.save(key, writes, session)
+        return among.withdraw(key, session)
 
     return store.transaction(write)

@@ -8,7 +8,7 @@ from services.hours.domain.rewards.shop import SoldOut, must_close_after_opening
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.repeats import is_repeat
 
 
 def change_offer(
@@ -27,12 +27,7 @@ def change_offer(
             return offer
         updated = {**offer, **changes}
         must_close_after_opening(updated["opens_at"], updated["closes_at"])
-        writes: Document = {"$inc": {"stock": more}}
-        if changes:
-            writes["$set"] = changes
-        if command_update := marking():
-            writes["$push"] = command_update
-        saved = store.offers.save(offer_id, writes, session, only={"stock": {"$gte": -more}})
+        saved = store.offers.edit(offer_id, changes, more, session)
         if saved is None:
             raise SoldOut(field="more")
         return saved

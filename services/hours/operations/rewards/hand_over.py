@@ -14,8 +14,8 @@ from services.hours.domain.rewards.shop import (
 from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferFetched
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
 
 
 def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
@@ -39,13 +39,8 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
             raise WrongCode(field="code")
         names = ("volunteer_id", "title", "place", "minutes")
         data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
-        writes: Document = {
-            "$set": {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}},
-            "$push": {
-                FIELD: fact(OfferFetched, reservation_id, data, at=at),
-                **marking(),
-            },
-        }
-        return context.store.reservations.save(reservation_id, writes, session) or row
+        changes = {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}}
+        event = fact(OfferFetched, reservation_id, data, at=at)
+        return context.store.reservations.close(reservation_id, changes, event, session) or row
 
     return context.store.transaction(write)

@@ -24,8 +24,8 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferReturned
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
-from shared.storage.repeats import is_repeat, marking
+from shared.storage.outbox import fact
+from shared.storage.repeats import is_repeat
 
 
 def refund_reservation(
@@ -78,8 +78,6 @@ def refund_in_transaction(
     store.offers.move(row["offer_id"], 1, session)
     names = ("volunteer_id", "title", "place", "minutes")
     data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
-    writes: Document = {
-        "$set": {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}},
-        "$push": {FIELD: fact(OfferReturned, row["_id"], data, at=at), **marking()},
-    }
-    return store.reservations.save(row["_id"], writes, session) or row
+    changes = {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}}
+    event = fact(OfferReturned, row["_id"], data, at=at)
+    return store.reservations.close(row["_id"], changes, event, session) or row

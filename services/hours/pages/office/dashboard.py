@@ -120,11 +120,10 @@ def _setup_checklist(desk: Desk) -> dict[str, Any] | None:
     store, root = desk.store, desk.store.copies.root()
     if root is None or not current().reaches("administrator", root["path"]):
         return None
-    replicas = store.copies.kept
     checklist = {
-        "tree": replicas["organisations"].rows.count_documents({}, limit=2) > 1,
+        "tree": store.copies.has_several_organisations(),
         "signs": store.certificates.issuers.any(),
-        "activity": replicas["activities"].rows.find_one({}, {}) is not None,
+        "activity": store.copies.has_activities(),
     }
     add_url = f"/office/organisations/{root['_id']}/list"
     return None if all(checklist.values()) else {**checklist, "add_to": add_url}

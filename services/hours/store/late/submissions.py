@@ -27,7 +27,8 @@ from pymongo.errors import DuplicateKeyError
 
 from services.hours.domain.late.refusals import NoSuchBackEntry, NoSuchCorrection
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, outbox_index
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
+from shared.storage.repeats import marking
 
 BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
 _NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
@@ -47,6 +48,7 @@ INDEXES = {
     CORRECTIONS: [*_COMMON, outbox_index()],
 }
 _PROJECTION = {FIELD: 0}
+_RELEASE_UNIQUE_KEY = {"$unset": {"standing": ""}}
 
 
 class Submissions:
@@ -85,8 +87,35 @@ class Submissions:
             return self._rows.find_one(duplicate_query, _PROJECTION) or row
         return {name: value for name, value in row.items() if name != FIELD}
 
-    def save(self, key: str, writes: Document, session: ClientSession) -> Document:
-        """Apply an update and return the updated record."""
+    def save(
+        self,
+        key: str,
+        changes: Document,
+        session: ClientSession,
+        *,
+        events: Sequence[OutboxEntry] = (),
+        allow_resubmission: bool = False,
+    ) -> Document:
+        """Store ``changes`` with their events and the current command id; return the record."""
+        writes: Document = {"$set": changes}
+        if allow_resubmission:
+            writes |= _RELEASE_UNIQUE_KEY
+        outbox = {FIELD: {"$each": events}} if events else {}
+        if appended := {**outbox, **marking()}:
+            writes["$push"] = appended
+        return self._update(key, writes, session)
+
+    def withdraw(self, key: str, session: ClientSession) -> Document:
+        """Mark the record as withdrawn, allow its resubmission and return it."""
+        return self._update(key, {"$set": {"status": "withdrawn"}, **_RELEASE_UNIQUE_KEY}, session)
+
+    def allow_resubmission(self, key: str, session: ClientSession) -> None:
+        self._update(key, _RELEASE_UNIQUE_KEY, session)
+
+    def set_voided(self, key: str, voided: bool, session: ClientSession) -> None:
+        self._update(key, {"$set": {"voided": voided}}, session)
+
+    def _update(self, key: str, writes: Document, session: ClientSession) -> Document:
         row: Document | None = self._rows.find_one_and_update(
             {"_id": key}, writes, _PROJECTION, return_document=True, session=session
         )
@@ -120,6 +149,18 @@ class Submissions:
             earlier = [{"filed_at": {"$lt": moment}}, {"filed_at": moment, "_id": {"$lt": key}}]
             query = {"$and": [query, {"$or": earlier}]}
         return list(self._rows.find(query, _PROJECTION, limit=limit).sort(_NEWEST_FIRST))
+
+
+def review_query(paths: Sequence[str], status: str | None, reviewer_id: str | None) -> Document:
+    """Match records under ``paths``, leaving out those that involve the reviewer, if given."""
+    clauses = [within(paths)]
+    if reviewer_id:
+        clauses += [
+            {name: {"$ne": reviewer_id}} for name in ("filed_by", "volunteer_id", "check.by")
+        ]
+    if status:
+        clauses.append({"status": status})
+    return {"$and": clauses}
 
 
 def within(paths: Sequence[str]) -> Document:

@@ -10,15 +10,17 @@ reservations   _id, offer_id, organisation_id, organisation_path, volunteer_id, 
                reason}, outbox, commands
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
+from typing import Any
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rewards.shop import NoSuchOffer, NoSuchReservation
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import outbox_index
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
+from shared.storage.repeats import marking
 from shared.storage.rows import Rows, indexes_by
 
 OFFERS, RESERVATIONS = "offers", "reservations"
@@ -42,6 +44,29 @@ class Offers(Rows):
     def __init__(self, database: Db) -> None:
         super().__init__(database, OFFERS, NoSuchOffer)
 
+    def page_available(
+        self, organisation_ids: Sequence[str], now: datetime, cursor: str | None, limit: int
+    ) -> Document:
+        """Return a page of the organisations' rewards that are open and in stock."""
+        query = {
+            "organisation_id": {"$in": organisation_ids},
+            "stock": {"$gt": 0},
+            "opens_at": {"$lte": now},
+            "$or": [{"closes_at": None}, {"closes_at": {"$gt": now}}],
+        }
+        return self.page(query, cursor, limit)
+
+    def edit(
+        self, offer_id: str, changes: Mapping[str, Any], stock_delta: int, session: ClientSession
+    ) -> Document | None:
+        """Update and return the reward, or return None if its stock would become negative."""
+        writes: Document = {"$inc": {"stock": stock_delta}}
+        if changes:
+            writes["$set"] = changes
+        if command_update := marking():
+            writes["$push"] = command_update
+        return self.save(offer_id, writes, session, only={"stock": {"$gte": -stock_delta}})
+
     def move(self, offer_id: str, delta: int, session: ClientSession) -> bool:
         """Add ``delta`` to the stock; return False if that would make it negative."""
         enough = {"_id": offer_id, "stock": {"$gte": -delta}}
@@ -54,6 +79,12 @@ class Reservations(Rows):
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, RESERVATIONS, NoSuchReservation)
+
+    def close(
+        self, key: str, changes: Document, event: OutboxEntry, session: ClientSession
+    ) -> Document | None:
+        """Record a collection or refund with its event, and return the updated reservation."""
+        return self.save(key, {"$set": changes, "$push": {FIELD: event, **marking()}}, session)
 
     def list_by_code(self, code: str, limit: int) -> list[Document]:
         """Return uncollected reservations with this code, earliest deadline first."""

@@ -7,7 +7,7 @@ from services.hours.context import Context
 from services.hours.domain.late.proofs import STATEMENT, extension_for
 from services.hours.domain.late.refusals import NoProof
 from services.hours.store import Store
-from services.hours.store.late.submissions import Submissions, within
+from services.hours.store.late.submissions import Submissions, review_query
 from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity
@@ -46,8 +46,6 @@ def list_submissions(
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
     query = _build_query(filters, by, store)
-    if filters.status:
-        query = {"$and": [query, {"status": filters.status}]}
     return _page(query, cursor, limit, among, store)
 
 
@@ -102,11 +100,7 @@ def _build_query(filters: SubmissionFilter, by: Identity, store: Store) -> Docum
         organisation = store.copies.known_organisation(filters.organisation_id)
         by.must_reach(role, organisation["path"])
         paths = [organisation["path"]]
-    query = within(paths)
-    if not filters.waiting:
-        return query
-    involved_fields = ("filed_by", "volunteer_id", "check.by")
-    return {"$and": [query, *({name: {"$ne": by.volunteer_id}} for name in involved_fields)]}
+    return review_query(paths, filters.status, by.volunteer_id if filters.waiting else None)
 
 
 def _page(

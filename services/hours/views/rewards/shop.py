@@ -13,14 +13,8 @@ def list_available_offers(
 ) -> dict[str, Any]:
     """Return a page of the rewards available from the caller's organisation and its ancestors."""
     person = context.store.copies.person(by.volunteer_id) or {"organisation_path": "/"}
-    now = context.clock()
-    query = {
-        "organisation_id": {"$in": person["organisation_path"].strip("/").split("/")},
-        "stock": {"$gt": 0},
-        "opens_at": {"$lte": now},
-        "$or": [{"closes_at": None}, {"closes_at": {"$gt": now}}],
-    }
-    return context.store.offers.page(query, cursor, limit)
+    organisation_ids = person["organisation_path"].strip("/").split("/")
+    return context.store.offers.page_available(organisation_ids, context.clock(), cursor, limit)
 
 
 def list_organisation_offers(
