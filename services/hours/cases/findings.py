@@ -47,9 +47,14 @@ def _freeze(case: Case) -> None:
 
 _REASON = Field(name="reason", zh="理由", en="reason", least=2, most=500)
 _WALLET_OWNERS = Field(
-    name="volunteer_ids", zh="冻结对象", en="wallets to freeze", kind="ids", most=MAX_PEOPLE,
-    needed=False, blank=[],
-)  # fmt: skip
+    name="volunteer_ids",
+    zh="冻结对象",
+    en="wallets to freeze",
+    kind="ids",
+    most=MAX_PEOPLE,
+    needed=False,
+    blank=[],
+)
 _CONFLICTS_OF_INTEREST = {"people": ConcernedHerself, "recorders": ConcernedHerself}
 FINDINGS = Kind(
     "finding",
@@ -63,14 +68,26 @@ FINDINGS = Kind(
     },
     steps=(
         Step(
-            "dismiss", "排除线索", "Dismiss", to="dismissed", never=_CONFLICTS_OF_INTEREST, asks=(_REASON,),
-            then=_dismiss, mark="decision",
+            "dismiss",
+            "排除线索",
+            "Dismiss",
+            to="dismissed",
+            never=_CONFLICTS_OF_INTEREST,
+            asks=(_REASON,),
+            then=_dismiss,
+            mark="decision",
         ),
         Step(
-            "freeze", "冻结时间币", "Freeze wallets", to="frozen", never=_CONFLICTS_OF_INTEREST,
-            asks=(_REASON, _WALLET_OWNERS), then=_freeze, mark="decision",
+            "freeze",
+            "冻结时间币",
+            "Freeze wallets",
+            to="frozen",
+            never=_CONFLICTS_OF_INTEREST,
+            asks=(_REASON, _WALLET_OWNERS),
+            then=_freeze,
+            mark="decision",
         ),
     ),
     missing=NoSuchFinding,
     settled=FindingSettled,
-)  # fmt: skip
+)

@@ -97,7 +97,12 @@ FREEZES = Kind(
     states={"frozen": ("已冻结", "Frozen"), "lifted": ("已解冻", "Unfrozen")},
     steps=(
         Step(
-            "unfreeze", "解冻", "Unfreeze", to="lifted", asks=(REASON,), then=_unfreeze,
+            "unfreeze",
+            "解冻",
+            "Unfreeze",
+            to="lifted",
+            asks=(REASON,),
+            then=_unfreeze,
             never={"volunteer_id": OwnPurse, "by": FrozeItHerself},
         ),
     ),
@@ -110,4 +115,4 @@ FREEZES = Kind(
     waits=False,
     missing=NoSuchVolunteer,
     settled=NotFrozen,
-)  # fmt: skip
+)

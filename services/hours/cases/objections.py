@@ -118,9 +118,13 @@ def _entry_details(record: Record, context: Any) -> list[Fact]:
 
 
 _REASON = Field(
-    name="reason", zh="理由", en="reason", least=2, most=500,
+    name="reason",
+    zh="理由",
+    en="reason",
+    least=2,
+    most=500,
     hint=("双方都会看到。", "The volunteer and the objector will see this."),
-)  # fmt: skip
+)
 _DECISION_OPTIONS: dict[str, Any] = {
     "at": "decide",
     "mark": "decision",
@@ -135,8 +139,7 @@ OBJECTIONS = Kind(
     fields=(
         Field(name="activity_title", zh="活动", en="activity", asked=False),
         Field(name="reason", zh="异议", en="objection", least=2, most=500),
-        Field(name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person",
-              asked=False),
+        Field(name="volunteer_id", zh="被异议的志愿者", en="volunteer", kind="person", asked=False),
         Field(name="journal_id", zh="时长", en="hours", kind="key", most=40),
     ),
     states={
@@ -146,12 +149,20 @@ OBJECTIONS = Kind(
     },
     steps=(
         Step(
-            "uphold", "异议成立：冲销该时长", "Uphold and reverse the hours", to="upheld",
-            then=_reverse_credit, **_DECISION_OPTIONS,
+            "uphold",
+            "异议成立：冲销该时长",
+            "Uphold and reverse the hours",
+            to="upheld",
+            then=_reverse_credit,
+            **_DECISION_OPTIONS,
         ),
         Step(
-            "dismiss", "异议不成立：继续公示", "Dismiss and keep the hours", to="dismissed",
-            then=_release_hold, **_DECISION_OPTIONS,
+            "dismiss",
+            "异议不成立：继续公示",
+            "Dismiss and keep the hours",
+            to="dismissed",
+            then=_release_hold,
+            **_DECISION_OPTIONS,
         ),
     ),
     files="volunteer",
@@ -164,4 +175,4 @@ OBJECTIONS = Kind(
     ),
     missing=NoSuchObjection,
     settled=ObjectionDecided,
-)  # fmt: skip
+)

@@ -75,8 +75,11 @@ _REASON = Field(
     hint=("本人会看到。", "The volunteer will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
-    "at": "decide", "mark": "decision", "never": {"volunteer_id": OwnTransfer}, "asks": (_REASON,)
-}  # fmt: skip
+    "at": "decide",
+    "mark": "decision",
+    "never": {"volunteer_id": OwnTransfer},
+    "asks": (_REASON,),
+}
 _ORGANISATION_FIELDS = (
     Field(name="from_organisation_id", zh="原组织", en="from", kind="organisation", key="from_id"),
     Field(name="to_organisation_id", zh="转入组织", en="to", kind="organisation", key="to_id"),

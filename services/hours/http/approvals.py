@@ -9,7 +9,6 @@ from marshmallow import Schema, fields, validate
 from services.hours.context import Context
 from services.hours.domain.rules.refusals import NoSuchLongDay
 from services.hours.operations.rules.decide_long_day import Decision, decide_long_day
-from services.hours.store import Store
 from services.hours.views.rules.long_days import list_pending_approvals, list_volunteer_long_days
 from shared.numbers import MINUTES
 from shared.storage.mongo import Document
@@ -75,7 +74,22 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "approvals", __name__, url_prefix="/api/v1/approvals", description="Extra hours"
     )
-    _add_read_routes(routes, context.store)
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, LongDays())
+    def get_approvals(args: dict[str, Any]) -> dict[str, Any]:
+        """List extra hours awaiting your approval, oldest first."""
+        return list_pending_approvals(current(), **args, store=context.store)
+
+    @routes.get("/me")
+    @allow("volunteer")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, LongDays())
+    def get_my_long_days(args: dict[str, Any]) -> dict[str, Any]:
+        """List your extra hours and their decisions, newest first."""
+        return list_volunteer_long_days(current().volunteer_id, **args, store=context.store)
 
     @routes.post("/<string:volunteer_id>/<string:day>")
     @allow("coordinator")
@@ -96,24 +110,6 @@ def blueprint(context: Context) -> Blueprint:
         )
 
     return routes
-
-
-def _add_read_routes(routes: Blueprint, store: Store) -> None:
-    @routes.get("")
-    @allow("coordinator")
-    @routes.arguments(CursorArgs(), location="query")
-    @routes.response(200, LongDays())
-    def get_approvals(args: dict[str, Any]) -> dict[str, Any]:
-        """List extra hours awaiting your approval, oldest first."""
-        return list_pending_approvals(current(), **args, store=store)
-
-    @routes.get("/me")
-    @allow("volunteer")
-    @routes.arguments(CursorArgs(), location="query")
-    @routes.response(200, LongDays())
-    def get_my_long_days(args: dict[str, Any]) -> dict[str, Any]:
-        """List your extra hours and their decisions, newest first."""
-        return list_volunteer_long_days(current().volunteer_id, **args, store=store)
 
 
 def _parse_day(text: str) -> date:

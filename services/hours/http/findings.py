@@ -41,11 +41,6 @@ def blueprint(context: Context) -> Blueprint:
         """Get an anomaly and the entries it is based on."""
         return read_finding(finding_id, by=current(), context=context)
 
-    _add_action_routes(routes, context)
-    return routes
-
-
-def _add_action_routes(routes: Blueprint, context: Context) -> None:
     def settle(name: str, key: str, body: JsonDict) -> JsonDict:
         finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
         return serialise_finding(finding, store=context.store)
@@ -75,3 +70,5 @@ def _add_action_routes(routes: Blueprint, context: Context) -> None:
         You cannot freeze your own wallet. Only another coordinator can unfreeze them.
         """
         return settle("freeze", finding_id, body)
+
+    return routes

@@ -7,7 +7,6 @@ from flask_smorest import Blueprint
 from services.hours.context import Context
 from services.hours.domain.periods import Period
 from services.hours.http import schemas
-from services.hours.store import Store
 from services.hours.views.access import authorise_read
 from services.hours.views.balance import get_balance
 from services.hours.views.statement import read_statement
@@ -19,13 +18,7 @@ from shared.web.problems import language
 def blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/hours."""
     routes = Blueprint("hours", __name__, url_prefix="/api/v1/hours", description="Hours")
-    _add_balance_routes(routes, context)
-    _add_statement_routes(routes, context)
-    _add_totals_route(routes, context.store)
-    return routes
 
-
-def _add_balance_routes(routes: Blueprint, context: Context) -> None:
     def balance(volunteer_id: str) -> dict[str, Any]:
         authorise_read(volunteer_id, current(), context=context)
         return get_balance(volunteer_id, context.today, store=context.store)
@@ -47,8 +40,6 @@ def _add_balance_routes(routes: Blueprint, context: Context) -> None:
             {"waiting_minutes": pending_minutes} if pending_minutes else {}
         )
 
-
-def _add_statement_routes(routes: Blueprint, context: Context) -> None:
     def statement(volunteer_id: str, args: dict[str, Any]) -> dict[str, Any]:
         authorise_read(volunteer_id, current(), context=context)
         page = (args["cursor"], args["limit"])
@@ -70,8 +61,6 @@ def _add_statement_routes(routes: Blueprint, context: Context) -> None:
         """List a volunteer's hour entries (the volunteer or their coordinators)."""
         return statement(volunteer_id, args)
 
-
-def _add_totals_route(routes: Blueprint, store: Store) -> None:
     @routes.get("/totals")
     @allow("organiser")
     @routes.arguments(schemas.TotalsArgs(), location="query")
@@ -83,4 +72,6 @@ def _add_totals_route(routes: Blueprint, store: Store) -> None:
         """
         period = Period(args["first"], args["last"])
         read = totals_by_month if args["by"] == "month" else totals_by_organisation
-        return read(args["organisation_id"], period, current(), store=store)
+        return read(args["organisation_id"], period, current(), store=context.store)
+
+    return routes

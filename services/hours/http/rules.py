@@ -86,12 +86,7 @@ class History(Schema):
 def blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/rules."""
     routes = Blueprint("rules", __name__, url_prefix="/api/v1/rules", description="Rules")
-    _add_read_routes(routes, context)
-    _add_change_routes(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(RulesArgs(), location="query")
@@ -109,8 +104,6 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
         """List an organisation's rule changes with their authors and times."""
         return rules_history(**args, by=current(), store=context.store)
 
-
-def _add_change_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(RulesBody())
@@ -132,3 +125,5 @@ def _add_change_routes(routes: Blueprint, context: Context) -> None:
     def delete_rules(row_id: str) -> Document:
         """Withdraw a rule change not yet in force. It stays in the history."""
         return withdraw_rules(row_id, by=current(), context=context)
+
+    return routes

@@ -9,7 +9,6 @@ from marshmallow import Schema, fields, validate
 from services.hours.context import Context
 from services.hours.operations.rules.apply_rules import apply_rules
 from services.hours.operations.rules.simulate_rules import simulate_rules
-from services.hours.store import Store
 from services.hours.views.rules.trials import (
     export_simulation_results,
     list_simulation_results,
@@ -106,26 +105,21 @@ def blueprint(context: Context) -> Blueprint:
     routes = Blueprint(
         "trials", __name__, url_prefix="/api/v1/rules/trials", description="Rule simulations"
     )
-    _add_read_routes(routes, context.store)
-    _add_write_routes(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Blueprint, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(TrialsArgs(), location="query")
     @routes.response(200, Trials())
     def get_trials(args: dict[str, Any]) -> dict[str, Any]:
         """List an organisation's simulations, newest first."""
-        return list_simulations(**args, by=current(), store=store)
+        return list_simulations(**args, by=current(), store=context.store)
 
     @routes.get("/<string:trial_id>")
     @allow("coordinator")
     @routes.response(200, Trial())
     def get_trial(trial_id: str) -> Document:
         """Get a simulation's progress and totals."""
-        return read_simulation(trial_id, by=current(), store=store)
+        return read_simulation(trial_id, by=current(), store=context.store)
 
     @routes.get("/<string:trial_id>/lines")
     @allow("coordinator")
@@ -133,7 +127,7 @@ def _add_read_routes(routes: Blueprint, store: Store) -> None:
     @routes.response(200, TrialLines())
     def get_trial_lines(args: dict[str, Any], trial_id: str) -> dict[str, Any]:
         """List the change for each volunteer, largest loss first."""
-        return list_simulation_results(trial_id, **args, by=current(), store=store)
+        return list_simulation_results(trial_id, **args, by=current(), store=context.store)
 
     @routes.get("/<string:trial_id>/table")
     @allow("coordinator")
@@ -142,13 +136,13 @@ def _add_read_routes(routes: Blueprint, store: Store) -> None:
     def get_trial_table(args: dict[str, str], trial_id: str) -> Response:
         """Download a simulation's results as Excel or CSV."""
         kind = args["format"]
-        data = export_simulation_results(trial_id, kind, language(), by=current(), store=store)
+        data = export_simulation_results(
+            trial_id, kind, language(), by=current(), store=context.store
+        )
         response = Response(data, mimetype=_TYPES[kind])
         response.headers["Content-Disposition"] = f'attachment; filename="trial.{kind}"'
         return response
 
-
-def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(TrialBody())
@@ -164,3 +158,5 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     def post_application(body: dict[str, Any], trial_id: str) -> Document:
         """Apply someone else's simulation, reversing and re-crediting hours."""
         return apply_rules(trial_id, body["reason"], by=current(), context=context)
+
+    return routes

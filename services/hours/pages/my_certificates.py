@@ -30,12 +30,7 @@ _MAX_CHOICES = 200
 def pages(context: Context) -> Pages:
     """Build the certificate list, the creation form and the PDF download."""
     routes = Pages("certificates_mine", __name__, url_prefix=HREF)
-    _add_list_routes(routes, context)
-    _add_create_route(routes, context)
-    return routes
 
-
-def _add_list_routes(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
@@ -64,8 +59,6 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
         response.headers["Cache-Control"] = "no-store"
         return response
 
-
-def _add_create_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
     def make() -> Response:
@@ -100,6 +93,8 @@ def _add_create_route(routes: Pages, context: Context) -> None:
             ],
             all_of_them=len(activities) > _MAX_CHOICES,
         )
+
+    return routes
 
 
 def _requested_period(today: date) -> tuple[str, str]:

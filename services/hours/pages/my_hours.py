@@ -29,12 +29,7 @@ _CHART_MONTHS = 12
 def pages(context: Context) -> Pages:
     """Build /hours, /hours/<journal> and the balance fragment embedded in other pages."""
     routes = Pages("pass_book", __name__, url_prefix="/hours")
-    _add_statement_routes(routes, context)
-    _add_entry_route(routes, context)
-    return routes
 
-
-def _add_statement_routes(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def book() -> Response:
@@ -61,8 +56,6 @@ def _add_statement_routes(routes: Pages, context: Context) -> None:
         balance = get_balance(current().volunteer_id, context.today, store=context.store)
         return fragment("hours/parts/me.html", balance=balance)
 
-
-def _add_entry_route(routes: Pages, context: Context) -> None:
     @routes.get("/<string:journal_id>")
     @allow("volunteer")
     def one_line(journal_id: str) -> Response:
@@ -79,6 +72,8 @@ def _add_entry_route(routes: Pages, context: Context) -> None:
             minutes_now=chain.pop("minutes"),
             **chain,
         )
+
+    return routes
 
 
 def _statement_summary(volunteer_id: str, context: Context) -> dict[str, Any]:

@@ -51,19 +51,6 @@ def pages(context: Context) -> Pages:
             next_href=next_page_url(f"{HREF}/objections", page["next_cursor"]),
         )
 
-    _add_objection_route(routes, context)
-    return routes
-
-
-def _organisation_chain(store: Store) -> list[Document]:
-    """Return the caller's organisation and its ancestors, nearest first."""
-    person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
-    ids = person["organisation_path"].strip("/").split("/")
-    organisations = store.copies.organisations(ids)
-    return [organisations[key] for key in reversed(ids) if key in organisations]
-
-
-def _add_objection_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:journal_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def object_to(journal_id: str) -> Response:
@@ -88,3 +75,13 @@ def _add_objection_route(routes: Pages, context: Context) -> None:
             form=form,
             line=line_in_notice(journal_id, by=by, context=context),
         )
+
+    return routes
+
+
+def _organisation_chain(store: Store) -> list[Document]:
+    """Return the caller's organisation and its ancestors, nearest first."""
+    person = store.copies.person(current().volunteer_id) or {"organisation_path": "/"}
+    ids = person["organisation_path"].strip("/").split("/")
+    organisations = store.copies.organisations(ids)
+    return [organisations[key] for key in reversed(ids) if key in organisations]

@@ -24,12 +24,7 @@ _RESERVATIONS_URL = f"{HREF}/reservations"
 def pages(context: Context) -> Pages:
     """Build the reward and reservation lists, and the reserve and cancel actions."""
     routes = Pages("shop", __name__, url_prefix=HREF)
-    _add_list_routes(routes, context)
-    _add_action_routes(routes, context)
-    return routes
 
-
-def _add_list_routes(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def offers() -> Response:
@@ -42,8 +37,6 @@ def _add_list_routes(routes: Pages, context: Context) -> None:
         """List the caller's reservations, newest first."""
         return _render_reservations(Form(), context.store)
 
-
-def _add_action_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:offer_id>/reserve")
     @allow("volunteer")
     def reserve(offer_id: str) -> Response:
@@ -74,6 +67,8 @@ def _add_action_routes(routes: Pages, context: Context) -> None:
                 "Reservation cancelled. Your time credits have been refunded.",
             )
         return _render_reservations(form, context.store)
+
+    return routes
 
 
 def _render_rewards(form: Form, context: Context) -> Response:

@@ -42,11 +42,16 @@ INDEXES = [
 NO_BLOCK = {"kind": {"$ne": BLOCK}}
 _SUMMARY_PROJECTION = dict.fromkeys(
     (
-        "kind", "attendance_id", "attendance_revision", "volunteer_id", "shift_id", "check_in_at",
+        "kind",
+        "attendance_id",
+        "attendance_revision",
+        "volunteer_id",
+        "shift_id",
+        "check_in_at",
         "window",
     ),
     1,
-)  # fmt: skip
+)
 _BATCH_SIZE = 100_000
 
 

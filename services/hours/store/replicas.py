@@ -26,17 +26,46 @@ from shared.copies import Replica, subtree_conditions
 from shared.storage.mongo import Db, Document
 
 _PERSON = (
-    "number", "name", "sex", "birth_date", "phone", "language", "organisation_id",
-    "organisation_path", "team_ids", "status", "identified",
-)  # fmt: skip
+    "number",
+    "name",
+    "sex",
+    "birth_date",
+    "phone",
+    "language",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "status",
+    "identified",
+)
 _ACTIVITY = (
-    "title", "kind", "organisation_id", "organisation_path", "person_in_charge_id", "address",
-    "status", "shifts", "start", "end", "place", "course", "void_reason",
-)  # fmt: skip
+    "title",
+    "kind",
+    "organisation_id",
+    "organisation_path",
+    "person_in_charge_id",
+    "address",
+    "status",
+    "shifts",
+    "start",
+    "end",
+    "place",
+    "course",
+    "void_reason",
+)
 _TRAINING = (
-    "volunteer_id", "title", "minutes", "date", "unit", "content", "organisation_id",
-    "organisation_path", "by", "at", "lapsed",
-)  # fmt: skip
+    "volunteer_id",
+    "title",
+    "minutes",
+    "date",
+    "unit",
+    "content",
+    "organisation_id",
+    "organisation_path",
+    "by",
+    "at",
+    "lapsed",
+)
 # A manual revocation overrides later course events. Records from earlier releases lack ``lapsed``
 # until the course sends a new event.
 _KEEP_REVOCATION = {

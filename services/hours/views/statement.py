@@ -11,10 +11,23 @@ from services.hours.views.notice.notice_state import FINAL, NoticeState, get_not
 from shared import paging
 
 _COPIED_FIELDS: Final = (
-    "kind", "attendance_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
-    "shift_id", "role", "shift_start", "shift_end", "check_in_at", "check_out_at",
-    "checked_in_by", "checked_out_by", "reason", "at",
-)  # fmt: skip
+    "kind",
+    "attendance_id",
+    "activity_id",
+    "activity_title",
+    "activity_kind",
+    "organisation_id",
+    "shift_id",
+    "role",
+    "shift_start",
+    "shift_end",
+    "check_in_at",
+    "check_out_at",
+    "checked_in_by",
+    "checked_out_by",
+    "reason",
+    "at",
+)
 
 _YEARS = range(1990, 2200)
 

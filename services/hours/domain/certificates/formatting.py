@@ -7,9 +7,19 @@ from services.hours.domain.times import local, to_epoch_minute
 
 LANGUAGES = ("zh", "en")
 _MONTHS = (
-    "January", "February", "March", "April", "May", "June", "July", "August", "September",
-    "October", "November", "December",
-)  # fmt: skip
+    "January",
+    "February",
+    "March",
+    "April",
+    "May",
+    "June",
+    "July",
+    "August",
+    "September",
+    "October",
+    "November",
+    "December",
+)
 _SEXES = {"female": {"zh": "女", "en": "female"}, "male": {"zh": "男", "en": "male"}}
 
 

@@ -12,9 +12,17 @@ from services.hours.domain.journal_types import Journal
 from services.hours.domain.late.refusals import NothingToCorrect
 
 _JOURNAL_FIELDS: Final = (
-    "volunteer_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
-    "organisation_path", "shift_id", "shift_start", "shift_end", "role",
-)  # fmt: skip
+    "volunteer_id",
+    "activity_id",
+    "activity_title",
+    "activity_kind",
+    "organisation_id",
+    "organisation_path",
+    "shift_id",
+    "shift_start",
+    "shift_end",
+    "role",
+)
 _EVENT_FIELDS = ("activity_id", "activity_title", "shift_id")
 
 

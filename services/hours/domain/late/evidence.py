@@ -14,9 +14,14 @@ from services.hours.domain.journal_types import Journal
 from services.hours.domain.rules import Source
 
 _COPIED_FIELDS = (
-    "volunteer_id", "activity_id", "activity_title", "organisation_id", "organisation_path",
-    "shift_id", "role",
-)  # fmt: skip
+    "volunteer_id",
+    "activity_id",
+    "activity_title",
+    "organisation_id",
+    "organisation_path",
+    "shift_id",
+    "role",
+)
 _TIME_FIELDS = ("shift_start", "shift_end", "check_in_at", "check_out_at")
 
 

@@ -11,8 +11,13 @@ from services.hours.domain.times import volume_of
 
 Key = tuple[str, str, int]
 _SHARED_FIELDS: Final = (
-    "volunteer_id", "day", "activity_title", "activity_kind", "role", "organisation_id",
-)  # fmt: skip
+    "volunteer_id",
+    "day",
+    "activity_title",
+    "activity_kind",
+    "role",
+    "organisation_id",
+)
 
 
 class AttendanceMerger:

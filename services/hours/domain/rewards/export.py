@@ -12,8 +12,12 @@ from shared.refusal import Invalid
 
 Columns = tuple[tuple[str, str], ...]
 PERSON, SERVICE, TRAINING, AWARD, EVALUATION = (
-    "person", "service", "training", "award", "evaluation"
-)  # fmt: skip
+    "person",
+    "service",
+    "training",
+    "award",
+    "evaluation",
+)
 KINDS = (PERSON, SERVICE, TRAINING, AWARD, EVALUATION)
 TITLES = {
     PERSON: ("志愿者信息", "persons"),
@@ -26,24 +30,45 @@ _VOLUNTEER_COLUMNS: Columns = (("志愿者编号", "number"), ("姓名", "name")
 _UNIT, _DATE, _ACTIVITY = ("单位", "unit"), ("日期", "date"), ("活动名称", "activity")
 COLUMNS: Mapping[str, Columns] = {
     PERSON: (
-        *_VOLUNTEER_COLUMNS, ("性别", "sex"), ("出生日期", "birth date"), ("联系电话", "phone"),
-        ("所属组织", "organisation"), ("状态", "status"),
+        *_VOLUNTEER_COLUMNS,
+        ("性别", "sex"),
+        ("出生日期", "birth date"),
+        ("联系电话", "phone"),
+        ("所属组织", "organisation"),
+        ("状态", "status"),
     ),
     SERVICE: (
-        *_VOLUNTEER_COLUMNS, _DATE, _ACTIVITY, ("活动类别", "kind"), ("服务内容", "content"), _UNIT,
-        ("签到", "check-in"), ("签退", "check-out"), ("签到时长（分钟）", "minutes checked in"),
+        *_VOLUNTEER_COLUMNS,
+        _DATE,
+        _ACTIVITY,
+        ("活动类别", "kind"),
+        ("服务内容", "content"),
+        _UNIT,
+        ("签到", "check-in"),
+        ("签退", "check-out"),
+        ("签到时长（分钟）", "minutes checked in"),
         ("补录时长（分钟）", "minutes entered afterwards"),
     ),
     TRAINING: (
-        *_VOLUNTEER_COLUMNS, ("培训名称", "title"), ("培训内容", "content"), ("时长（分钟）", "minutes"), _UNIT,
+        *_VOLUNTEER_COLUMNS,
+        ("培训名称", "title"),
+        ("培训内容", "content"),
+        ("时长（分钟）", "minutes"),
+        _UNIT,
         _DATE,
     ),
     AWARD: (*_VOLUNTEER_COLUMNS, ("荣誉名称", "honour"), _UNIT, _DATE),
     EVALUATION: (
-        *_VOLUNTEER_COLUMNS, _ACTIVITY, ("评价方", "evaluated by"), ("评价人", "said by"), ("评分", "score"),
-        ("评价内容", "text"), _DATE, ("逾期", "late"),
+        *_VOLUNTEER_COLUMNS,
+        _ACTIVITY,
+        ("评价方", "evaluated by"),
+        ("评价人", "said by"),
+        ("评分", "score"),
+        ("评价内容", "text"),
+        _DATE,
+        ("逾期", "late"),
     ),
-}  # fmt: skip
+}
 _VALUE_LABELS = {
     "female": ("女", "female"),
     "male": ("男", "male"),

@@ -9,10 +9,17 @@ from services.hours.domain.rules.validation import validate_rules
 
 COUNTING_RULES = frozenset(
     (
-        "grace_before", "grace_after", "step", "rounding", "minimum_share", "break_after",
-        "break_minutes", "travel_minutes", "day_limit",
+        "grace_before",
+        "grace_after",
+        "step",
+        "rounding",
+        "minimum_share",
+        "break_after",
+        "break_minutes",
+        "travel_minutes",
+        "day_limit",
     )
-)  # fmt: skip
+)
 """The rules that affect credited minutes; only these can be simulated."""
 MAX_DAYS = 3_653
 EARLIEST_DATE = date(2000, 1, 3)

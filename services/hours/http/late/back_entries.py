@@ -28,16 +28,7 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "back_entries", __name__, url_prefix="/api/v1/back-entries", description="Back-entries"
     )
-    _add_read_routes(routes, context)
-    _add_submission_routes(routes, context)
-    _add_decision_routes(routes, context)
-    add_proof_routes(
-        routes, context.store.back_entries, schemas.BackEntry(), role="organiser", context=context
-    )
-    return routes
 
-
-def _add_read_routes(routes: Routes, context: Context) -> None:
     store = context.store
 
     @routes.get("")
@@ -58,8 +49,6 @@ def _add_read_routes(routes: Routes, context: Context) -> None:
         """Get a back-entry (its volunteer or organisers in scope)."""
         return read_submission(key, by=current(), among=store.back_entries, context=context)
 
-
-def _add_submission_routes(routes: Routes, context: Context) -> None:
     @routes.post("")
     @allow("organiser")
     @routes.arguments(schemas.BackEntryBody())
@@ -81,8 +70,6 @@ def _add_submission_routes(routes: Routes, context: Context) -> None:
             store=context.store,
         )
 
-
-def _add_decision_routes(routes: Routes, context: Context) -> None:
     @routes.post("/<string:key>/approve")
     @allow("coordinator")
     @routes.arguments(schemas.ApproveBody())
@@ -100,3 +87,8 @@ def _add_decision_routes(routes: Routes, context: Context) -> None:
         """Reject a back-entry, giving a reason."""
         declined = decline_back_entry(key, body["reason"], by=current(), context=context)
         return serialise_submission(declined, store=context.store)
+
+    add_proof_routes(
+        routes, context.store.back_entries, schemas.BackEntry(), role="organiser", context=context
+    )
+    return routes

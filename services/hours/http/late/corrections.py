@@ -30,17 +30,7 @@ def blueprint(context: Context) -> Routes:
     routes = Routes(
         "corrections", __name__, url_prefix="/api/v1/corrections", description="Corrections"
     )
-    _add_read_routes(routes, context)
-    _add_submission_routes(routes, context)
-    _add_review_routes(routes, context)
-    response_schema = schemas.CorrectionRequest()
-    add_proof_routes(
-        routes, context.store.corrections, response_schema, role="volunteer", context=context
-    )
-    return routes
 
-
-def _add_read_routes(routes: Routes, context: Context) -> None:
     store = context.store
 
     @routes.get("")
@@ -70,8 +60,6 @@ def _add_read_routes(routes: Routes, context: Context) -> None:
         """Get a correction request (its author or organisers in scope)."""
         return read_submission(key, by=current(), among=store.corrections, context=context)
 
-
-def _add_submission_routes(routes: Routes, context: Context) -> None:
     @routes.post("")
     @allow("volunteer")
     @routes.arguments(schemas.CorrectionBody())
@@ -94,8 +82,6 @@ def _add_submission_routes(routes: Routes, context: Context) -> None:
             store=context.store,
         )
 
-
-def _add_review_routes(routes: Routes, context: Context) -> None:
     @routes.post("/<string:key>/check")
     @allow("organiser")
     @routes.arguments(schemas.CheckBody())
@@ -114,3 +100,9 @@ def _add_review_routes(routes: Routes, context: Context) -> None:
         verdict = Verdict(body.pop("decision") == "accept", **body)
         decided = decide_correction(key, verdict, by=current(), context=context)
         return serialise_submission(decided, store=context.store)
+
+    response_schema = schemas.CorrectionRequest()
+    add_proof_routes(
+        routes, context.store.corrections, response_schema, role="volunteer", context=context
+    )
+    return routes

@@ -25,7 +25,24 @@ from shared.web.schemas import CursorArgs
 def offers_blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/offers."""
     routes = Blueprint("offers", __name__, url_prefix="/api/v1/offers", description="Rewards")
-    _add_list_routes(routes, context)
+
+    @routes.get("")
+    @allow("volunteer")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, schemas.Offers())
+    def get_offers(args: dict[str, Any]) -> dict[str, Any]:
+        """List the rewards available to you."""
+        return list_available_offers(current(), **args, context=context)
+
+    @routes.get("/all")
+    @allow("organiser")
+    @routes.arguments(schemas.OfferedArgs(), location="query")
+    @routes.response(200, schemas.Offers())
+    def get_all_offers(args: dict[str, Any]) -> dict[str, Any]:
+        """List all of an organisation's rewards, past and present."""
+        return list_organisation_offers(
+            args.pop("organisation_id"), current(), **args, store=context.store
+        )
 
     @routes.post("")
     @allow("coordinator")
@@ -68,26 +85,6 @@ def offers_blueprint(context: Context) -> Blueprint:
         return reserve_offer(offer_id, **body, by=by, context=context)
 
     return routes
-
-
-def _add_list_routes(routes: Blueprint, context: Context) -> None:
-    @routes.get("")
-    @allow("volunteer")
-    @routes.arguments(CursorArgs(), location="query")
-    @routes.response(200, schemas.Offers())
-    def get_offers(args: dict[str, Any]) -> dict[str, Any]:
-        """List the rewards available to you."""
-        return list_available_offers(current(), **args, context=context)
-
-    @routes.get("/all")
-    @allow("organiser")
-    @routes.arguments(schemas.OfferedArgs(), location="query")
-    @routes.response(200, schemas.Offers())
-    def get_all_offers(args: dict[str, Any]) -> dict[str, Any]:
-        """List all of an organisation's rewards, past and present."""
-        return list_organisation_offers(
-            args.pop("organisation_id"), current(), **args, store=context.store
-        )
 
 
 def reservations_blueprint(context: Context) -> Blueprint:

@@ -19,13 +19,31 @@ from services.hours.store import Store
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
 # Expose only what is printed: no ids, reasons or account details.
 _PRINTED_FIELDS = (
-    "_id", "language", "from", "to", "issued_on", "person", "issuer", "services", "minutes",
-    "back_minutes", "left_out", "key_id",
-)  # fmt: skip
+    "_id",
+    "language",
+    "from",
+    "to",
+    "issued_on",
+    "person",
+    "issuer",
+    "services",
+    "minutes",
+    "back_minutes",
+    "left_out",
+    "key_id",
+)
 _PRINTED_LINE_FIELDS = (
-    "date", "spans", "title", "role", "place", "in_charge", "unit", "minutes", "back_entry",
+    "date",
+    "spans",
+    "title",
+    "role",
+    "place",
+    "in_charge",
+    "unit",
+    "minutes",
+    "back_entry",
     "in_notice",
-)  # fmt: skip
+)
 
 
 def check_certificate(number: str, code: str, *, address: str, context: Context) -> dict[str, Any]:

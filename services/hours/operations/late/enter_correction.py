@@ -19,10 +19,20 @@ from shared.ids import id_from
 from shared.storage.mongo import Document
 
 _COPIED_FIELDS = (
-    "volunteer_id", "activity_id", "activity_title", "activity_kind", "organisation_id",
-    "organisation_path", "shift_id", "shift_start", "shift_end", "role", "check_in_at",
-    "check_out_at", "decision",
-)  # fmt: skip
+    "volunteer_id",
+    "activity_id",
+    "activity_title",
+    "activity_kind",
+    "organisation_id",
+    "organisation_path",
+    "shift_id",
+    "shift_start",
+    "shift_end",
+    "role",
+    "check_in_at",
+    "check_out_at",
+    "decision",
+)
 
 
 def enter_correction(

@@ -61,19 +61,6 @@ def pages(desk: Desk) -> Pages:
             **results,
         )
 
-    _add_detail_routes(routes, desk)
-    add_proof_pages(routes, desk.store.back_entries, desk)
-    return routes
-
-
-def _build_query(args: dict[str, Any]) -> SubmissionFilter:
-    state = args["state"]
-    if state == WAITING:
-        return SubmissionFilter(args["organisation_id"], "filed", waiting=True)
-    return SubmissionFilter(args["organisation_id"], None if state == ALL else state)
-
-
-def _add_detail_routes(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
@@ -108,6 +95,16 @@ def _add_detail_routes(routes: Pages, desk: Desk) -> None:
     def withdraw(key: str) -> Response:
         withdraw_submission(key, by=current(), among=desk.store.back_entries, store=desk.store)
         return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
+
+    add_proof_pages(routes, desk.store.back_entries, desk)
+    return routes
+
+
+def _build_query(args: dict[str, Any]) -> SubmissionFilter:
+    state = args["state"]
+    if state == WAITING:
+        return SubmissionFilter(args["organisation_id"], "filed", waiting=True)
+    return SubmissionFilter(args["organisation_id"], None if state == ALL else state)
 
 
 def href(row: Any) -> str:

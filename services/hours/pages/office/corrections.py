@@ -60,12 +60,6 @@ def pages(desk: Desk) -> Pages:
             **results,
         )
 
-    _add_detail_route(routes, desk)
-    add_proof_pages(routes, desk.store.corrections, desk)
-    return routes
-
-
-def _add_detail_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
@@ -93,6 +87,9 @@ def _add_detail_route(routes: Pages, desk: Desk) -> None:
             may_not_decide=_denial_reason(correction, "coordinator", desk),
             back=(HREF, t("更正申请", "Corrections")),
         )
+
+    add_proof_pages(routes, desk.store.corrections, desk)
+    return routes
 
 
 def href(row: Any) -> str:

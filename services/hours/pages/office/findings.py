@@ -55,11 +55,6 @@ def pages(desk: Desk) -> Pages:
         message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
         return done(HREF, *message)
 
-    _add_detail_route(routes, desk)
-    return routes
-
-
-def _add_detail_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(key: str) -> Response:
@@ -83,6 +78,8 @@ def _add_detail_route(routes: Pages, desk: Desk) -> None:
             why_not=_denial_reason(finding, by),
             back=(HREF, t("异常线索", "Anomalies")),
         )
+
+    return routes
 
 
 def href(row: Any) -> str:

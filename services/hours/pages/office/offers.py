@@ -67,11 +67,6 @@ def pages(desk: Desk) -> Pages:
             back=(HREF, t("兑换物品", "Rewards")),
         )
 
-    _add_edit_route(routes, desk)
-    return routes
-
-
-def _add_edit_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
@@ -89,6 +84,8 @@ def _add_edit_route(routes: Pages, desk: Desk) -> None:
             may=current().reaches("coordinator", desk.store.copies.path_of(offer)),
             back=(f"{HREF}?organisation_id={offer['organisation_id']}", t("兑换物品", "Rewards")),
         )
+
+    return routes
 
 
 def _create_offer(form: Form, desk: Desk) -> Any:

@@ -67,11 +67,6 @@ def pages(desk: Desk) -> Pages:
             years=year_choices(desk.today.year),
         )
 
-    _add_export_route(routes, desk)
-    return routes
-
-
-def _add_export_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/export", methods=["GET", "POST"])
     @allow("coordinator")
     def export() -> Response:
@@ -93,6 +88,8 @@ def _add_export_route(routes: Pages, desk: Desk) -> None:
             units=units,
             noted=_export_log(by, desk),
         )
+
+    return routes
 
 
 def year_choices(current_year: int) -> list[tuple[int, str]]:

@@ -29,12 +29,7 @@ class Shown(CursorArgs):
 def pages(desk: Desk) -> Pages:
     """Build the collection and reservation pages."""
     routes = Pages("shop_desk", __name__, url_prefix=HREF)
-    _add_collection_routes(routes, desk)
-    _add_reservation_routes(routes, desk)
-    return routes
 
-
-def _add_collection_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("")
     @allow("organiser")
     def counter() -> Response:
@@ -70,8 +65,6 @@ def _add_collection_routes(routes: Pages, desk: Desk) -> None:
             form=form,
         )
 
-
-def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("/reservations")
     @allow("organiser")
     def reserved() -> Response:
@@ -108,6 +101,8 @@ def _add_reservation_routes(routes: Pages, desk: Desk) -> None:
             words=STATES,
             back=(f"{HREF}/reservations", t("兑换记录", "Reservations")),
         )
+
+    return routes
 
 
 def _cancel_reservation(form: Form, key: str, desk: Desk) -> Any:

@@ -28,9 +28,7 @@ def pages(desk: Desk) -> Pages:
         by = current()
         row = read_rule_change(key, by=by, store=desk.store)
         forms = {name: Form(name=name) for name in ("confirm", "take_back")}
-        kwargs: dict[str, Any] = {
-            "by": by, "context": desk
-        }  # fmt: skip
+        kwargs: dict[str, Any] = {"by": by, "context": desk}
         confirm, withdraw = forms["confirm"], forms["take_back"]
         if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
             remaining = rules_to_confirm(by, desk.today, 2, store=desk.store)

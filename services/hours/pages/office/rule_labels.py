@@ -7,8 +7,16 @@ from shared.pages import Both, t
 from shared.pages.words import minutes as said
 
 MINUTES, HOURS, PERCENT, DAYS, MONTHS, YES, ROUNDING, STARS, WEIGHTS = (
-    "minutes", "hours", "percent", "days", "months", "yes", "rounding", "stars", "weights",
-)  # fmt: skip
+    "minutes",
+    "hours",
+    "percent",
+    "days",
+    "months",
+    "yes",
+    "rounding",
+    "stars",
+    "weights",
+)
 _UNITS = {
     PERCENT: Both("%", "%"),
     DAYS: Both("个工作日", "working day[s]"),
@@ -32,38 +40,50 @@ RULES: dict[str, RuleLabel] = {
     "grace_before": RuleLabel(
         MINUTES,
         Both("场次前可计时", "Time allowed before a shift"),
-        Both("提前到场准备的，场次开始前最多计入的时长。",
-             "The most time credited for arriving early to set up."),
+        Both(
+            "提前到场准备的，场次开始前最多计入的时长。",
+            "The most time credited for arriving early to set up.",
+        ),
     ),
     "grace_after": RuleLabel(
         MINUTES,
         Both("场次后可计时", "Time allowed after a shift"),
-        Both("留场整理的，场次结束后最多计入的时长。",
-             "The most time credited for staying late to tidy up."),
+        Both(
+            "留场整理的，场次结束后最多计入的时长。",
+            "The most time credited for staying late to tidy up.",
+        ),
     ),
     "step": RuleLabel(
         MINUTES,
         Both("计时单位", "Rounding interval"),
-        Both("每次服务的时长取这个分钟数的整数倍；1 表示不取整。",
-             "Time is credited in multiples of this many minutes. 1 means no rounding."),
+        Both(
+            "每次服务的时长取这个分钟数的整数倍；1 表示不取整。",
+            "Time is credited in multiples of this many minutes. 1 means no rounding.",
+        ),
     ),
     "rounding": RuleLabel(
         ROUNDING,
         Both("取整方式", "Rounding"),
-        Both("不足一个计时单位时，向下取整还是就近取整。",
-             "Whether time is rounded down or to the nearest interval."),
+        Both(
+            "不足一个计时单位时，向下取整还是就近取整。",
+            "Whether time is rounded down or to the nearest interval.",
+        ),
     ),
     "minimum_share": RuleLabel(
         PERCENT,
         Both("最低到场比例", "Minimum attendance"),
-        Both("在场时间低于场次时长的该比例时不计时；0 表示不要求。",
-             "The share of a shift a volunteer must attend to earn hours. 0 means no minimum."),
+        Both(
+            "在场时间低于场次时长的该比例时不计时；0 表示不要求。",
+            "The share of a shift a volunteer must attend to earn hours. 0 means no minimum.",
+        ),
     ),
     "break_after": RuleLabel(
         MINUTES,
         Both("连续服务时限", "Deduct a break after"),
-        Both("连续服务超过这个时长，扣除一次休息。",
-             "One break is deducted from continuous service longer than this."),
+        Both(
+            "连续服务超过这个时长，扣除一次休息。",
+            "One break is deducted from continuous service longer than this.",
+        ),
     ),
     "break_minutes": RuleLabel(
         MINUTES,
@@ -73,50 +93,66 @@ RULES: dict[str, RuleLabel] = {
     "travel_minutes": RuleLabel(
         MINUTES,
         Both("路途时间", "Travel time"),
-        Both("每次服务另加的路途分钟数；0 表示路途不计时。",
-             "Minutes added to each attendance for travel. 0 means none."),
+        Both(
+            "每次服务另加的路途分钟数；0 表示路途不计时。",
+            "Minutes added to each attendance for travel. 0 means none.",
+        ),
     ),
     "day_limit": RuleLabel(
         MINUTES,
         Both("每日上限", "Daily limit"),
-        Both("一人一天超过这个时长的部分，须经上级组织批准。",
-             "Hours over this limit in one day need the parent organisation's approval."),
+        Both(
+            "一人一天超过这个时长的部分，须经上级组织批准。",
+            "Hours over this limit in one day need the parent organisation's approval.",
+        ),
     ),
     "day_limit_parent": RuleLabel(
         MINUTES,
         Both("上级审批上限", "Parent approval limit"),
-        Both("上级组织最多可批准到这个时长，更多的还须再上一级批准。",
-             "A daily total over this limit also needs approval from the next level up."),
+        Both(
+            "上级组织最多可批准到这个时长，更多的还须再上一级批准。",
+            "A daily total over this limit also needs approval from the next level up.",
+        ),
     ),
     "notice_days": RuleLabel(
         DAYS,
         Both("公示期", "Public notice period"),
-        Both("时长公示的工作日数，期满无异议后计入时间币；0 表示不公示。",
-             "How long hours are on public notice before earning time credits. 0 means no notice."),
+        Both(
+            "时长公示的工作日数，期满无异议后计入时间币；0 表示不公示。",
+            "How long hours are on public notice before earning time credits. 0 means no notice.",
+        ),
     ),
     "recording_days": RuleLabel(
         DAYS,
         Both("记录期限", "Recording deadline"),
-        Both("活动结束后须在此期限内完成记录（民政部令第67号第十一条）。",
-             "Working days allowed to record hours after an activity (Order 67, article 11)."),
+        Both(
+            "活动结束后须在此期限内完成记录（民政部令第67号第十一条）。",
+            "Working days allowed to record hours after an activity (Order 67, article 11).",
+        ),
     ),
     "back_entry_allowed": RuleLabel(
         YES,
         Both("允许补录", "Allow back-entries"),
-        Both("未能签到的人可由负责人补录，须有证明并由另一人批准。",
-             "Hours can be added after an activity, with evidence and a second approver."),
+        Both(
+            "未能签到的人可由负责人补录，须有证明并由另一人批准。",
+            "Hours can be added after an activity, with evidence and a second approver.",
+        ),
     ),
     "weights": RuleLabel(
         WEIGHTS,
         Both("时间币系数", "Time credit rates"),
-        Both("某类活动每分钟折合多少时间币（百分比）；未列的为 100%。服务时长不受影响。",
-             "Time credits per minute by activity type (default 100%). Hours are not affected."),
+        Both(
+            "某类活动每分钟折合多少时间币（百分比）；未列的为 100%。服务时长不受影响。",
+            "Time credits per minute by activity type (default 100%). Hours are not affected.",
+        ),
     ),
     "cap_minutes": RuleLabel(
         HOURS,
         Both("时间币上限", "Maximum wallet balance"),
-        Both("个人时间币余额上限，超出部分捐入组织公益池；0 表示不设上限。",
-             "Credits above this balance go to the organisation's pool. 0 means no limit."),
+        Both(
+            "个人时间币余额上限，超出部分捐入组织公益池；0 表示不设上限。",
+            "Credits above this balance go to the organisation's pool. 0 means no limit.",
+        ),
     ),
     "redeem_from": RuleLabel(
         HOURS,
@@ -126,22 +162,28 @@ RULES: dict[str, RuleLabel] = {
     "expire_months": RuleLabel(
         MONTHS,
         Both("时间币有效期", "Time credit expiry"),
-        Both("时间币自入账起的有效月数；0 表示长期有效。",
-             "Months until time credits expire. 0 means they never expire."),
+        Both(
+            "时间币自入账起的有效月数；0 表示长期有效。",
+            "Months until time credits expire. 0 means they never expire.",
+        ),
     ),
     "stars": RuleLabel(
         STARS,
         Both("星级标准", "Star thresholds"),
-        Both("从一星起，每级所需的累计服务小时数。",
-             "The total hours needed for each star rating, starting at one star."),
+        Both(
+            "从一星起，每级所需的累计服务小时数。",
+            "The total hours needed for each star rating, starting at one star.",
+        ),
     ),
     "stars_on_application": RuleLabel(
         YES,
         Both("星级须申请", "Stars need an application"),
-        Both("达到标准后由本人申请、组织审核；否则自动授予。",
-             "If yes, eligible volunteers must apply. If no, stars are awarded automatically."),
+        Both(
+            "达到标准后由本人申请、组织审核；否则自动授予。",
+            "If yes, eligible volunteers must apply. If no, stars are awarded automatically.",
+        ),
     ),
-}  # fmt: skip
+}
 
 
 def format_rule_value(key: str, value: Any) -> str:

@@ -37,12 +37,7 @@ class When(Input):
 def pages(desk: Desk) -> Pages:
     """Build the pages for current rules, their history, pending changes and the change form."""
     routes = Pages("office_rules", __name__, url_prefix=HREF)
-    _add_read_routes(routes, desk)
-    _add_change_route(routes, desk)
-    return routes
 
-
-def _add_read_routes(routes: Pages, desk: Desk) -> None:
     @routes.get("")
     @allow("organiser")
     def rules() -> Response:
@@ -81,8 +76,6 @@ def _add_read_routes(routes: Pages, desk: Desk) -> None:
             back=(HREF, t("计时规则", "Hour rules")),
         )
 
-
-def _add_change_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/change", methods=["GET", "POST"])
     @allow("coordinator")
     def change() -> Response:
@@ -108,6 +101,8 @@ def _add_change_route(routes: Pages, desk: Desk) -> None:
             keys=chosen_keys(tuple(RULES)),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
+
+    return routes
 
 
 def load_rule_form_options(

@@ -53,11 +53,6 @@ def pages(desk: Desk) -> Pages:
             back=(f"{ALL_RULES}?organisation_id={organisation_id}", t("计时规则", "Hour rules")),
         )
 
-    _add_create_route(routes, desk)
-    return routes
-
-
-def _add_create_route(routes: Pages, desk: Desk) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
@@ -79,6 +74,8 @@ def _add_create_route(routes: Pages, desk: Desk) -> None:
             today=desk.today.isoformat(),
             back=(HREF, t("规则试算", "Rule simulations")),
         )
+
+    return routes
 
 
 def _start_simulation(form: Form, desk: Desk) -> Any:

@@ -13,12 +13,22 @@ from shared.storage.mongo import Db
 
 _PROJECTION = dict.fromkeys(
     (
-        "kind", "reverses", "attendance_id", "activity_id", "activity_title", "organisation_id",
-        "shift_id", "day", "role", "window", "checked_in_by", "lines",
+        "kind",
+        "reverses",
+        "attendance_id",
+        "activity_id",
+        "activity_title",
+        "organisation_id",
+        "shift_id",
+        "day",
+        "role",
+        "window",
+        "checked_in_by",
+        "lines",
         "void",
     ),
     1,
-)  # fmt: skip
+)
 _DAYS_TO_THE_NEXT_MONTH = 31
 
 

@@ -12,12 +12,23 @@ from shared.storage.mongo import Db, Document
 
 _PROJECTION = dict.fromkeys(
     (
-        "kind", "reverses", "volunteer_id", "activity_id", "activity_title", "organisation_path",
-        "check_in_at", "check_out_at", "lines.minutes", "checked_in_by", "checked_out_by",
-        "recorded_by", "evidence.approved_by", "at",
+        "kind",
+        "reverses",
+        "volunteer_id",
+        "activity_id",
+        "activity_title",
+        "organisation_path",
+        "check_in_at",
+        "check_out_at",
+        "lines.minutes",
+        "checked_in_by",
+        "checked_out_by",
+        "recorded_by",
+        "evidence.approved_by",
+        "at",
     ),
     1,
-)  # fmt: skip
+)
 _BATCH_SIZE = 500
 
 

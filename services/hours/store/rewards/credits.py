@@ -14,12 +14,26 @@ from shared.storage.mongo import Db, Document
 _A_DAY = timedelta(days=1)
 _PROJECTION = dict.fromkeys(
     (
-        "kind", "reverses", "volunteer_id", "activity_id", "activity_title", "activity_kind",
-        "organisation_id", "organisation_path", "shift_id", "day", "role", "check_in_at",
-        "check_out_at", "checked_in_by", "lines", "window", "void",
+        "kind",
+        "reverses",
+        "volunteer_id",
+        "activity_id",
+        "activity_title",
+        "activity_kind",
+        "organisation_id",
+        "organisation_path",
+        "shift_id",
+        "day",
+        "role",
+        "check_in_at",
+        "check_out_at",
+        "checked_in_by",
+        "lines",
+        "window",
+        "void",
     ),
     1,
-)  # fmt: skip
+)
 
 
 class ServiceQueries:

@@ -8,9 +8,18 @@ from services.hours.domain.certificates.numbers import format_code
 from shared import paging
 
 _COPIED_FIELDS = (
-    "language", "from", "to", "issued_on", "at", "issuer_id", "issuer", "minutes", "back_minutes",
-    "left_out", "key_id",
-)  # fmt: skip
+    "language",
+    "from",
+    "to",
+    "issued_on",
+    "at",
+    "issuer_id",
+    "issuer",
+    "minutes",
+    "back_minutes",
+    "left_out",
+    "key_id",
+)
 
 
 def list_own_certificates(

@@ -8,8 +8,14 @@ from services.hours.domain.certificates.labels import LABELS
 from services.hours.domain.certificates.services import ServiceLine
 from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet
 
-_COLUMNS = (("date", 27.0), ("activity", 54.0), ("role", 24.0), ("place", 35.0),
-            ("in_charge", 16.0), ("time", 22.0))  # fmt: skip
+_COLUMNS = (
+    ("date", 27.0),
+    ("activity", 54.0),
+    ("role", 24.0),
+    ("place", 35.0),
+    ("in_charge", 16.0),
+    ("time", 22.0),
+)
 _SIZE, _STEP, _PAD = 8.5, 4.3, 1.4
 Cell = tuple[list[str], list[str]]  # main text lines, and secondary lines in grey
 

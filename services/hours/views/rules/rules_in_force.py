@@ -38,9 +38,7 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
         value, row = book.origin(key, path, day)
         items.append({"key": key, "value": value, "source": row and source(row)})
     version = book.rules_for(path, day).version
-    return {
-        "organisation_id": organisation_id, "date": day, "version": version, "items": items
-    }  # fmt: skip
+    return {"organisation_id": organisation_id, "date": day, "version": version, "items": items}
 
 
 def rules_history(
