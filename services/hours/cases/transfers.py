@@ -8,7 +8,7 @@ organisation decides. After a merger or dissolution (a succession) the successor
 from typing import Any
 
 from services.hours.domain.notice.custody import final_successor
-from services.hours.domain.notice.custody_refusals import (
+from services.hours.domain.notice.refusals import (
     HasSuccessor,
     InACircle,
     NoSuchTransfer,

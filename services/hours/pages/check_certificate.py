@@ -13,8 +13,7 @@ from services.hours.domain.certificates.formatting import (
     format_spans,
     sex,
 )
-from services.hours.domain.certificates.labels import LABELS
-from services.hours.domain.certificates.page_labels import PAGE_LABELS
+from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS
 from services.hours.domain.certificates.refusals import TooManyChecks
 from services.hours.operations.certificates.check_certificate import check_certificate
 from shared.pages import Pages

@@ -98,9 +98,6 @@ class Store:
         self.back_entries = Submissions(database, BACK_ENTRIES)
         self.corrections = Submissions(database, CORRECTIONS)
         self.proofs = Proofs(database, master or {})
-        self._open_rewards(database)
-
-    def _open_rewards(self, database: Db) -> None:
         self.offers = Offers(database)
         self.reservations = Reservations(database)
         self.honours = Records(database, HONOURS)

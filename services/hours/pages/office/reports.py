@@ -18,7 +18,7 @@ from services.hours.views.rewards.year import annual_statistics
 from services.hours.views.totals import totals_by_organisation
 from shared.auth import Identity
 from shared.ids import new_id
-from shared.pages import Form, Pages, show, t
+from shared.pages import Form, Pages, answer, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 from shared.web.problems import language
@@ -88,6 +88,13 @@ def pages(desk: Desk) -> Pages:
             units=units,
             noted=_export_log(by, desk),
         )
+
+    @routes.get("/export/now")
+    @allow("coordinator")
+    def export_progress() -> Response:
+        """Return {rows, made} for the caller's latest export; ``made`` means it has finished."""
+        export = desk.store.people.last_export(current().volunteer_id) or {}
+        return answer({"rows": export.get("rows", 0), "made": export.get("made", True)})
 
     return routes
 

@@ -19,7 +19,7 @@ from services.hours.domain.certificates.numbers import (
     parse_code,
     parse_number,
 )
-from services.hours.domain.certificates.page_labels import PAGE_LABELS
+from services.hours.domain.certificates.labels import PAGE_LABELS
 from tests.unit.hours.attendances import ZONE
 
 
