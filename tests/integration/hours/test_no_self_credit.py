@@ -43,6 +43,7 @@ REFUSED = {
     "evaluating": "about-oneself",
     "revoking honours": "about-oneself",
     "revoking trainings": "about-oneself",
+    "reinstating a training": "about-oneself",
     "revoking evaluations": "about-oneself",
     "deciding about a long day": "own-hours",
     "objecting": "own-line",
