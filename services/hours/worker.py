@@ -44,7 +44,7 @@ def build(general: Settings) -> WorkerConfig:
         outboxes=OUTBOXES,
         jobs=_jobs(context),
         may_go_on=lambda: (
-            bool(hours_settings.partition) or partitions.keep(database, partition, owner())
+            bool(hours_settings.partition) or partitions.renew_lease(database, partition, owner())
         ),
     )
 

@@ -47,7 +47,7 @@ def _prepare_evaluation(case: Case) -> None:
         raise SpeakerMissing(field="said_by")
     if activity["end"] > case.at:
         raise NotOverYet
-    if not store.services.at_activity(volunteer_id, activity):
+    if not store.services.has_attended(volunteer_id, activity):
         raise WasNotThere(field="volunteer_id")
     unique_key = ":".join((activity["_id"], volunteer_id, values["kind"]))
     if case.rows.standing(unique_key, case.session):
@@ -76,7 +76,9 @@ def _due_day(activity: Record, context: Any) -> date:
 def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     """Return the caller's activities that ended in the last three months, as choices."""
     now, paths = context.clock(), by.paths("organiser")
-    activities = context.store.copies.ended(paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES)
+    activities = context.store.copies.ended_activities(
+        paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
+    )
     return [
         (activity["_id"], f"{day(activity['end'])} {activity['title']}") for activity in activities
     ]

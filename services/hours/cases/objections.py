@@ -23,7 +23,7 @@ from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact
 from shared.contracts.hours_people import CreditHeld, HeldCreditDecided
-from shared.contracts.hours_people import ObjectionDecided as Told
+from shared.contracts.hours_people import ObjectionDecided as ObjectionDecidedEvent
 from shared.ids import id_from
 from shared.pages import t, words
 from shared.web.problems import language
@@ -96,7 +96,7 @@ def _release_hold(case: Case) -> None:
     event_data = {name: row[name] for name in ("activity_id", "activity_title", "journal_id")}
     event_data |= {"reason": row["decision"]["reason"], "verdict": row["status"]}
     case.tell(HeldCreditDecided, **event_data, volunteer_id=row["volunteer_id"])
-    case.tell(Told, **event_data, volunteer_id=row["by"])
+    case.tell(ObjectionDecidedEvent, **event_data, volunteer_id=row["by"])
 
 
 def _entry_details(record: Record, context: Any) -> list[Fact]:

@@ -6,7 +6,7 @@ from services.hours.cases.objections import OBJECTIONS
 from services.hours.cases.stars import STARS
 from services.hours.cases.transfers import TRANSFERS
 from services.hours.context import Context
-from services.hours.store.findings.rows import FindingFilter as FindingsWanted
+from services.hours.store.findings.rows import FindingFilter
 from services.hours.store.late.submissions import Submissions
 from services.hours.views.findings.findings import findings_in_scope
 from services.hours.views.late.submissions import SubmissionFilter, list_submissions
@@ -39,9 +39,9 @@ def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCo
         page = within(kind, kind.first, None, limit, by=by, context=context)
         return list(page["items"])
 
-    def filed(among: Submissions, state: str, *, waiting: bool = True) -> list[Document]:
+    def filed(repository: Submissions, state: str, *, waiting: bool = True) -> list[Document]:
         query = SubmissionFilter(None, state, waiting=waiting)
-        page = list_submissions(query, None, limit, by=by, among=among, store=store)
+        page = list_submissions(query, None, limit, by=by, repository=repository, store=store)
         return list(page["items"])
 
     checks = filed(store.corrections, "filed", waiting=False)
@@ -51,7 +51,7 @@ def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCo
         ]
     }
     if by.has("coordinator"):
-        open_findings = FindingsWanted((), None, "open")
+        open_findings = FindingFilter((), None, "open")
         pending |= {
             "approvals": list_pending_approvals(by, None, limit, store=store)["items"],
             "objections": cases(OBJECTIONS),

@@ -21,7 +21,7 @@ from services.hours.domain.notice.refusals import (
 from shared.auth import Identity
 from shared.cases import HERSELF, Case, Field, Kind, Step
 from shared.cases.kind import Record
-from shared.contracts.hours_people import TransferDecided as Told
+from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.storage.repeats import is_repeat
 
 
@@ -58,7 +58,7 @@ def _publish_decision(case: Case) -> None:
     row = case.record
     receiver = case.context.store.copies.organisation(row["to_id"]) or {"name": row["to_id"]}
     case.tell(
-        Told,
+        TransferDecidedEvent,
         volunteer_id=row["volunteer_id"],
         organisation=receiver["name"],
         verdict=row["status"],

@@ -28,10 +28,10 @@ class Scope(NamedTuple):
 
 
 class RecountPlan(NamedTuple):
-    """The claims that changed (``changes``) and the attendances to recount (``again``)."""
+    """The claims that changed (``changes``) and the attendances to recount (``recount_ids``)."""
 
     changes: Mapping[str, Claim | None]
-    again: frozenset[str]
+    recount_ids: frozenset[str]
     complete: bool
     """False if more claims remain for a later batch."""
 

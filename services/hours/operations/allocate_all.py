@@ -23,14 +23,14 @@ def allocate_all(
     *,
     store: Store,
     session: ClientSession,
-    again: Collection[str] = (),
+    recount_ids: Collection[str] = (),
 ) -> dict[str, Allocation]:
-    """Return each volunteer's allocation; ``again`` lists attendances to recount unchanged.
+    """Return each volunteer's allocation; ``recount_ids`` lists attendances to recount unchanged.
 
     If a day is over its limit, one query loads its approvals and another records the held minutes.
     """
     allocations = {
-        person: allocate(own_changes, credited.get(person, {}), days, again)
+        person: allocate(own_changes, credited.get(person, {}), days, recount_ids)
         for person, own_changes in changes.items()
     }
     over_limit = {
@@ -45,7 +45,9 @@ def allocate_all(
     )
     for person, limits in approved.items():
         own_limits = replace(days, approved=limits)
-        allocations[person] = allocate(changes[person], credited.get(person, {}), own_limits, again)
+        allocations[person] = allocate(
+            changes[person], credited.get(person, {}), own_limits, recount_ids
+        )
     store.approvals.save_days(
         [
             build_approval_request(person, day, its, days)

@@ -62,7 +62,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
 
     if newest:
         context.store.transaction(write)
-    context.store.traces.keep(traces)
+    context.store.traces.save(traces)
     return outcomes
 
 

@@ -34,7 +34,7 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, store: Store) -> 
     held = [is_unidentified(e) and e["data"]["volunteer_id"] in waiting for e in events]
     rest = [event for event, is_held in zip(events, held, strict=True) if not is_held]
     outcomes = iter(credit(rest) if rest else [])
-    store.unidentified.keep([event for event, is_held in zip(events, held, strict=True) if is_held])
+    store.unidentified.save([event for event, is_held in zip(events, held, strict=True) if is_held])
     credit_identified(waiting, credit, store=store)  # in case of identification between the reads
     return [Done() if is_held else next(outcomes) for is_held in held]
 

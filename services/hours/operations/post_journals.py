@@ -31,7 +31,7 @@ class Entry:
 
     volunteer_id: str
     allocation: Allocation
-    free: Mapping[str, int]
+    next_entries: Mapping[str, int]
     """The next journal sequence number by attendance id; 0 if absent."""
     request_id: str
     reason: str | None = None
@@ -67,7 +67,9 @@ def _build_posting(
 ) -> tuple[list[Journal], Event]:
     """Build one posting's journals and the event that notifies the volunteer."""
     reason = entry.reason if posting.asked and entry.reason else reversal_reason(posting)
-    written = journals_for_posting(posting, entry.free.get(posting.attendance_id, 0), reason, at)
+    written = journals_for_posting(
+        posting, entry.next_entries.get(posting.attendance_id, 0), reason, at
+    )
     last = written[-1]
     if posting.credited and not entry_number(last):
         return written, tell_credit(last, zone, entry.request_id)

@@ -17,7 +17,7 @@ from services.hours.pages import (
     transfer,
     wallet,
 )
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from shared.pages import Pages
 
 
@@ -39,6 +39,6 @@ def blueprints(context: Context) -> list[Pages]:
         account.pages(context),
         *health.routes(context.store),
         *office.routes(
-            Desk(context.store, context.clock, context.settings, context.zone, context.url)
+            OfficeContext(context.store, context.clock, context.settings, context.zone, context.url)
         ),
     ]

@@ -54,7 +54,7 @@ def _add_list_route(routes: Pages, store: Store) -> None:
     def mine() -> Response:
         """List the caller's requests, newest first."""
         page = list_own_submissions(
-            cursor(), PAGE_SIZE, by=current(), among=store.corrections, store=store
+            cursor(), PAGE_SIZE, by=current(), repository=store.corrections, store=store
         )
         return show(
             "hours/corrections.html",
@@ -78,7 +78,7 @@ def _add_request_route(routes: Pages, context: Context) -> None:
         if upload:
             corrections = context.store.corrections
             attach_proof(
-                correction["_id"], upload, by=current(), among=corrections, context=context
+                correction["_id"], upload, by=current(), repository=corrections, context=context
             )
         return correction
 
@@ -102,7 +102,7 @@ def _add_request_route(routes: Pages, context: Context) -> None:
             status=form.status,
             back=("/hours", t("我的时长", "My hours")),
             form=form,
-            stood=original,
+            original=original,
         )
 
 
@@ -119,7 +119,9 @@ def _add_detail_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def proof(key: str) -> Response:
         """Download the evidence."""
-        return as_download(read_proof(key, by=current(), among=corrections, store=context.store))
+        return as_download(
+            read_proof(key, by=current(), repository=corrections, store=context.store)
+        )
 
     _add_edit_routes(routes, context)
 
@@ -134,7 +136,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         form = Form()
         if form.attempt(
             lambda: attach_proof(
-                key, _require_upload(), by=current(), among=corrections, context=context
+                key, _require_upload(), by=current(), repository=corrections, context=context
             )
         ):
             return done(f"{HREF}/{key}", "证明已上传。", "Evidence uploaded.")
@@ -146,7 +148,9 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         """Withdraw the caller's request."""
         form = Form()
         if form.attempt(
-            lambda: withdraw_submission(key, by=current(), among=corrections, store=context.store)
+            lambda: withdraw_submission(
+                key, by=current(), repository=corrections, store=context.store
+            )
         ):
             return done(f"{HREF}/{key}", "申请已撤回。", "Your request was withdrawn.")
         return _render_correction(key, form, context)
@@ -168,13 +172,13 @@ def _require_upload() -> Upload:
 
 def _render_correction(key: str, form: Form, context: Context) -> Response:
     store = context.store
-    correction = read_submission(key, by=current(), among=store.corrections, context=context)
+    correction = read_submission(key, by=current(), repository=store.corrections, context=context)
     return show(
         "hours/correction.html",
         title=correction["activity_title"],
         status=form.status,
         back=(HREF, t("我的更正申请", "My correction requests")),
         form=form,
-        one=correction,
+        correction=correction,
         mine=correction["filed_by"] == current().volunteer_id,
     )

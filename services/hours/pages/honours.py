@@ -60,8 +60,8 @@ def honour_pages(context: Context) -> Pages:
             "hours/honours.html",
             title=t("荣誉、培训与评价", "Honours, training and evaluations"),
             back=("/hours", t("我的时长", "My hours")),
-            found=records,
-            onward={
+            records=records,
+            next_urls={
                 name: next_page_url(f"/honours?kind={name}", page["next_cursor"])
                 for name, page in records.items()
             },

@@ -86,7 +86,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(HREF, t("我的证明", "My certificates")),
             form=form,
-            found=activities,
+            activities=activities,
             to_choose=[
                 (activity["activity_id"], _activity_label(activity))
                 for activity in activities[:_MAX_CHOICES]

@@ -40,7 +40,7 @@ def pages(context: Context) -> Pages:
         )
         summary = {} if cursor() else _statement_summary(volunteer_id, context)
         return show(
-            "hours/pass_book.html",
+            "hours/statement.html",
             title=t("我的时长", "My hours"),
             lines=lines["items"],
             next_href=next_page_url("/hours", lines["next_cursor"]),

@@ -56,7 +56,9 @@ def _render_page(form: Form, context: Context) -> Response:
     store, by = context.store, current()
     volunteer_id, search_term = by.volunteer_id, request.values.get("q", "").strip()[:100]
     rows = hers(TRANSFERS, None, _MAX_REQUESTS, by=by, context=context)["items"]
-    recorded = {row["_id"]: row["minutes"] for row in store.served_by.organisations(volunteer_id)}
+    recorded = {
+        row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)
+    }
     custodians = {key: store.cases.custodian(volunteer_id, key) for key in recorded}
     # Records of a merged organisation cannot return to it, and a pending request comes first.
     blocked = {
@@ -81,7 +83,7 @@ def _render_page(form: Form, context: Context) -> Response:
         status=form.status,
         back=("/honours", t("荣誉、培训与评价", "Honours, training and evaluations")),
         form=form,
-        wanted=search_term,
+        search_term=search_term,
         sources=[(key, f"{names.get(key, key)} · {minutes(recorded[key])}") for key in recorded],
         elsewhere=[
             (key, names.get(key, key), names.get(custodian, custodian))

@@ -157,11 +157,11 @@ def _confirm_or_send(
         return done(back, "已送出，谢谢您。", "Time credits sent. Thank you.")
     hidden_fields = {name: request.form.get(name, "") for name in schema.fields}
     return show(
-        "hours/sure.html",
+        "hours/confirm_gift.html",
         title=t("请确认", "Please confirm"),
         receiver=form.result[0],
         gift=form.result[1],
-        kept=hidden_fields,
+        hidden_fields=hidden_fields,
         back=(back, t("取消", "Cancel")),
     )
 

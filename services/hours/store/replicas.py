@@ -129,10 +129,10 @@ class Copies(copies.Copies):
         )
         return row.get("void_reason") if row else None
 
-    def activity_of(self, shift_id: str) -> Document | None:
+    def activity_for_shift(self, shift_id: str) -> Document | None:
         return self._activities.find_one({"shifts.shift_id": shift_id})
 
-    def ended(
+    def ended_activities(
         self, paths: Iterable[str], first: datetime, last: datetime, limit: int
     ) -> list[Document]:
         """Return activities under ``paths`` that ended in the time range, newest first."""

@@ -24,7 +24,7 @@ class Unidentified:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def keep(self, events: Sequence[Event]) -> None:
+    def save(self, events: Sequence[Event]) -> None:
         """Store the latest revision of each attendance."""
         writes = []
         for event in events:

@@ -53,7 +53,7 @@ def monthly_hours(
     span = (first.begins(context.zone), last.plus(1).begins(context.zone))
     totals = {
         row["_id"]: row
-        for row in context.store.served_by.months(volunteer_id, *span, context.zone.key)
+        for row in context.store.volunteer_totals.months(volunteer_id, *span, context.zone.key)
     }
     months = [first.plus(step) for step in range(count)]
     return [

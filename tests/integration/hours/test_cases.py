@@ -7,7 +7,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.pages import pages
 from shared.cases.routes import routes
@@ -73,7 +73,7 @@ def app(bank: Bank, standing: Any) -> Iterator[Flask]:
     bank.keep(OrganisationChanged, organisation("县", f"/{COUNTY}/"), organisation("湖镇", PATH))
     people = (person(who, PATH, number=f"V{who[0]}", name=who[0]) for who in (HER, OTHER, THIRD))
     bank.keep(VolunteerRegistered, *people)
-    context = Desk(bank.store, bank.clock, bank.settings, ZONE, "http://kindhours.test")
+    context = OfficeContext(bank.store, bank.clock, bank.settings, ZONE, "http://kindhours.test")
     settings = standing.app.extensions["kindhours"].settings
     made = routes(LOAN, context, "loans")
     found = create_app(

@@ -41,7 +41,7 @@ def test_an_activity_is_kept_with_its_span(bank: Bank) -> None:
     settle(handler, bank.handlers[handler], [event])
     row = bank.store.copies.activity(data["activity_id"])
     assert row
-    assert bank.store.copies.activity_of(data["shifts"][0]["shift_id"]) == row
+    assert bank.store.copies.activity_for_shift(data["shifts"][0]["shift_id"]) == row
     assert row["end"] == max(one["end"] for one in row["shifts"])
     assert row["end"].tzinfo is not None
 

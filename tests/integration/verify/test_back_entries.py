@@ -27,8 +27,8 @@ def entry(world: World) -> str:
     store, sha256 = Store(world.databases.hours, {1: b"m" * 32}), hashlib.sha256(PROOF).hexdigest()
     begin = START + timedelta(hours=4)
     facts = {"sha256": sha256, "kind": "application/pdf", "bytes": len(PROOF), "at": START}
-    file_id = store.proofs.keep(PROOF, facts, START)
-    store.transaction(lambda session: store.proofs.name(file_id, None, START, session))
+    file_id = store.proofs.save(PROOF, facts, START)
+    store.transaction(lambda session: store.proofs.mark_linked(file_id, None, START, session))
     row: Document = {
         "_id": id_from("back entry"),
         "volunteer_id": PEOPLE[0],

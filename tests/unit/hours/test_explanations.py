@@ -106,9 +106,9 @@ def test_one_minute_counts_in_the_singular() -> None:
             attendance("09:00", "17:20", ("09:00", "18:00")),
             Rules(step=15, break_minutes=10, travel_minutes=11),
             (
-                "480 minutes credited; 10 minutes deducted for breaks; rounded down to a multiple of 15 "
-                "minutes; includes 11 minutes of travel time; 11 more are over the limit of 480 minutes "
-                "a day and will count once approved"
+                "480 minutes credited; 10 minutes deducted for breaks; "
+                "rounded down to a multiple of 15 minutes; includes 11 minutes of travel time; "
+                "11 more are over the limit of 480 minutes a day and will count once approved"
             ),
             (
                 "计 480 分钟；扣除休息 10 分钟；按 15 分钟向下取整；含路途 11 分钟；"

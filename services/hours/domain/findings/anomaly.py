@@ -33,7 +33,7 @@ def build_anomaly(
     kind: str, about: Iterable[str], lines: Sequence[CreditRow], **facts: Any
 ) -> Anomaly:
     """Build an anomaly from the lines, owned by the lowest organisation that contains them all."""
-    ordered = sorted(lines, key=lambda line: (line.came, line.journal_id))
+    ordered = sorted(lines, key=lambda line: (line.check_in_at, line.journal_id))
     return Anomaly(
         kind,
         tuple(about),
@@ -42,6 +42,6 @@ def build_anomaly(
         sorted({staff_id for line in ordered for staff_id in line.recorders})[:MAX_PEOPLE],
         [line.journal_id for line in ordered[:MAX_EVIDENCE]],
         len(ordered),
-        max(line.came for line in ordered),
+        max(line.check_in_at for line in ordered),
         facts,
     )

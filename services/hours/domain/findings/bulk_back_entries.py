@@ -20,7 +20,7 @@ def detect_bulk_back_entries(
     """Flag a person whose back-entries for many volunteers were credited on one local day."""
 
     def key(line: CreditRow) -> tuple[str, str] | None:
-        if line.way != BACK_ENTRY or line.recorded_by is None:
+        if line.checked_in_by != BACK_ENTRY or line.recorded_by is None:
             return None
         return line.recorded_by, local_day(line.at, zone).isoformat()
 

@@ -19,18 +19,18 @@ class Location(NamedTuple):
 
 
 class CreditRow(NamedTuple):
-    """An active credit. ``minutes`` is the credited time; ``way`` is the check-in method."""
+    """An active credit. ``checked_in_by`` and ``checked_out_by`` are methods, not people."""
 
     journal_id: str
     volunteer_id: str
     activity_id: str
     activity_title: str
     organisation_path: str
-    came: datetime
-    left: datetime
+    check_in_at: datetime
+    check_out_at: datetime
     minutes: int
-    way: str
-    left_by: str
+    checked_in_by: str
+    checked_out_by: str
     recorded_by: str | None
     approved_by: str | None
     at: datetime

@@ -18,12 +18,12 @@ def detect_impossible_travel(lines: Iterable[CreditRow], limits: Thresholds) -> 
     """
     located = (line for line in lines if line.place and line.minutes > 0)
     for volunteer_id, own_lines in group_by(located, lambda line: line.volunteer_id).items():
-        ordered = sorted(own_lines, key=lambda line: (line.came, line.journal_id))
+        ordered = sorted(own_lines, key=lambda line: (line.check_in_at, line.journal_id))
         for first, second in pairwise(ordered):
-            if first.place is None or second.place is None or first.left_by == "system":
+            if first.place is None or second.place is None or first.checked_out_by == "system":
                 continue
             metres = metres_between(first.place, second.place)
-            seconds = (second.came - first.left).total_seconds()
+            seconds = (second.check_in_at - first.check_out_at).total_seconds()
             reach = limits.apart_speed / 3.6 * max(0.0, seconds)
             if metres >= limits.apart_metres and metres > reach:
                 facts = {"metres": round(metres), "between": max(0, int(seconds // 60))}

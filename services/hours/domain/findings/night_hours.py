@@ -34,12 +34,15 @@ def _night_minutes(line: CreditRow, limits: Thresholds, zone: tzinfo) -> int:
     if line.minutes <= 0:
         return 0
     wraps = limits.night_from > limits.night_until
-    day, last = local_day(line.came, zone) - timedelta(days=1), local_day(line.left, zone)
+    day, last = (
+        local_day(line.check_in_at, zone) - timedelta(days=1),
+        local_day(line.check_out_at, zone),
+    )
     seconds = 0.0
     while day <= last:
         begin = datetime.combine(day, time(limits.night_from), zone)
         end = datetime.combine(day + timedelta(days=wraps), time(limits.night_until), zone)
-        within = (min(line.left, end) - max(line.came, begin)).total_seconds()
+        within = (min(line.check_out_at, end) - max(line.check_in_at, begin)).total_seconds()
         seconds += max(0.0, within)
         day += timedelta(days=1)
     return int(seconds // 60)

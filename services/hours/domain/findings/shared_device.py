@@ -19,7 +19,7 @@ def detect_shared_device(
     """Flag devices that checked in many volunteers on one local day."""
 
     def key(line: CreditRow) -> tuple[str, str] | None:
-        return (line.device, local_day(line.came, zone).isoformat()) if line.device else None
+        return (line.device, local_day(line.check_in_at, zone).isoformat()) if line.device else None
 
     for (device, day), group in group_by(lines, key).items():
         if (people_count := len(distinct_volunteers(group))) >= limits.device_people:

@@ -24,7 +24,7 @@ def detect_unattended(
     Skips the activities in ``attended`` (had an on-site check-in) and ``objected`` (already have an
     objection).
     """
-    back_entries = (line for line in lines if line.way == BACK_ENTRY)
+    back_entries = (line for line in lines if line.checked_in_by == BACK_ENTRY)
     for activity_id, group in group_by(back_entries, lambda line: line.activity_id).items():
         if activity_id in attended or activity_id in objected:
             continue

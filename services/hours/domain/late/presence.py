@@ -80,9 +80,9 @@ def must_be_within_shift(
     *,
     now: datetime,
     zone: tzinfo,
-    stood: Collection[datetime] = (),
+    original_times: Collection[datetime] = (),
 ) -> None:
-    """Check the record's times against its shift. Existing times in ``stood`` may lie outside it.
+    """Check the record's times against its shift. The ``original_times`` may lie outside it.
 
     Raises IntervalBackwards, IntervalAhead, IntervalOutside.
     """
@@ -94,7 +94,7 @@ def must_be_within_shift(
     opens = record["shift_start"] - timedelta(minutes=rules.grace_before)
     closes = record["shift_end"] + timedelta(minutes=rules.grace_after)
     for field in ("check_in_at", "check_out_at"):
-        if record[field] not in stood and not opens <= record[field] <= closes:
+        if record[field] not in original_times and not opens <= record[field] <= closes:
             times = {"opens": _format_time(opens, zone), "closes": _format_time(closes, zone)}
             raise refusals.IntervalOutside(field=field, **times)
 

@@ -21,10 +21,10 @@ from services.hours.domain.ledger.blocks import (
 
 @dataclass(slots=True)
 class _Chain:
-    """A chain's last linked block (``head``) and blocks awaiting a predecessor (``further``)."""
+    """A chain's last linked block (``head``) and blocks awaiting a predecessor (``unlinked``)."""
 
     head: Head = field(default_factory=Head)
-    further: dict[int, tuple[bytes, Head]] = field(default_factory=dict)
+    unlinked: dict[int, tuple[bytes, Head]] = field(default_factory=dict)
 
 
 class LedgerVerifier:
@@ -83,7 +83,7 @@ class LedgerVerifier:
     def last_block_numbers(self) -> dict[str, int]:
         """Return the number of each chain's last block."""
         return {
-            name: max(chain.head.number, *chain.further, 0) for name, chain in self._chains.items()
+            name: max(chain.head.number, *chain.unlinked, 0) for name, chain in self._chains.items()
         }
 
     def _check_journals(self, block: Block, names: Sequence[str]) -> Iterator[str]:
@@ -110,9 +110,11 @@ class LedgerVerifier:
 
     def _link(self, name: str, number: int, previous: bytes, digest: bytes) -> None:
         chain = self._chains.setdefault(name, _Chain())
-        chain.further[number] = (previous, Head(number, digest))
-        while (after := chain.further.get(chain.head.number + 1)) and after[0] == chain.head.digest:
-            chain.head = chain.further.pop(chain.head.number + 1)[1]
+        chain.unlinked[number] = (previous, Head(number, digest))
+        while (after := chain.unlinked.get(chain.head.number + 1)) and after[
+            0
+        ] == chain.head.digest:
+            chain.head = chain.unlinked.pop(chain.head.number + 1)[1]
 
 
 def _is_readable(block: Block) -> bool:
@@ -129,7 +131,7 @@ def _is_readable(block: Block) -> bool:
 def _gaps(name: str, chain: _Chain) -> Iterator[str]:
     """Yield a problem for each missing block or broken link in the chain."""
     before = chain.head
-    for number, (previous, head) in sorted(chain.further.items()):
+    for number, (previous, head) in sorted(chain.unlinked.items()):
         if number > before.number + 1:
             first, last = block_id(name, before.number + 1), block_id(name, number - 1)
             yield (

@@ -40,14 +40,16 @@ def blueprint(context: Context) -> Routes:
         status = "filed" if args["waiting"] else args["status"]
         query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return list_submissions(query, *page, by=current(), among=store.back_entries, store=store)
+        return list_submissions(
+            query, *page, by=current(), repository=store.back_entries, store=store
+        )
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     @routes.response(200, schemas.BackEntry())
     def get_back_entry(key: str) -> dict[str, Any]:
         """Get a back-entry (its volunteer or organisers in scope)."""
-        return read_submission(key, by=current(), among=store.back_entries, context=context)
+        return read_submission(key, by=current(), repository=store.back_entries, context=context)
 
     @routes.post("")
     @allow("organiser")
@@ -66,7 +68,9 @@ def blueprint(context: Context) -> Routes:
         """Withdraw a back-entry you submitted."""
         by = current()
         return serialise_submission(
-            withdraw_submission(key, by=by, among=context.store.back_entries, store=context.store),
+            withdraw_submission(
+                key, by=by, repository=context.store.back_entries, store=context.store
+            ),
             store=context.store,
         )
 

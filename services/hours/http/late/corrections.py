@@ -42,7 +42,9 @@ def blueprint(context: Context) -> Routes:
         status = "checked" if args["waiting"] else args["status"]
         query = SubmissionFilter(args["organisation_id"], status, args["waiting"])
         page = (args["cursor"], args["limit"])
-        return list_submissions(query, *page, by=current(), among=store.corrections, store=store)
+        return list_submissions(
+            query, *page, by=current(), repository=store.corrections, store=store
+        )
 
     @routes.get("/me")
     @allow("volunteer")
@@ -51,14 +53,14 @@ def blueprint(context: Context) -> Routes:
     def get_my_corrections(args: dict[str, Any]) -> dict[str, Any]:
         """List your correction requests, newest first."""
         page = (args["cursor"], args["limit"])
-        return list_own_submissions(*page, by=current(), among=store.corrections, store=store)
+        return list_own_submissions(*page, by=current(), repository=store.corrections, store=store)
 
     @routes.get("/<string:key>")
     @allow("volunteer")
     @routes.response(200, schemas.CorrectionRequest())
     def get_correction(key: str) -> dict[str, Any]:
         """Get a correction request (its author or organisers in scope)."""
-        return read_submission(key, by=current(), among=store.corrections, context=context)
+        return read_submission(key, by=current(), repository=store.corrections, context=context)
 
     @routes.post("")
     @allow("volunteer")
@@ -78,7 +80,9 @@ def blueprint(context: Context) -> Routes:
         """Withdraw your correction request."""
         by = current()
         return serialise_submission(
-            withdraw_submission(key, by=by, among=context.store.corrections, store=context.store),
+            withdraw_submission(
+                key, by=by, repository=context.store.corrections, store=context.store
+            ),
             store=context.store,
         )
 

@@ -25,7 +25,7 @@ _UPLOAD_ENDPOINT = "post_proof"
 
 
 def add_proof_routes(
-    routes: Routes, among: Submissions, answer: Schema, *, role: str, context: Context
+    routes: Routes, repository: Submissions, answer: Schema, *, role: str, context: Context
 ) -> None:
     """Add ``POST`` and ``GET`` routes for ``/{id}/proof``.
 
@@ -44,7 +44,7 @@ def add_proof_routes(
         upload = Upload(file.read(), file.filename or "", file.mimetype or "")
         by = current()
         return serialise_submission(
-            attach_proof(key, upload, by=by, among=among, context=context),
+            attach_proof(key, upload, by=by, repository=repository, context=context),
             store=context.store,
         )
 
@@ -53,7 +53,9 @@ def add_proof_routes(
     @sends(routes, *MEDIA_TYPES)
     def get_proof(key: str) -> Response:
         """Download the evidence (its submitter or organisers in scope)."""
-        return as_download(read_proof(key, by=current(), among=among, store=context.store))
+        return as_download(
+            read_proof(key, by=current(), repository=repository, store=context.store)
+        )
 
 
 def as_download(proof: Download) -> Response:

@@ -27,10 +27,10 @@ def detect(*, context: Context, limits: Thresholds) -> int:
     if last.get("day") == day and not (requested_at and scanned_at and requested_at >= scanned_at):
         return 0
     since = now - timedelta(days=limits.days)
-    lines = context.store.presences.since(since, context.store.traces.since(since))
+    lines = context.store.detector_queries.since(since, context.store.traces.since(since))
     attended, objected = (
-        context.store.presences.attended(lines),
-        context.store.presences.objected(lines),
+        context.store.detector_queries.attended(lines),
+        context.store.detector_queries.objected(lines),
     )
     anomalies = run_detectors(lines, limits, context.zone, attended=attended, objected=objected)
     new = _save_findings(anomalies, now, context.store)
@@ -53,7 +53,7 @@ def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) ->
         elif anomaly.size >= REOPEN_FACTOR * previous["size"]:
             reopened = _build_finding(id_from(base, previous["_id"]), base, anomaly, now)
             new.append({**reopened, "again_after": previous["_id"]})
-    store.findings.keep(new, grown)
+    store.findings.save(new, grown)
     return len(new)
 
 

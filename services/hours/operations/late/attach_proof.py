@@ -30,7 +30,7 @@ def prepare_proof(upload: Upload) -> Upload:
 
 
 def attach_proof(
-    key: str, upload: Upload, *, by: Identity, among: Submissions, context: Context
+    key: str, upload: Upload, *, by: Identity, repository: Submissions, context: Context
 ) -> Document:
     """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
@@ -38,7 +38,7 @@ def attach_proof(
     files. Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled, ProofKindWrong,
     ProofTooLarge.
     """
-    record = _get_own_record(key, by, among)
+    record = _get_own_record(key, by, repository)
     upload = prepare_proof(upload)
     kind, sha256 = detect_media_type(upload), hashlib.sha256(upload.data).hexdigest()
     if record["proof"] and record["proof"]["sha256"] == sha256:
@@ -46,14 +46,14 @@ def attach_proof(
     must_be_open(record, "filed", "checked")
     at = context.clock()
     metadata = {"sha256": sha256, "kind": kind, "bytes": len(upload.data), "at": at}
-    file_id = context.store.proofs.keep(upload.data, {**metadata, "proves": key}, at)
+    file_id = context.store.proofs.save(upload.data, {**metadata, "proves": key}, at)
 
     def link_file(session: ClientSession) -> Document:
-        record = _get_own_record(key, by, among, session)
+        record = _get_own_record(key, by, repository, session)
         must_be_open(record, "filed", "checked")
         old_file_id: ObjectId | None = (record["proof"] or {}).get("file_id")
-        context.store.proofs.name(file_id, old_file_id, at, session)
-        return among.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
+        context.store.proofs.mark_linked(file_id, old_file_id, at, session)
+        return repository.save(key, {"proof": {"file_id": file_id, **metadata}}, session)
 
     try:
         return context.store.transaction(link_file)
@@ -63,8 +63,8 @@ def attach_proof(
 
 
 def _get_own_record(
-    key: str, by: Identity, among: Submissions, session: ClientSession | None = None
+    key: str, by: Identity, repository: Submissions, session: ClientSession | None = None
 ) -> Document:
-    record = among.get(key, session)
+    record = repository.get(key, session)
     must_be_submitter(by.volunteer_id, record)
     return record

@@ -93,7 +93,9 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
     is_credited = last is not None and last["kind"] == "credit"
     old_times = (last["check_in_at"], last["check_out_at"]) if last and is_credited else ()
     rules = rules_for_shift(request, context)
-    must_be_within_shift(request, rules, now=transaction.at, zone=context.zone, stood=old_times)
+    must_be_within_shift(
+        request, rules, now=transaction.at, zone=context.zone, original_times=old_times
+    )
     if last and is_credited:
         must_differ(request, last)
         if "evidence" not in last:

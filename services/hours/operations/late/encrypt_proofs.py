@@ -21,13 +21,13 @@ def seal_proofs(*, context: Context) -> int:
 
 def _encrypt_file(old: Document, context: Context) -> None:
     at, metadata = context.clock(), old["metadata"]
-    encrypted_id = context.store.proofs.keep(
+    encrypted_id = context.store.proofs.save(
         b"".join(context.store.proofs.read(old["_id"])), metadata, at
     )
 
     def relink(session: ClientSession) -> None:
         for records in (context.store.back_entries, context.store.corrections):
             records.relink_proof(encrypted_id, old["_id"], session)
-        context.store.proofs.name(encrypted_id, old["_id"], at, session)
+        context.store.proofs.mark_linked(encrypted_id, old["_id"], at, session)
 
     context.store.transaction(relink)

@@ -57,7 +57,7 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
 
 def _get_authorised_activity(presence: Presence, by: Identity, store: Store) -> Document:
     """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
-    activity = store.copies.activity_of(presence.shift_id)
+    activity = store.copies.activity_for_shift(presence.shift_id)
     if activity is None:
         raise NoSuchShift(field="shift_id")
     by.must_reach("organiser", store.copies.path_of(activity))

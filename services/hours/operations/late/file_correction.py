@@ -94,7 +94,11 @@ def _record_for_entry(
     must_be_recent(record, now)
     old_times = (last["check_in_at"], last["check_out_at"])
     must_be_within_shift(
-        record, rules_for_shift(record, context), now=now, zone=context.zone, stood=old_times
+        record,
+        rules_for_shift(record, context),
+        now=now,
+        zone=context.zone,
+        original_times=old_times,
     )
     must_differ(record, last)
     attendance_id = last["attendance_id"]
@@ -109,7 +113,7 @@ def _record_for_shift(
     now: datetime,
     session: ClientSession,
 ) -> Document:
-    activity = context.store.copies.activity_of(correction.shift_id or "")
+    activity = context.store.copies.activity_for_shift(correction.shift_id or "")
     if activity is None:
         raise NoSuchShift(field="shift_id")
     presence = Presence(

@@ -9,18 +9,20 @@ from shared.auth import Identity
 from shared.storage.mongo import Document
 
 
-def withdraw_submission(key: str, *, by: Identity, among: Submissions, store: Store) -> Document:
+def withdraw_submission(
+    key: str, *, by: Identity, repository: Submissions, store: Store
+) -> Document:
     """Withdraw and return the record. Idempotent.
 
     Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled.
     """
 
     def write(session: ClientSession) -> Document:
-        record = among.get(key, session)
+        record = repository.get(key, session)
         must_be_submitter(by.volunteer_id, record)
         if record["status"] == "withdrawn":
             return record
         must_be_open(record, "filed", "checked")
-        return among.withdraw(key, session)
+        return repository.withdraw(key, session)
 
     return store.transaction(write)

@@ -33,7 +33,7 @@ def post_currency(
     batch: dict[str, CurrencyJournal] = {}
     for journal in journals:
         batch.setdefault(journal["_id"], journal)
-    existing_ids = store.currency_journals.known(list(batch), session) if batch else set()
+    existing_ids = store.currency_journals.existing_ids(list(batch), session) if batch else set()
     fresh = [journal for key, journal in batch.items() if key not in existing_ids]
     if not fresh:
         return []

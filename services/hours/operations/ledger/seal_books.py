@@ -19,7 +19,7 @@ def seal_books(*, context: Context) -> list[Seal]:
         previous = context.store.seals.last(chain)
         if previous and (previous["_id"] >= seal_id(chain, day) or previous["page"] >= head.number):
             continue
-        journals = context.store.seals.journals(
+        journals = context.store.seals.count_journals(
             chain, previous["page"] if previous else 0, head.number
         )
         seal = build_seal(chain, day, head, previous, journals=journals, at=at)

@@ -82,7 +82,7 @@ def _earning_journals(
     today = now.astimezone(context.zone).date()
     people = context.store.copies.people({credit["volunteer_id"] for credit in credits_}, session)
     wallets = context.store.wallets.get_many([volunteer_wallet(key) for key in people], session)
-    earned_ids = context.store.currency_journals.known(
+    earned_ids = context.store.currency_journals.existing_ids(
         [f"earn:{credit['_id']}" for credit in credits_], session
     )
     balances = {name: wallet.get("minutes", 0) for name, wallet in wallets.items()}

@@ -34,7 +34,7 @@ def _process_chain(chain: str, context: Context) -> int:
             if journal["kind"] == "reversal":
                 context.store.notices.remove_line(journal["reverses"])
                 context.store.transaction(partial(_reverse_earning, journal, context))
-        context.store.notices.follow(block)
+        context.store.notices.mark_processed(block)
     return len(blocks)
 
 

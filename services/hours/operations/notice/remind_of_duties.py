@@ -22,12 +22,12 @@ def remind_of_duties(*, context: Context) -> int:
     )
     tasks = [
         build_duty(duties.CLOSE, row, row["end"], calendar)
-        for row in context.store.waiting.activities(["/"], now, _MAX_ACTIVITIES)
+        for row in context.store.pending_tasks.activities(["/"], now, _MAX_ACTIVITIES)
     ]
     due = {_reminder_id(task): task for task in tasks if task.stage and task.person_id}
-    already_sent = context.store.waiting.sent_reminder_ids(list(due))
+    already_sent = context.store.pending_tasks.sent_reminder_ids(list(due))
     return sum(
-        context.store.waiting.remind(_build_reminder(key, task, context.clock))
+        context.store.pending_tasks.remind(_build_reminder(key, task, context.clock))
         for key, task in due.items()
         if key not in already_sent
     )

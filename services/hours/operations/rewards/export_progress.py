@@ -11,4 +11,4 @@ def record_export_progress(key: str, rows: int | None, *, store: Store) -> None:
     if rows is None:
         store.people.finish_export(key)
     elif rows % PROGRESS_INTERVAL == 0:
-        store.people.export_written(key, rows)
+        store.people.set_export_progress(key, rows)

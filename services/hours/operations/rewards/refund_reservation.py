@@ -75,7 +75,7 @@ def refund_in_transaction(
         key, REFUND, lines, at=at, by=by, reason=row["title"], refers=row["_id"]
     )
     post_currency([refund], store=store, session=session, at=at)
-    store.offers.move(row["offer_id"], 1, session)
+    store.offers.adjust_stock(row["offer_id"], 1, session)
     names = ("volunteer_id", "title", "place", "minutes")
     data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
     changes = {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}}

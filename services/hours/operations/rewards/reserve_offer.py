@@ -56,7 +56,7 @@ def reserve_offer(
         if minutes not in (None, offer["minutes"]):
             raise PriceChanged(minutes=offer["minutes"])
         _must_have_enough_hours(person, at, context, session)
-        if not context.store.offers.move(offer_id, -1, session):
+        if not context.store.offers.adjust_stock(offer_id, -1, session):
             raise SoldOut
         row = _build_reservation(key, code, offer, person, at, context.zone)
         _pay(row, context.store, session)

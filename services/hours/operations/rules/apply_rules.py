@@ -56,7 +56,7 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
             "cursor": "",
             "carried": 0,
             "done": 0,
-            "total": context.store.served.count(),
+            "total": context.store.recounts.count(),
             "request_id": request_id.get(),
             "applied": {**approval, **sums, "begins_at": now + PROPAGATION_DELAY},
         }

@@ -127,7 +127,7 @@ def _recount_day(
     midnight = datetime.combine(day, datetime.min.time(), context.zone)
     reach = timedelta(minutes=2 * REACH)
     first, last = midnight - reach, midnight + timedelta(days=1) + reach
-    journals = context.store.served.between([volunteer_id], first, last, session)
+    journals = context.store.recounts.between([volunteer_id], first, last, session)
     claims: dict[str, Claim] = {claim.attendance_id: claim for claim in unreversed_claims(journals)}
     recount_ids = {
         key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
@@ -136,7 +136,7 @@ def _recount_day(
         {volunteer_id: {}},
         {volunteer_id: claims},
         days,
-        again=recount_ids,
+        recount_ids=recount_ids,
         store=context.store,
         session=session,
     )

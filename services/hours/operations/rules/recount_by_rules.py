@@ -47,7 +47,7 @@ def recount_by_rules(*, context: Context) -> int:
 
 def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
-    people = context.store.served.people(trial["cursor"], JOURNALS_PER_STEP)
+    people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
     book = context.store.rules.book(fresh=True).with_row(trial_row)
     lines = []
@@ -63,10 +63,10 @@ def _simulate_step(trial: Document, context: Context) -> None:
             lines.append(line)
     if trial["tries"] > 1:
         context.store.trials.delete_lines(trial["_id"], people)
-    context.store.trials.keep(lines)
+    context.store.trials.save_lines(lines)
     sums = {"done": len(people), **_gain_and_loss([result["difference"] for result in lines])}
     end = {} if people else {"state": COUNTED, "working": False}
-    context.store.trials.move(trial, {"cursor": people[-1] if people else "", **end}, sums)
+    context.store.trials.advance(trial, {"cursor": people[-1] if people else "", **end}, sums)
 
 
 def _simulate_volunteer(
@@ -108,7 +108,7 @@ def _result_row(trial: Document, person: str, allocation: Allocation) -> Documen
 
 def _apply_step(trial: Document, context: Context, at: datetime) -> None:
     """Apply one step and advance the cursor in the same transaction, so no step runs twice."""
-    people = context.store.served.people(trial["cursor"], JOURNALS_PER_STEP)
+    people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
     days = DailyLimits(context.store.rules.book(fresh=True), context.zone)
 
     def write(session: ClientSession) -> None:
@@ -136,7 +136,7 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
         changes: Document = {"cursor": cursor, "carried": carried}
         if not people:
             changes |= {"cursor": "", "state": APPLIED, "working": False}
-        context.store.trials.move(trial, changes, _step_totals(entries, differences), session)
+        context.store.trials.advance(trial, changes, _step_totals(entries, differences), session)
         post_journals(entries, context=context, session=session, at=at)
 
     context.store.transaction(write)
@@ -157,7 +157,12 @@ def _recount_volunteer(
     if not recount_ids and not changes:
         return Allocation([], {}), True
     allocations = allocate_all(
-        {person: changes}, {person: claims}, days, store=store, session=session, again=recount_ids
+        {person: changes},
+        {person: claims},
+        days,
+        store=store,
+        session=session,
+        recount_ids=recount_ids,
     )
     return allocations[person], complete
 
@@ -201,6 +206,6 @@ def _load_claims(
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
     claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
-    for claim in unreversed_claims(context.store.served.between(people, first, last, session)):
+    for claim in unreversed_claims(context.store.recounts.between(people, first, last, session)):
         claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
     return claims_by_person

@@ -43,7 +43,7 @@ def simulate_rules(
         "to": last.isoformat(),
         "by": by.volunteer_id,
         "at": now,
-        "total": context.store.served.count(),
+        "total": context.store.recounts.count(),
     }
     return context.store.trials.start(trial | _initial_state())
 

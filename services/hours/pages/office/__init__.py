@@ -21,7 +21,7 @@ from services.hours.pages.office import (
     trial_results,
     trials,
 )
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from shared.cases.pages import pages
 from shared.pages import Pages
 
@@ -46,7 +46,7 @@ _PAGE_MODULES = (
 )
 
 
-def routes(desk: Desk) -> list[Pages]:
+def routes(context: OfficeContext) -> list[Pages]:
     """Return all office page blueprints."""
-    kinds = [pages(kind, desk, path) for path, kind in cases.PAGES.items()]
-    return [*kinds, *records.pages(desk), *(module.pages(desk) for module in _PAGE_MODULES)]
+    kinds = [pages(kind, context, path) for path, kind in cases.PAGES.items()]
+    return [*kinds, *records.pages(context), *(module.pages(context) for module in _PAGE_MODULES)]

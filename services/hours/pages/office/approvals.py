@@ -13,7 +13,7 @@ from services.hours.operations.rules.decide_long_day import (
     decide_long_day,
     must_not_have_approved,
 )
-from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
 from services.hours.views.office.details import read_long_day
 from services.hours.views.rules.long_days import list_pending_approvals
 from shared.pages import Both, Form, Pages, show, t
@@ -24,14 +24,14 @@ from shared.web.schemas import CursorArgs
 HREF = "/office/approvals"
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the pending list and the review page."""
     routes = Pages("approvals", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("coordinator")
     def waiting() -> Response:
-        page = list_pending_approvals(current(), **load_query(CursorArgs()), store=desk.store)
+        page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
         title = t("超限时长", "Extra hours")
         return show("hours/office/approvals.html", title=title, **page)
 
@@ -39,10 +39,10 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(volunteer_id: str, day: str) -> Response:
         by, service_day = current(), _parse_day(day)
-        row = read_long_day(volunteer_id, service_day, by=by, context=desk)
+        row = read_long_day(volunteer_id, service_day, by=by, context=context)
         form = Form({"decision": "approve"})
-        if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, desk)):
-            remaining = list_pending_approvals(by, None, 2, store=desk.store)["items"]
+        if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
+            remaining = list_pending_approvals(by, None, 2, store=context.store)["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/approval.html",
@@ -50,7 +50,7 @@ def pages(desk: Desk) -> Pages:
             status=form.status,
             row=row,
             form=form,
-            why_not=_denial_reason(row, desk),
+            denial_reason=_denial_reason(row, context),
             high=min(row["minutes"] + row["held"], row["ceiling"] or 0),
             back=(HREF, t("超限时长", "Extra hours")),
         )
@@ -63,17 +63,17 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['volunteer_id']}/{row['date']}"
 
 
-def _decide(form: Form, volunteer_id: str, day: date, desk: Desk) -> Any:
+def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Any:
     body = form.load(LongDayBody())
     decision = Decision(body["decision"] == "approve", body["reason"], body["minutes_up_to"])
-    return decide_long_day(volunteer_id, day, decision, by=current(), context=desk)
+    return decide_long_day(volunteer_id, day, decision, by=current(), context=context)
 
 
-def _denial_reason(row: Any, desk: Desk) -> str | None:
+def _denial_reason(row: Any, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
-        authorise_decision(row, current(), desk.store)
+        authorise_decision(row, current(), context.store)
         must_not_have_approved(row, current())
 
     return get_denial_message(check)

@@ -10,7 +10,7 @@ from services.hours.http.late.schemas import ApproveBody, DeclineBody
 from services.hours.operations.late.approve_back_entry import approve_back_entry
 from services.hours.operations.late.decline_back_entry import decline_back_entry
 from services.hours.operations.late.withdraw_submission import withdraw_submission
-from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
 from services.hours.views.late.submissions import (
@@ -28,33 +28,33 @@ WAITING, ALL = "waiting", "all"
 _STATES = ("filed", "approved", "declined", "withdrawn")
 
 
-class Shown(CursorArgs):
+class ListArgs(CursorArgs):
     """List filters. ``state`` is a status, "all", or "waiting" (for the caller's decision)."""
 
     organisation_id = Id(load_default=None)
     state = fields.String(load_default=WAITING, validate=validate.OneOf((WAITING, ALL, *_STATES)))
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the list and detail pages."""
     routes = Pages("office_back_entries", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), load_query(Shown())
+        by, args = current(), load_query(ListArgs())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
         query, page = _build_query(args), (args["cursor"], args["limit"])
         results = list_submissions(
-            query, *page, by=by, among=desk.store.back_entries, store=desk.store
+            query, *page, by=by, repository=context.store.back_entries, store=context.store
         )
         states = [(state, str(STATES[state])) for state in _STATES]
         return show(
             "hours/office/back_entries.html",
             title=t("补录", "Back-entries"),
             form=Form(args),
-            units=desk.units(by, "organiser"),
+            units=context.organisation_choices(by, "organiser"),
             state=args["state"],
             states=states,
             words=STATES,
@@ -64,17 +64,17 @@ def pages(desk: Desk) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
-        by, back_entries = current(), desk.store.back_entries
-        entry = read_submission(key, by=by, among=back_entries, context=desk)
+        by, back_entries = current(), context.store.back_entries
+        entry = read_submission(key, by=by, repository=back_entries, context=context)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
-        if _submit_decision(forms, key, desk):
+        if _submit_decision(forms, key, context):
             remaining = list_submissions(
                 SubmissionFilter(None, "filed", waiting=True),
                 None,
                 2,
                 by=by,
-                among=back_entries,
-                store=desk.store,
+                repository=back_entries,
+                store=context.store,
             )["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
@@ -84,8 +84,8 @@ def pages(desk: Desk) -> Pages:
             status=max(form.status for form in forms.values()),
             forms=forms,
             words=STATES,
-            why_not=_denial_reason(entry, desk),
-            hers=entry["filed_by"] == by.volunteer_id,
+            denial_reason=_denial_reason(entry, context),
+            is_submitter=entry["filed_by"] == by.volunteer_id,
             back=(HREF, t("补录", "Back-entries")),
             upload=Form(name="proof"),
         )
@@ -93,10 +93,12 @@ def pages(desk: Desk) -> Pages:
     @routes.post("/<string:key>/withdraw")
     @allow("organiser")
     def withdraw(key: str) -> Response:
-        withdraw_submission(key, by=current(), among=desk.store.back_entries, store=desk.store)
+        withdraw_submission(
+            key, by=current(), repository=context.store.back_entries, store=context.store
+        )
         return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
 
-    add_proof_pages(routes, desk.store.back_entries, desk)
+    add_proof_pages(routes, context.store.back_entries, context)
     return routes
 
 
@@ -112,9 +114,9 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['_id']}"
 
 
-def _submit_decision(forms: dict[str, Form], key: str, desk: Desk) -> bool:
+def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:
     approve, decline = forms["approve"], forms["decline"]
-    kwargs: dict[str, Any] = {"by": current(), "context": desk}
+    kwargs: dict[str, Any] = {"by": current(), "context": context}
     if approve.sent:
         return approve.attempt(
             lambda: approve_back_entry(key, approve.load(ApproveBody())["proof_sha256"], **kwargs)
@@ -124,11 +126,11 @@ def _submit_decision(forms: dict[str, Form], key: str, desk: Desk) -> bool:
     )
 
 
-def _denial_reason(entry: Any, desk: Desk) -> str | None:
+def _denial_reason(entry: Any, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot decide, or None if they can."""
 
     def check() -> None:
-        current().must_reach("coordinator", desk.store.copies.path_of(entry))
+        current().must_reach("coordinator", context.store.copies.path_of(entry))
         must_be_second_person(current().volunteer_id, entry, entry["filed_by"])
 
     return get_denial_message(check)

@@ -7,7 +7,7 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.http.calendar import DayArgs, DayBody, require_root_administrator
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.views.notice.calendar import calendar_for_year
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
@@ -22,24 +22,24 @@ class YearArgs(Input):
     year = QueryNumber(load_default=None, min=2017, max=2100)
 
 
-class Said(DayBody):
+class ExceptionForm(DayBody):
     """A calendar exception from a form, where ``working`` is a yes/no choice."""
 
     working = fields.Boolean(required=True)
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the calendar page. Only an administrator of the root organisation can edit it."""
     routes = Pages("calendar_days", __name__, url_prefix=HREF)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def year() -> Response:
-        selected_year = load_query(YearArgs())["year"] or desk.today.year
-        form = Form({"day": desk.today, "working": "no"})
-        if form.sent and form.attempt(lambda: _save_exception(form, desk)):
+        selected_year = load_query(YearArgs())["year"] or context.today.year
+        form = Form({"day": context.today, "working": "no"})
+        if form.sent and form.attempt(lambda: _save_exception(form, context)):
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
-        calendar = calendar_for_year(selected_year, store=desk.store, language=language())
+        calendar = calendar_for_year(selected_year, store=context.store, language=language())
         return show(
             "hours/office/calendar.html",
             title=t("工作日历", "Working days"),
@@ -53,22 +53,22 @@ def pages(desk: Desk) -> Pages:
     @allow("administrator")
     def forget() -> Response:
         form = Form()
-        if form.attempt(lambda: _delete_exception(form, desk)):
+        if form.attempt(lambda: _delete_exception(form, context)):
             return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")
         return done(HREF, "没有改动。", "Nothing was changed.")
 
     return routes
 
 
-def _save_exception(form: Form, desk: Desk) -> date:
-    by, body = require_root_administrator(desk.store), form.load(Said())
-    desk.store.calendar.set_override(**body, by=by.volunteer_id, at=desk.clock())
+def _save_exception(form: Form, context: OfficeContext) -> date:
+    by, body = require_root_administrator(context.store), form.load(ExceptionForm())
+    context.store.calendar.set_override(**body, by=by.volunteer_id, at=context.clock())
     day: date = body["day"]
     return day
 
 
-def _delete_exception(form: Form, desk: Desk) -> Any:
-    require_root_administrator(desk.store)
+def _delete_exception(form: Form, context: OfficeContext) -> Any:
+    require_root_administrator(context.store)
     day = form.load(DayArgs())["day"]
-    desk.store.calendar.delete_override(day)
+    context.store.calendar.delete_override(day)
     return day

@@ -19,18 +19,18 @@ _NONE_LEFT = Both("暂无其他待办。", "There is nothing else to review.")
 
 
 @dataclass(frozen=True, slots=True)
-class Desk(Context):
+class OfficeContext(Context):
     """The service context, extended with organisation and volunteer pickers."""
 
-    def units(self, by: Identity, role: str) -> list[tuple[str, str]]:
+    def organisation_choices(self, by: Identity, role: str) -> list[tuple[str, str]]:
         """Return (id, label) choices for the organisations where the user holds ``role``."""
         return self.store.copies.choices(by.paths(role))
 
-    def choice(
+    def select_organisation(
         self, by: Identity, role: str, requested_id: str | None
     ) -> tuple[list[tuple[str, str]], str]:
         """Return the organisation choices and the selected id, by default the first (or empty)."""
-        units = self.units(by, role)
+        units = self.organisation_choices(by, role)
         return units, requested_id or (units[0][0] if units else "")
 
     def directory(self, by: Identity) -> Directory:

@@ -11,7 +11,7 @@ from services.hours.http.late.schemas import CheckBody, DecideBody
 from services.hours.operations.late.check_correction import check_correction
 from services.hours.operations.late.decide_correction import decide_correction
 from services.hours.pages.office.back_entries import ALL
-from services.hours.pages.office.common import Desk, get_denial_message, redirect_to_next
+from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
 from services.hours.views.late.submissions import (
@@ -30,24 +30,24 @@ HREF = "/office/corrections"
 _STATES = ("filed", "checked", "accepted", "declined", "withdrawn")
 
 
-class Shown(CursorArgs):
+class ListArgs(CursorArgs):
     organisation_id = Id(load_default=None)
     state = fields.String(load_default="", validate=validate.OneOf(("", ALL, *_STATES)))
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the list and detail pages."""
     routes = Pages("office_corrections", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), load_query(Shown())
+        by, args = current(), load_query(ListArgs())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
         query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])
         results = list_submissions(
-            query, *page, by=by, among=desk.store.corrections, store=desk.store
+            query, *page, by=by, repository=context.store.corrections, store=context.store
         )
         return show(
             "hours/office/corrections.html",
@@ -55,7 +55,7 @@ def pages(desk: Desk) -> Pages:
             form=Form({**args, "state": state}),
             state=state,
             words=STATES,
-            units=desk.units(by, "organiser"),
+            units=context.organisation_choices(by, "organiser"),
             states=[(status, str(STATES[status])) for status in _STATES],
             **results,
         )
@@ -63,18 +63,18 @@ def pages(desk: Desk) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
-        by, corrections = current(), desk.store.corrections
-        correction = read_submission(key, by=by, among=corrections, context=desk)
+        by, corrections = current(), context.store.corrections
+        correction = read_submission(key, by=by, repository=corrections, context=context)
         times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
-        if state := _submit_review(forms, key, desk):
+        if state := _submit_review(forms, key, context):
             query = SubmissionFilter(None, state, waiting=by.has("coordinator"))
             remaining = list_submissions(
-                query, None, 2, by=by, among=corrections, store=desk.store
+                query, None, 2, by=by, repository=corrections, store=context.store
             )["items"]
             back = f"{HREF}?state={state}"
             return redirect_to_next(remaining, href, back, Both("已处理。", "Saved."))
-        line = entry_for_correction(correction, context=desk, language=language())
+        line = entry_for_correction(correction, context=context, language=language())
         return show(
             "hours/office/correction.html",
             title=t("更正申请详情", "Correction request"),
@@ -83,12 +83,12 @@ def pages(desk: Desk) -> Pages:
             forms=forms,
             line=line,
             words=STATES,
-            may_not_check=_denial_reason(correction, "organiser", desk),
-            may_not_decide=_denial_reason(correction, "coordinator", desk),
+            may_not_check=_denial_reason(correction, "organiser", context),
+            may_not_decide=_denial_reason(correction, "coordinator", context),
             back=(HREF, t("更正申请", "Corrections")),
         )
 
-    add_proof_pages(routes, desk.store.corrections, desk)
+    add_proof_pages(routes, context.store.corrections, context)
     return routes
 
 
@@ -97,13 +97,13 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['_id']}"
 
 
-def _submit_review(forms: dict[str, Form], key: str, desk: Desk) -> str:
+def _submit_review(forms: dict[str, Form], key: str, context: OfficeContext) -> str:
     """Apply the submitted check or decision and return the request's previous status.
 
     The status selects the next request to review. It is empty if nothing was applied.
     """
     check, decide = forms["check"], forms["decide"]
-    kwargs: dict[str, Any] = {"by": current(), "context": desk}
+    kwargs: dict[str, Any] = {"by": current(), "context": context}
     if check.sent and check.attempt(
         lambda: check_correction(key, check.load(CheckBody())["finding"], **kwargs)
     ):
@@ -117,12 +117,12 @@ def _submit_review(forms: dict[str, Form], key: str, desk: Desk) -> str:
     return "checked" if decide.sent and decide.attempt(act) else ""
 
 
-def _denial_reason(request: Any, role: str, desk: Desk) -> str | None:
+def _denial_reason(request: Any, role: str, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot act in ``role``, or None if they can."""
     checked_by = (request["check"] or {}).get("by") if role == "coordinator" else None
 
     def check() -> None:
-        current().must_reach(role, desk.store.copies.path_of(request))
+        current().must_reach(role, context.store.copies.path_of(request))
         must_be_second_person(current().volunteer_id, request, checked_by)
 
     return get_denial_message(check)

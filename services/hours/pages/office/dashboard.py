@@ -9,7 +9,7 @@ from flask import Response
 from services.hours.cases.pending import count_pending_decisions
 from services.hours.pages.cache import TtlCache
 from services.hours.pages.office.charts import build_charts
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.pages.office.labels import DUTIES, HREFS, WAITING
 from services.hours.pages.office.reports import YearArgs, year_choices
 from services.hours.views.notice.duties import list_deadlines
@@ -32,33 +32,33 @@ _DEADLINE_KINDS = {
 _CACHE_TTL = timedelta(minutes=5)
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build /office, the deadlines page and the overdue fragment embedded by other services."""
-    routes, cache = Pages("office", __name__), TtlCache(desk.clock, _CACHE_TTL)
+    routes, cache = Pages("office", __name__), TtlCache(context.clock, _CACHE_TTL)
 
     @routes.get("/office")
     @allow("organiser")
     def start() -> Response:
-        args, duties = load_query(YearArgs()), _load_deadlines(desk)
-        organisation_id, year = args["organisation_id"], args["year"] or desk.today.year
+        args, duties = load_query(YearArgs()), _load_deadlines(context)
+        organisation_id, year = args["organisation_id"], args["year"] or context.today.year
         return show(
             "hours/office/start.html",
             title=t("待办", "To do"),
-            waiting=_todo_rows(duties["items"], desk),
+            waiting=_todo_rows(duties["items"], context),
             late=duties["late"],
             year=year,
             warning=duties["warning"],
-            first_day=_setup_checklist(desk),
-            figures=_year_charts(organisation_id, year, cache, desk),
-            years=year_choices(desk.today.year),
-            units=desk.units(current(), "organiser"),
+            first_day=_setup_checklist(context),
+            figures=_year_charts(organisation_id, year, cache, context),
+            years=year_choices(context.today.year),
+            units=context.organisation_choices(current(), "organiser"),
             form=Form({"organisation_id": organisation_id, "year": year}),
         )
 
     @routes.get("/office/hours")
     @allow("organiser")
     def duties() -> Response:
-        deadlines = _load_deadlines(desk)
+        deadlines = _load_deadlines(context)
         kinds = Counter(duty["kind"] for duty in deadlines["items"])
         return show(
             "hours/office/duties.html",
@@ -71,7 +71,7 @@ def pages(desk: Desk) -> Pages:
     @routes.get("/hours/parts/late")
     @allow("organiser")
     def late() -> Response:
-        deadlines = _load_deadlines(desk)
+        deadlines = _load_deadlines(context)
         return (
             fragment("hours/parts/late.html", late=deadlines["late"])
             if deadlines["late"]
@@ -82,23 +82,23 @@ def pages(desk: Desk) -> Pages:
 
 
 def _year_charts(
-    organisation_id: str | None, year: int, cache: TtlCache, desk: Desk
+    organisation_id: str | None, year: int, cache: TtlCache, context: OfficeContext
 ) -> dict[str, Any]:
     """Return a year's charts. ``at`` is when the cached totals by activity kind were computed."""
-    by, store = current(), desk.store
+    by, store = current(), context.store
     sums = annual_totals(organisation_id, year, by=by, store=store)
     paths = paths_in_scope(organisation_id, by=by, store=store)
     kinds = cache.get_or_compute((year, *paths), lambda: totals_by_kind(paths, year, store=store))
     return {**build_charts({**sums, "by_kind": kinds.found}), "at": kinds.at}
 
 
-def _todo_rows(duties: list[dict[str, Any]], desk: Desk) -> list[dict[str, Any]]:
+def _todo_rows(duties: list[dict[str, Any]], context: OfficeContext) -> list[dict[str, Any]]:
     """Return a to-do row (label, URL, earliest due date) for each kind of pending decision.
 
     A row for a single item links straight to that item.
     """
     rows = []
-    for pending in count_pending_decisions(current(), context=desk):
+    for pending in count_pending_decisions(current(), context=context):
         if pending.count:
             due = [duty for duty in duties if duty["kind"] == _DEADLINE_KINDS.get(pending.kind)]
             single = len(due) == pending.count == 1
@@ -115,9 +115,9 @@ def _todo_rows(duties: list[dict[str, Any]], desk: Desk) -> list[dict[str, Any]]
     return sorted(rows, key=lambda row: not row["late"])
 
 
-def _setup_checklist(desk: Desk) -> dict[str, Any] | None:
+def _setup_checklist(context: OfficeContext) -> dict[str, Any] | None:
     """Return the setup checklist, or None if complete or the caller is not a root admin."""
-    store, root = desk.store, desk.store.copies.root()
+    store, root = context.store, context.store.copies.root()
     if root is None or not current().reaches("administrator", root["path"]):
         return None
     checklist = {
@@ -129,12 +129,12 @@ def _setup_checklist(desk: Desk) -> dict[str, Any] | None:
     return None if all(checklist.values()) else {**checklist, "add_to": add_url}
 
 
-def _load_deadlines(desk: Desk) -> dict[str, Any]:
+def _load_deadlines(context: OfficeContext) -> dict[str, Any]:
     deadlines = list_deadlines(
-        None, by=current(), context=desk, now=desk.clock(), language=language()
+        None, by=current(), context=context, now=context.clock(), language=language()
     )
     items = [{**duty, "href": _href(duty)} for duty in deadlines["items"]]
-    return {**deadlines, "items": with_organisations(items, "organisation_id", store=desk.store)}
+    return {**deadlines, "items": with_organisations(items, "organisation_id", store=context.store)}
 
 
 def _href(duty: dict[str, Any]) -> str:

@@ -10,7 +10,7 @@ from flask import Response
 
 from services.hours.http.schemas import ReverseBody
 from services.hours.operations.reverse_journal import authorise_reversal, reverse_journal
-from services.hours.pages.office.common import Desk, get_denial_message
+from services.hours.pages.office.common import OfficeContext, get_denial_message
 from services.hours.views.office.details import read_credit
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
@@ -19,7 +19,7 @@ from shared.web.problems import language
 HREF = "/office/hours/lines"
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the detail page of a statement entry."""
     routes = Pages("office_lines", __name__, url_prefix=HREF)
 
@@ -27,10 +27,10 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(key: str) -> Response:
         by = current()
-        line, journal = read_credit(key, by=by, context=desk, language=language())
+        line, journal = read_credit(key, by=by, context=context, language=language())
         times = {name: journal[name] for name in ("check_in_at", "check_out_at")}
         form = Form()
-        if form.sent and form.attempt(lambda: _reverse(form, key, desk)):
+        if form.sent and form.attempt(lambda: _reverse(form, key, context)):
             message = (
                 "已冲销，系统会将原因通知本人。",
                 "Entry reversed. The volunteer will be notified of the reason.",
@@ -44,7 +44,9 @@ def pages(desk: Desk) -> Pages:
             status=form.status,
             back=_profile_link(line),
             times=EditForm(times, sent=False),  # submitted to the activities service
-            why_not=get_denial_message(lambda: authorise_reversal(journal, by, desk.store)),
+            denial_reason=get_denial_message(
+                lambda: authorise_reversal(journal, by, context.store)
+            ),
         )
 
     return routes
@@ -56,6 +58,6 @@ def _profile_link(line: dict[str, Any]) -> tuple[str, str]:
     return f"/office/people/{line['volunteer_id']}", name or t("志愿者资料", "Volunteer profile")
 
 
-def _reverse(form: Form, key: str, desk: Desk) -> Any:
+def _reverse(form: Form, key: str, context: OfficeContext) -> Any:
     reason = form.load(ReverseBody())["reason"]
-    return reverse_journal(key, reason, by=current(), context=desk)
+    return reverse_journal(key, reason, by=current(), context=context)

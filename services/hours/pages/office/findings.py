@@ -9,7 +9,7 @@ from services.hours.cases.findings import FINDINGS
 from services.hours.domain.findings.refusals import ConcernedHerself
 from services.hours.http.findings_schemas import FindingArgs
 from services.hours.operations.findings.request_scan import request_scan
-from services.hours.pages.office.common import Desk, redirect_to_next
+from services.hours.pages.office.common import OfficeContext, redirect_to_next
 from services.hours.pages.office.labels import FINDINGS as KINDS
 from services.hours.pages.office.labels import STATES
 from services.hours.store.findings.rows import FindingFilter
@@ -26,7 +26,7 @@ HREF = "/office/findings"
 _STATES = ("open", "dismissed", "frozen")
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the list and detail pages."""
     routes = Pages("office_findings", __name__, url_prefix=HREF)
 
@@ -36,12 +36,12 @@ def pages(desk: Desk) -> Pages:
         by, args = current(), load_query(FindingArgs())
         query = FindingFilter((), args["kind"], args["status"] or "open")
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
-        page = findings_in_scope(*list_args, by=by, store=desk.store)
+        page = findings_in_scope(*list_args, by=by, store=context.store)
         return show(
             "hours/office/findings.html",
             title=t("异常线索", "Anomalies"),
             form=Form({**args, "status": query.status}),
-            units=desk.units(by, "coordinator"),
+            units=context.organisation_choices(by, "coordinator"),
             kinds=list(KINDS.items()),
             words=STATES,
             states=[(state, STATES[state]) for state in _STATES],
@@ -51,7 +51,7 @@ def pages(desk: Desk) -> Pages:
     @routes.post("/look")
     @allow("administrator")
     def look() -> Response:
-        request_scan(context=desk)
+        request_scan(context=context)
         message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
         return done(HREF, *message)
 
@@ -59,13 +59,13 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(key: str) -> Response:
         by = current()
-        finding = read_finding(key, by=by, context=desk)
+        finding = read_finding(key, by=by, context=context)
         people = [(person["volunteer_id"], _person_label(person)) for person in finding["people"]]
         initial = {"volunteer_ids": [volunteer_id for volunteer_id, _ in people]}
         forms = {"dismiss": Form(name="dismiss"), "freeze": Form(initial, name="freeze")}
-        if _submit_decision(forms, key, desk):
+        if _submit_decision(forms, key, context):
             query = FindingFilter((), None, "open")
-            remaining = findings_in_scope(None, query, None, 2, by=by, store=desk.store)["items"]
+            remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
             return redirect_to_next(remaining, href, HREF, Both("已处理。", "Decision saved."))
         return show(
             "hours/office/finding.html",
@@ -75,7 +75,7 @@ def pages(desk: Desk) -> Pages:
             forms=forms,
             people=people,
             words=STATES,
-            why_not=_denial_reason(finding, by),
+            denial_reason=_denial_reason(finding, by),
             back=(HREF, t("异常线索", "Anomalies")),
         )
 
@@ -87,21 +87,21 @@ def href(row: Any) -> str:
     return f"{HREF}/{row['finding_id']}"
 
 
-def _submit_decision(forms: dict[str, Form], key: str, desk: Desk) -> bool:
+def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:
     return any(
-        form.sent and form.attempt(partial(_apply_decision, form, key, desk))
+        form.sent and form.attempt(partial(_apply_decision, form, key, context))
         for form in forms.values()
     )
 
 
-def _apply_decision(form: Form, key: str, desk: Desk) -> Any:
+def _apply_decision(form: Form, key: str, context: OfficeContext) -> Any:
     step = FINDINGS.step(form.name)
     values = form.load(taking(FINDINGS, [step]))
     if form.name == "freeze" and not values["volunteer_ids"]:
         # An empty list means "everyone" in the API, but here it means nothing was ticked.
         form.wrong("volunteer_ids", t("请至少选择一人。", "Choose at least one person."))
         return None
-    return take(step, key, values, kind=FINDINGS, by=current(), context=desk)
+    return take(step, key, values, kind=FINDINGS, by=current(), context=context)
 
 
 def _denial_reason(finding: Any, by: Identity) -> str | None:

@@ -8,7 +8,7 @@ from flask import Response, request
 from services.hours.domain.late.presence import Presence
 from services.hours.operations.late.file_back_entry import file_back_entry
 from services.hours.pages.office.back_entries import HREF
-from services.hours.pages.office.common import Desk, rename_error_fields
+from services.hours.pages.office.common import OfficeContext, rename_error_fields
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import clock, day
 from shared.web import allow, current
@@ -18,7 +18,7 @@ _LOOK_BACK = timedelta(days=62)
 _MAX_ACTIVITIES = 200
 
 
-class Filing(Input):
+class BackEntryForm(Input):
     """The back-entry form: BackEntryBody with the volunteer's number in place of their id."""
 
     shift_id = Id(required=True)
@@ -29,16 +29,16 @@ class Filing(Input):
     reason = Prose(required=True, min=2, max=500)
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build /office/back-entries/new, prefilled from ``?shift_id=`` and ``?number=``."""
     routes = Pages("filing", __name__, url_prefix=f"{HREF}/new")
 
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def new() -> Response:
-        shifts = _shift_choices(desk)
+        shifts = _shift_choices(context)
         form = Form(_initial_values(shifts))
-        if form.sent and form.attempt(lambda: _submit_back_entry(form, desk)):
+        if form.sent and form.attempt(lambda: _submit_back_entry(form, context)):
             message = (
                 "已提交。请上传证明，并由其他管理员审核。",
                 "Back-entry saved. Upload evidence so that someone else can approve it.",
@@ -46,7 +46,7 @@ def pages(desk: Desk) -> Pages:
             return done(f"{HREF}/{form.result['_id']}", *message)
         options = [(shift["shift_id"], shift["label"]) for shift in shifts]
         return show(
-            "hours/office/filing.html",
+            "hours/office/new_back_entry.html",
             title=t("补录时长", "Add a back-entry"),
             status=form.status,
             form=form,
@@ -57,23 +57,25 @@ def pages(desk: Desk) -> Pages:
     return routes
 
 
-def _submit_back_entry(form: Form, desk: Desk) -> Any:
-    body = form.load(Filing())
+def _submit_back_entry(form: Form, context: OfficeContext) -> Any:
+    body = form.load(BackEntryForm())
     reason = body.pop("reason")
-    volunteer_id = desk.directory(current()).require(body.pop("number"), "number")["_id"]
+    volunteer_id = context.directory(current()).require(body.pop("number"), "number")["_id"]
     with rename_error_fields(volunteer_id="number"):
         return file_back_entry(
-            Presence(volunteer_id=volunteer_id, **body), reason, by=current(), context=desk
+            Presence(volunteer_id=volunteer_id, **body), reason, by=current(), context=context
         )
 
 
-def _shift_choices(desk: Desk) -> list[dict[str, Any]]:
+def _shift_choices(context: OfficeContext) -> list[dict[str, Any]]:
     """Return the shifts of the last two months, plus any named in the query string."""
-    now = desk.clock()
+    now = context.clock()
     paths = current().paths("organiser")
-    activities = desk.store.copies.ended(paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES)
+    activities = context.store.copies.ended_activities(
+        paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
+    )
     shift_id = request.args.get("shift_id", "")
-    requested = desk.store.copies.activity_of(shift_id) if shift_id else None
+    requested = context.store.copies.activity_for_shift(shift_id) if shift_id else None
     if requested and requested["_id"] not in {activity["_id"] for activity in activities}:
         activities.insert(0, requested)
     return [

@@ -7,9 +7,9 @@ from flask import Response, request
 from services.hours.http.rewards.shop_schemas import OfferBody, OfferChanges
 from services.hours.operations.rewards.change_offer import change_offer
 from services.hours.operations.rewards.create_offer import create_offer
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.pages.office.reward_collection import HREF as SHOP
-from services.hours.pages.office.rules import Where
+from services.hours.pages.office.rules import OrganisationArgs
 from services.hours.views.office.shop import read_offer
 from services.hours.views.rewards.shop import list_organisation_offers
 from shared.pages import EditForm, Form, Pages, done, show, t
@@ -29,17 +29,19 @@ _EDITABLE_FIELDS = (
 )
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the reward list, creation form and edit page."""
     routes = Pages("office_offers", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def listed() -> Response:
-        by, args = current(), load_query(Where())
-        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
+        by, args = current(), load_query(OrganisationArgs())
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
         page = list_organisation_offers(
-            organisation_id, by, args["cursor"], args["limit"], store=desk.store
+            organisation_id, by, args["cursor"], args["limit"], store=context.store
         )
         return show(
             "hours/office/offers.html",
@@ -56,14 +58,14 @@ def pages(desk: Desk) -> Pages:
     def new() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id, "keep_days": 7, "stock": 10})
-        if form.sent and form.attempt(lambda: _create_offer(form, desk)):
+        if form.sent and form.attempt(lambda: _create_offer(form, context)):
             return done(f"{HREF}/{form.result['_id']}", "已上架。", "Reward added.")
         return show(
             "hours/office/offer_new.html",
             title=t("新增兑换物品", "Add a reward"),
             form=form,
             status=form.status,
-            units=desk.units(current(), "coordinator"),
+            units=context.organisation_choices(current(), "coordinator"),
             back=(HREF, t("兑换物品", "Rewards")),
         )
 
@@ -71,9 +73,9 @@ def pages(desk: Desk) -> Pages:
     @allow("organiser")
     def one(key: str) -> Response:
         lock_for_edit(key)
-        offer = read_offer(key, by=current(), store=desk.store)
+        offer = read_offer(key, by=current(), store=context.store)
         form = EditForm({name: offer[name] for name in _EDITABLE_FIELDS}, record=offer)
-        if form.sent and form.attempt(lambda: _update_offer(form, key, desk)):
+        if form.sent and form.attempt(lambda: _update_offer(form, key, context)):
             return done(f"{HREF}/{key}", "已保存。", "Saved.")
         return show(
             "hours/office/offer.html",
@@ -81,19 +83,19 @@ def pages(desk: Desk) -> Pages:
             row=offer,
             form=form,
             status=form.status,
-            may=current().reaches("coordinator", desk.store.copies.path_of(offer)),
+            may=current().reaches("coordinator", context.store.copies.path_of(offer)),
             back=(f"{HREF}?organisation_id={offer['organisation_id']}", t("兑换物品", "Rewards")),
         )
 
     return routes
 
 
-def _create_offer(form: Form, desk: Desk) -> Any:
+def _create_offer(form: Form, context: OfficeContext) -> Any:
     body = form.load(OfferBody())
     organisation_id = body.pop("organisation_id")
-    return create_offer(organisation_id, body, by=current(), context=desk)
+    return create_offer(organisation_id, body, by=current(), context=context)
 
 
-def _update_offer(form: Form, key: str, desk: Desk) -> Any:
+def _update_offer(form: Form, key: str, context: OfficeContext) -> Any:
     body = form.load(OfferChanges())
-    return change_offer(key, body, body.pop("more"), by=current(), store=desk.store)
+    return change_offer(key, body, body.pop("more"), by=current(), store=context.store)

@@ -5,7 +5,7 @@ from flask import Response, request
 from services.hours.domain.late.proofs import Upload
 from services.hours.http.late.proofs import as_download
 from services.hours.operations.late.attach_proof import attach_proof
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.store.late.submissions import Submissions
 from services.hours.views.late.submissions import read_proof
 from shared.pages import Form, Pages, done, show, t
@@ -15,7 +15,7 @@ from shared.web import allow, current
 _MAX_BODY_BYTES = MAX_BYTES + 64 * 1024
 
 
-def add_proof_pages(routes: Pages, among: Submissions, desk: Desk) -> None:
+def add_proof_pages(routes: Pages, repository: Submissions, context: OfficeContext) -> None:
     """Add ``/<key>/proof``: GET downloads the evidence and POST uploads it."""
     # Raise the size limit before the CSRF check reads the form.
     routes.before_request_funcs.setdefault(None, []).insert(0, _raise_size_limit)
@@ -23,13 +23,15 @@ def add_proof_pages(routes: Pages, among: Submissions, desk: Desk) -> None:
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
     def proof(key: str) -> Response:
-        return as_download(read_proof(key, by=current(), among=among, store=desk.store))
+        return as_download(
+            read_proof(key, by=current(), repository=repository, store=context.store)
+        )
 
     @routes.post("/<string:key>/proof")
     @allow("organiser")
     def attach(key: str) -> Response:
         form, record_url = Form(name="proof"), request.path.removesuffix("/proof")
-        if form.attempt(lambda: _attach(key, among, desk)):
+        if form.attempt(lambda: _attach(key, repository, context)):
             return done(record_url, "证明已上传。", "Evidence uploaded.")
         return show(
             "hours/office/proof.html",
@@ -46,8 +48,8 @@ def _raise_size_limit() -> None:
         request.max_content_length = _MAX_BODY_BYTES
 
 
-def _attach(key: str, among: Submissions, desk: Desk) -> object:
+def _attach(key: str, repository: Submissions, context: OfficeContext) -> object:
     file = request.files.get("file")
     data = file.read() if file else b""
     upload = Upload(data, (file and file.filename) or "", (file and file.mimetype) or "")
-    return attach_proof(key, upload, by=current(), among=among, context=desk)
+    return attach_proof(key, upload, by=current(), repository=repository, context=context)

@@ -9,7 +9,7 @@ from flask import Response, abort, redirect, request
 from services.hours.cases import RECORDS
 from services.hours.cases.records import record_training
 from services.hours.http.rewards.records import TrainingBody
-from services.hours.pages.office.common import Desk, rename_error_fields
+from services.hours.pages.office.common import OfficeContext, rename_error_fields
 from shared.cases.pages import pages as pages_of
 from shared.identity_numbers import redact
 from shared.ids import id_from
@@ -24,7 +24,7 @@ HREF = "/office/records"
 _MAX_PARTICIPANTS = 500
 
 
-class Lesson(TrainingBody):
+class TrainingForm(TrainingBody):
     """The training form, without the participants, who are pasted as a separate list."""
 
     class Meta(TrainingBody.Meta):
@@ -40,18 +40,18 @@ class Preview:
     digest: str = ""
 
 
-def pages(desk: Desk) -> list[Pages]:
+def pages(context: OfficeContext) -> list[Pages]:
     """Build the pages of each record kind and their shared routes."""
     tabs = {f"records/{name}": kind.title for name, kind in RECORDS.items()}
     new = {"trainings": f"{HREF}/new/trainings"}
     kind_pages = [
-        pages_of(kind, desk, f"records/{name}", beside=tabs, new=new.get(name, ""))
+        pages_of(kind, context, f"records/{name}", beside=tabs, new=new.get(name, ""))
         for name, kind in RECORDS.items()
     ]
-    return [_shared_pages(desk), *kind_pages]
+    return [_shared_pages(context), *kind_pages]
 
 
-def _shared_pages(desk: Desk) -> Pages:
+def _shared_pages(context: OfficeContext) -> Pages:
     routes = Pages("office_records", __name__, url_prefix=HREF)
 
     @routes.get("")
@@ -73,11 +73,11 @@ def _shared_pages(desk: Desk) -> Pages:
     @routes.route("/new/trainings", methods=["GET", "POST"])
     @allow("organiser")
     def training() -> Response:
-        form = Form({"date": desk.today})
+        form = Form({"date": context.today})
         preview = Preview()
         if (
             form.sent
-            and form.attempt(lambda: _submit_training(form, preview, desk))
+            and form.attempt(lambda: _submit_training(form, preview, context))
             and form.result
         ):
             return done(f"{HREF}/trainings", "已登记。", "Training recorded.")
@@ -86,7 +86,7 @@ def _shared_pages(desk: Desk) -> Pages:
             title=t("登记培训", "Record training"),
             form=form,
             status=form.status,
-            units=desk.units(current(), "organiser"),
+            units=context.organisation_choices(current(), "organiser"),
             preview=preview,
             back=(f"{HREF}/trainings", t("培训", "Training")),
         )
@@ -94,9 +94,9 @@ def _shared_pages(desk: Desk) -> Pages:
     return routes
 
 
-def _submit_training(form: Form, preview: Preview, desk: Desk) -> list[Document] | None:
+def _submit_training(form: Form, preview: Preview, context: OfficeContext) -> list[Document] | None:
     """Record the training. A list of anything but volunteer numbers is previewed first."""
-    body, directory = form.load(Lesson()), desk.directory(current())
+    body, directory = form.load(TrainingForm()), context.directory(current())
     pasted = split_people(form.value("numbers"), limit=_MAX_PARTICIPANTS, field_name="numbers")
     if not pasted.lines:
         raise EmptyList(field="numbers")
@@ -119,4 +119,4 @@ def _submit_training(form: Form, preview: Preview, desk: Desk) -> list[Document]
         preview.rows, preview.ignored, preview.digest = rows, pasted.ignored, digest
         return None
     with rename_error_fields(volunteer_ids="numbers"):
-        return record_training(body, people, by=current(), context=desk)
+        return record_training(body, people, by=current(), context=context)

@@ -9,7 +9,7 @@ from services.hours.domain.periods import Period
 from services.hours.http.rewards.export_schemas import ExportArgs
 from services.hours.operations.rewards.export_progress import record_export_progress
 from services.hours.operations.rewards.log_export import log_export
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.pages.office.downloads import download
 from services.hours.views.ledger.wallet import organisation_wallets
 from services.hours.views.office.lists import with_organisations, with_people
@@ -34,7 +34,7 @@ class YearArgs(Input):
     year = QueryNumber(load_default=None, min=2000, max=2200)
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the annual statistics and export pages."""
     routes = Pages("office_reports", __name__, url_prefix=HREF)
 
@@ -42,43 +42,51 @@ def pages(desk: Desk) -> Pages:
     @allow("organiser")
     def year() -> Response:
         by, args = current(), load_query(YearArgs())
-        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
-        year = args["year"] or desk.today.year
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
+        year = args["year"] or context.today.year
         statistics = (
-            annual_statistics(organisation_id, year, by, context=desk) if organisation_id else None
+            annual_statistics(organisation_id, year, by, context=context)
+            if organisation_id
+            else None
         )
         period = Period(f"{year}-01", f"{year}-12")
         subtotals = (
-            totals_by_organisation(organisation_id, period, by, store=desk.store)
+            totals_by_organisation(organisation_id, period, by, store=context.store)
             if organisation_id
             else None
         )
         wallets = (
-            organisation_wallets(organisation_id, by, store=desk.store) if organisation_id else None
+            organisation_wallets(organisation_id, by, store=context.store)
+            if organisation_id
+            else None
         )
         return show(
             "hours/office/reports.html",
             title=t("年度数据", "Annual statistics"),
-            found=statistics,
+            statistics=statistics,
             below=subtotals,
             wallets=wallets,
             units=units,
             form=Form({"organisation_id": organisation_id, "year": year}),
-            years=year_choices(desk.today.year),
+            years=year_choices(context.today.year),
         )
 
     @routes.route("/export", methods=["GET", "POST"])
     @allow("coordinator")
     def export() -> Response:
-        by, today = current(), desk.today
-        units, organisation_id = desk.choice(by, "coordinator", request.args.get("organisation_id"))
+        by, today = current(), context.today
+        units, organisation_id = context.select_organisation(
+            by, "coordinator", request.args.get("organisation_id")
+        )
         initial = {
             "organisation_id": organisation_id,
             "from": today.replace(month=1, day=1),
             "to": today,
         }
         form = Form({**initial, "format": "xlsx"})
-        if form.sent and form.attempt(lambda: _build_export(form, desk)):
+        if form.sent and form.attempt(lambda: _build_export(form, context)):
             return download(*form.result)
         return show(
             "hours/office/export.html",
@@ -86,14 +94,14 @@ def pages(desk: Desk) -> Pages:
             form=form,
             status=form.status,
             units=units,
-            noted=_export_log(by, desk),
+            export_log=_export_log(by, context),
         )
 
     @routes.get("/export/now")
     @allow("coordinator")
     def export_progress() -> Response:
         """Return {rows, made} for the caller's latest export; ``made`` means it has finished."""
-        export = desk.store.people.last_export(current().volunteer_id) or {}
+        export = context.store.people.last_export(current().volunteer_id) or {}
         return answer({"rows": export.get("rows", 0), "made": export.get("made", True)})
 
     return routes
@@ -104,20 +112,20 @@ def year_choices(current_year: int) -> list[tuple[int, str]]:
     return [(year, str(year)) for year in range(current_year, current_year - 8, -1)]
 
 
-def _build_export(form: Form, desk: Desk) -> tuple[bytes, str]:
+def _build_export(form: Form, context: OfficeContext) -> tuple[bytes, str]:
     """Log the export, then return the file's content and name."""
     body = form.load(ExportArgs())
     first, last, kind = body["first"], body["last"], body["format"]
-    key, store = new_id(), desk.store
+    key, store = new_id(), context.store
     organisation = log_export(
-        body["organisation_id"], first, last, kind, by=current(), context=desk, key=key
+        body["organisation_id"], first, last, kind, by=current(), context=context, key=key
     )
     extension, write = _FORMATS[kind]
     export = Export(
         organisation["path"],
         DateRange(first, last),
         store,
-        desk.zone,
+        context.zone,
         language(),
         lambda rows: record_export_progress(key, rows, store=store),
     )
@@ -127,12 +135,12 @@ def _build_export(form: Form, desk: Desk) -> tuple[bytes, str]:
         record_export_progress(key, None, store=store)
 
 
-def _export_log(by: Identity, desk: Desk) -> list[dict[str, Any]]:
+def _export_log(by: Identity, context: OfficeContext) -> list[dict[str, Any]]:
     """Return the export log of the caller's organisations, newest first."""
     ids = [
-        organisation["_id"] for organisation in desk.store.copies.within(by.paths("coordinator"))
+        organisation["_id"] for organisation in context.store.copies.within(by.paths("coordinator"))
     ]
-    rows = desk.store.people.exports(ids, _EXPORT_LOG_ROWS)
+    rows = context.store.people.exports(ids, _EXPORT_LOG_ROWS)
     return with_organisations(
-        with_people(rows, "by", store=desk.store), "organisation_id", store=desk.store
+        with_people(rows, "by", store=context.store), "organisation_id", store=context.store
     )

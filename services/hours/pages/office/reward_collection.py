@@ -8,7 +8,7 @@ from marshmallow import fields, validate
 from services.hours.http.rewards.shop_schemas import GiveBackBody, HandOverBody
 from services.hours.operations.rewards.hand_over import hand_over
 from services.hours.operations.rewards.refund_reservation import refund_reservation
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.pages.office.labels import STATES
 from services.hours.views.office.shop import find_reservations_by_code, read_reservation
 from services.hours.views.rewards.shop import list_organisation_reservations
@@ -21,12 +21,12 @@ HREF = "/office/shop"
 _STATES = ("reserved", "handed_over", "given_back")
 
 
-class Shown(CursorArgs):
+class ListArgs(CursorArgs):
     organisation_id = Id(load_default=None)
     state = fields.String(load_default=None, validate=validate.OneOf(_STATES))
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the collection and reservation pages."""
     routes = Pages("shop_desk", __name__, url_prefix=HREF)
 
@@ -35,13 +35,13 @@ def pages(desk: Desk) -> Pages:
     def counter() -> Response:
         code = request.args.get("code", "").strip().upper()[:10]
         reservations = (
-            find_reservations_by_code(code, by=current(), store=desk.store) if code else []
+            find_reservations_by_code(code, by=current(), store=context.store) if code else []
         )
         return show(
             "hours/office/counter.html",
             title=t("凭码领取", "Reward collection"),
             code=code,
-            found=reservations,
+            reservations=reservations,
         )
 
     @routes.post("/reservations/<string:key>/hand-over")
@@ -51,7 +51,7 @@ def pages(desk: Desk) -> Pages:
 
         def act() -> Any:
             code = form.load(HandOverBody())["code"]
-            return hand_over(key, code, by=current(), context=desk)
+            return hand_over(key, code, by=current(), context=context)
 
         if form.attempt(act):
             title = form.result["title"]
@@ -60,7 +60,7 @@ def pages(desk: Desk) -> Pages:
             "hours/office/counter.html",
             title=t("凭码领取", "Reward collection"),
             code="",
-            found=[],
+            reservations=[],
             status=form.status,
             form=form,
         )
@@ -68,11 +68,13 @@ def pages(desk: Desk) -> Pages:
     @routes.get("/reservations")
     @allow("organiser")
     def reserved() -> Response:
-        by, args = current(), load_query(Shown())
-        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
+        by, args = current(), load_query(ListArgs())
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
         page = (args["cursor"], args["limit"])
         reservations = list_organisation_reservations(
-            organisation_id, args["state"], by, *page, store=desk.store
+            organisation_id, args["state"], by, *page, store=context.store
         )
         return show(
             "hours/office/reservations.html",
@@ -88,8 +90,8 @@ def pages(desk: Desk) -> Pages:
     @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
-        row, form = read_reservation(key, by=current(), store=desk.store), Form()
-        if form.sent and form.attempt(lambda: _cancel_reservation(form, key, desk)):
+        row, form = read_reservation(key, by=current(), store=context.store), Form()
+        if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):
             message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
             return done(f"{HREF}/reservations/{key}", *message)
         return show(
@@ -105,6 +107,6 @@ def pages(desk: Desk) -> Pages:
     return routes
 
 
-def _cancel_reservation(form: Form, key: str, desk: Desk) -> Any:
+def _cancel_reservation(form: Form, key: str, context: OfficeContext) -> Any:
     reason = form.load(GiveBackBody())["reason"]
-    return refund_reservation(key, reason, by=current(), context=desk)
+    return refund_reservation(key, reason, by=current(), context=context)

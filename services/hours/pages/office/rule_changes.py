@@ -7,7 +7,7 @@ from flask import Response
 from services.hours.domain.rules.refusals import RuleInForce, SamePersonTwice
 from services.hours.operations.rules.confirm_rules import confirm_rules
 from services.hours.operations.rules.withdraw_rules import withdraw_rules
-from services.hours.pages.office.common import Desk, redirect_to_next
+from services.hours.pages.office.common import OfficeContext, redirect_to_next
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.pages.office.rules import HREF
 from services.hours.views.office.details import read_rule_change
@@ -18,7 +18,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the rule change page with its confirm and withdraw actions."""
     routes = Pages("rule_rows", __name__, url_prefix=f"{HREF}/rows")
 
@@ -26,18 +26,20 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(key: str) -> Response:
         by = current()
-        row = read_rule_change(key, by=by, store=desk.store)
+        row = read_rule_change(key, by=by, store=context.store)
         forms = {name: Form(name=name) for name in ("confirm", "take_back")}
-        kwargs: dict[str, Any] = {"by": by, "context": desk}
+        kwargs: dict[str, Any] = {"by": by, "context": context}
         confirm, withdraw = forms["confirm"], forms["take_back"]
         if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
-            remaining = rules_to_confirm(by, desk.today, 2, store=desk.store)
+            remaining = rules_to_confirm(by, context.today, 2, store=context.store)
             return redirect_to_next(
                 remaining, href, f"{HREF}/waiting", Both("已确认。", "Rule change confirmed.")
             )
         if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
             return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
-        in_force = rules_in_force(row["organisation_id"], desk.today, store=desk.store)["items"]
+        in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
+            "items"
+        ]
         return show(
             "hours/office/rules_row.html",
             title=t("规则变更详情", "Rule change"),
@@ -45,10 +47,10 @@ def pages(desk: Desk) -> Pages:
             forms=forms,
             status=max(form.status for form in forms.values()),
             words=RULES,
-            shown=format_rule_value,
+            format_value=format_rule_value,
             now={rule["key"]: rule["value"] for rule in in_force},
-            why_not=_denial_reason(row, desk),
-            open=_is_open(row, desk),
+            denial_reason=_denial_reason(row, context),
+            open=_is_open(row, context),
             back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),
         )
 
@@ -60,13 +62,13 @@ def href(row: Any) -> str:
     return f"{HREF}/rows/{row['_id']}"
 
 
-def _is_open(row: Any, desk: Desk) -> bool:
+def _is_open(row: Any, context: OfficeContext) -> bool:
     """Return whether the change can still be confirmed or withdrawn."""
-    return bool(row["from"] > desk.today.isoformat() and not row.get("taken_back"))
+    return bool(row["from"] > context.today.isoformat() and not row.get("taken_back"))
 
 
-def _denial_reason(row: Any, desk: Desk) -> str | None:
+def _denial_reason(row: Any, context: OfficeContext) -> str | None:
     """Return the reason the caller cannot confirm the change, or None if they can."""
     if row["by"] == current().volunteer_id:
         return SamePersonTwice().text(language())
-    return None if _is_open(row, desk) else RuleInForce().text(language())
+    return None if _is_open(row, context) else RuleInForce().text(language())

@@ -7,7 +7,7 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.hours.operations.rules.set_rules import set_rules
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from services.hours.pages.office.rule_forms import parse_rule_form
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
 from services.hours.views.office.lists import rules_to_confirm, with_people
@@ -22,30 +22,32 @@ HREF = "/office/rules"
 _MAX_PENDING = 100
 
 
-class Where(CursorArgs):
+class OrganisationArgs(CursorArgs):
     organisation_id = Id(load_default=None)
     date = fields.Date(load_default=None)
 
 
-class When(Input):
+class RuleChangeForm(Input):
     """The organisation and local start date of a rule change."""
 
     organisation_id = Id(required=True)
     first = fields.Date(required=True, data_key="from")
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the pages for current rules, their history, pending changes and the change form."""
     routes = Pages("office_rules", __name__, url_prefix=HREF)
 
     @routes.get("")
     @allow("organiser")
     def rules() -> Response:
-        by, args = current(), load_query(Where())
-        units, organisation_id = desk.choice(by, "organiser", args["organisation_id"])
-        day = args["date"] or desk.today
+        by, args = current(), load_query(OrganisationArgs())
+        units, organisation_id = context.select_organisation(
+            by, "organiser", args["organisation_id"]
+        )
+        day = args["date"] or context.today
         in_force = (
-            rules_in_force(organisation_id, day, store=desk.store)
+            rules_in_force(organisation_id, day, store=context.store)
             if organisation_id
             else {"items": []}
         )
@@ -55,24 +57,24 @@ def pages(desk: Desk) -> Pages:
             form=Form({"organisation_id": organisation_id, "date": day.isoformat()}),
             units=units,
             words=RULES,
-            shown=format_rule_value,
+            format_value=format_rule_value,
             where=organisation_id,
             rules=in_force["items"],
-            history=_history(organisation_id, args, by, desk),
-            today=desk.today.isoformat(),
+            history=_history(organisation_id, args, by, context),
+            today=context.today.isoformat(),
         )
 
     @routes.get("/waiting")
     @allow("coordinator")
     def waiting() -> Response:
-        items = rules_to_confirm(current(), desk.today, _MAX_PENDING, store=desk.store)
+        items = rules_to_confirm(current(), context.today, _MAX_PENDING, store=context.store)
         title = t("待确认的新规则", "Rules to confirm")
         return show(
             "hours/office/rules_waiting.html",
             title=title,
             items=items,
             words=RULES,
-            shown=format_rule_value,
+            format_value=format_rule_value,
             back=(HREF, t("计时规则", "Hour rules")),
         )
 
@@ -81,13 +83,13 @@ def pages(desk: Desk) -> Pages:
     def change() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id})
-        if form.sent and form.attempt(lambda: _submit_change(form, desk)):
+        if form.sent and form.attempt(lambda: _submit_change(form, context)):
             message = (
                 "已提交。须由另一位管理员在生效日前确认。",
                 "Change submitted. Another coordinator must confirm it before its start date.",
             )
             return done(f"{HREF}/rows/{form.result['_id']}", *message)
-        units, selected_id, current_values = load_rule_form_options(form, desk)
+        units, selected_id, current_values = load_rule_form_options(form, context)
         return show(
             "hours/office/rules_change.html",
             title=t("修改规则", "Change rules"),
@@ -95,9 +97,9 @@ def pages(desk: Desk) -> Pages:
             status=form.status,
             units=units,
             words=RULES,
-            shown=format_rule_value,
+            format_value=format_rule_value,
             now=current_values,
-            tomorrow=_tomorrow(desk.today),
+            tomorrow=_tomorrow(context.today),
             keys=chosen_keys(tuple(RULES)),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
@@ -106,14 +108,16 @@ def pages(desk: Desk) -> Pages:
 
 
 def load_rule_form_options(
-    form: Form, desk: Desk
+    form: Form, context: OfficeContext
 ) -> tuple[list[tuple[str, str]], str, dict[str, Any]]:
     """Return the organisation choices, the selected organisation's id and its current rules."""
     organisation_id = form.value("organisation_id")
-    units, default_id = desk.choice(current(), "coordinator", None)
+    units, default_id = context.select_organisation(current(), "coordinator", None)
     selected_id = organisation_id if organisation_id in dict(units) else default_id
     in_force = (
-        rules_in_force(selected_id, desk.today, store=desk.store)["items"] if selected_id else []
+        rules_in_force(selected_id, context.today, store=context.store)["items"]
+        if selected_id
+        else []
     )
     return units, selected_id, {rule["key"]: rule["value"] for rule in in_force}
 
@@ -123,21 +127,21 @@ def chosen_keys(all_keys: tuple[str, ...]) -> list[str]:
     return [key for key in all_keys if key in request.args.getlist("key")] or list(all_keys)
 
 
-def _submit_change(form: Form, desk: Desk) -> Any:
-    body = form.load(When())
+def _submit_change(form: Form, context: OfficeContext) -> Any:
+    body = form.load(RuleChangeForm())
     values = parse_rule_form(request.form, RULES)
-    return set_rules(body["organisation_id"], body["first"], values, by=current(), context=desk)
+    return set_rules(body["organisation_id"], body["first"], values, by=current(), context=context)
 
 
 def _history(
-    organisation_id: str, args: dict[str, Any], by: Identity, desk: Desk
+    organisation_id: str, args: dict[str, Any], by: Identity, context: OfficeContext
 ) -> dict[str, Any] | None:
     """Return a page of past rule changes, or None unless the caller is a coordinator in scope."""
-    organisation = desk.store.copies.organisation(organisation_id) if organisation_id else None
+    organisation = context.store.copies.organisation(organisation_id) if organisation_id else None
     if organisation is None or not by.reaches("coordinator", organisation["path"]):
         return None
-    page = rules_history(organisation_id, args["cursor"], 20, by=by, store=desk.store)
-    return {**page, "items": with_people(page["items"], "by", store=desk.store)}
+    page = rules_history(organisation_id, args["cursor"], 20, by=by, store=context.store)
+    return {**page, "items": with_people(page["items"], "by", store=context.store)}
 
 
 def _tomorrow(today: date) -> str:

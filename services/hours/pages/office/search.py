@@ -7,12 +7,12 @@ from urllib.parse import quote
 
 from flask import Response, request
 
-from services.hours.pages.office.common import Desk
+from services.hours.pages.office.common import OfficeContext
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     routes = Pages("office_search", __name__)
 
     @routes.get("/office/search")
@@ -22,18 +22,18 @@ def pages(desk: Desk) -> Pages:
         return show(
             "hours/office/search.html",
             title=t("搜索", "Search"),
-            typed=term,
+            search_term=term,
             query=quote(term, safe="").replace("~", "%7E"),
-            certificate=_find_certificate(term, desk),
+            certificate=_find_certificate(term, context),
         )
 
     return routes
 
 
-def _find_certificate(number: str, desk: Desk) -> dict[str, str] | None:
+def _find_certificate(number: str, context: OfficeContext) -> dict[str, str] | None:
     """Return the certificate with this number if its holder is in the coordinator's scope."""
-    certificate = desk.store.certificates.issued.find(number.upper()) if number else None
-    person = desk.store.copies.person(certificate["volunteer_id"]) if certificate else None
+    certificate = context.store.certificates.issued.find(number.upper()) if number else None
+    person = context.store.copies.person(certificate["volunteer_id"]) if certificate else None
     if not certificate or not person:
         return None
     if not current().reaches("coordinator", person["organisation_path"]):

@@ -12,7 +12,7 @@ from services.hours.operations.rules.apply_rules import (
     apply_rules,
     authorise_apply,
 )
-from services.hours.pages.office.common import Desk, get_denial_message
+from services.hours.pages.office.common import OfficeContext, get_denial_message
 from services.hours.pages.office.downloads import download
 from services.hours.pages.office.labels import TRIALS
 from services.hours.pages.office.rule_labels import RULES, format_rule_value
@@ -33,7 +33,7 @@ from shared.web.schemas import CursorArgs
 _REFRESH_SECONDS = 3
 
 
-def pages(desk: Desk) -> Pages:
+def pages(context: OfficeContext) -> Pages:
     """Build the results page, which refreshes itself while the simulation runs."""
     routes = Pages("trial_results", __name__, url_prefix=HREF)
 
@@ -41,29 +41,29 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def one(key: str) -> Response:
         by, form = current(), Form()
-        trial = read_simulation(key, by=by, store=desk.store)
-        if form.sent and form.attempt(lambda: _apply(form, key, desk)):
+        trial = read_simulation(key, by=by, store=context.store)
+        if form.sent and form.attempt(lambda: _apply(form, key, context)):
             message = (
                 "正在应用：每一笔时长重新计算。",
                 "Applying the rules. Hours are being recalculated.",
             )
             return done(f"{HREF}/{key}", *message)
-        lines = list_simulation_results(key, **load_query(CursorArgs()), by=by, store=desk.store)
+        lines = list_simulation_results(key, **load_query(CursorArgs()), by=by, store=context.store)
         running = trial["state"] in (COUNTING, APPLYING)
-        with_names = with_people([_with_sums(trial)], "by", "applied_by", store=desk.store)
+        with_names = with_people([_with_sums(trial)], "by", "applied_by", store=context.store)
         response = show(
             "hours/office/trial.html",
             title=t("试算结果", "Simulation results"),
             form=form,
-            trial=with_organisations(with_names, "organisation_id", store=desk.store)[0],
+            trial=with_organisations(with_names, "organisation_id", store=context.store)[0],
             status=form.status,
             words=RULES,
-            shown=format_rule_value,
+            format_value=format_rule_value,
             states=TRIALS,
             working=running,
             lines=lines["items"],
             next_cursor=lines["next_cursor"],
-            why_not=get_denial_message(lambda: _check_can_apply(trial, desk)),
+            denial_reason=get_denial_message(lambda: _check_can_apply(trial, context)),
             back=(
                 f"{HREF}?organisation_id={trial['organisation_id']}",
                 t("规则试算", "Rule simulations"),
@@ -77,7 +77,7 @@ def pages(desk: Desk) -> Pages:
     @allow("coordinator")
     def table(key: str, kind: str) -> Response:
         kind = "csv" if kind == "csv" else "xlsx"
-        data = export_simulation_results(key, kind, language(), by=current(), store=desk.store)
+        data = export_simulation_results(key, kind, language(), by=current(), store=context.store)
         return download(data, f"trial.{kind}")
 
     return routes
@@ -89,13 +89,13 @@ def _with_sums(trial: dict[str, Any]) -> dict[str, Any]:
     return {**trial, "sums": sums, "applied_by": (trial["applied"] or {}).get("by")}
 
 
-def _apply(form: Form, key: str, desk: Desk) -> Any:
+def _apply(form: Form, key: str, context: OfficeContext) -> Any:
     reason = form.load(ApplyBody())["reason"]
-    return apply_rules(key, reason, by=current(), context=desk)
+    return apply_rules(key, reason, by=current(), context=context)
 
 
-def _check_can_apply(trial: Any, desk: Desk) -> None:
+def _check_can_apply(trial: Any, context: OfficeContext) -> None:
     """Raise a domain error if the caller cannot apply the simulation."""
-    authorise_apply(trial, current(), desk.store)
-    if desk.clock() - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
+    authorise_apply(trial, current(), context.store)
+    if context.clock() - trial["at"] > timedelta(days=MAX_TRIAL_AGE_DAYS):
         raise TrialTooOld(days=MAX_TRIAL_AGE_DAYS)

@@ -59,12 +59,12 @@ class DetectorQueries:
 
     def attended(self, lines: Iterable[CreditRow]) -> set[str]:
         """Return the ids of back-entered activities that also had an on-site check-in."""
-        back_entries = [line for line in lines if line.way == BACK_ENTRY]
+        back_entries = [line for line in lines if line.checked_in_by == BACK_ENTRY]
         if not back_entries:
             return set()
         query = {
             "volume": {
-                "$in": list({volume_of(to_epoch_minute(line.came)) for line in back_entries})
+                "$in": list({volume_of(to_epoch_minute(line.check_in_at)) for line in back_entries})
             },
             "activity_id": {"$in": list({line.activity_id for line in back_entries})},
             "checked_in_by": {"$ne": BACK_ENTRY},
@@ -73,7 +73,9 @@ class DetectorQueries:
 
     def objected(self, lines: Iterable[CreditRow]) -> set[str]:
         """Return the ids of back-entered activities that have an objection."""
-        activity_ids = list({line.activity_id for line in lines if line.way == BACK_ENTRY})
+        activity_ids = list(
+            {line.activity_id for line in lines if line.checked_in_by == BACK_ENTRY}
+        )
         return set(self._objections.distinct("activity_id", {"activity_id": {"$in": activity_ids}}))
 
     def _recent_journals(self, at: datetime) -> Iterator[Journal]:
@@ -109,11 +111,11 @@ def _to_credit_row(row: Journal, trace: Document, places: dict[str, Location]) -
         activity_id=row["activity_id"],
         activity_title=row["activity_title"],
         organisation_path=row["organisation_path"],
-        came=row["check_in_at"],
-        left=row["check_out_at"],
+        check_in_at=row["check_in_at"],
+        check_out_at=row["check_out_at"],
         minutes=row["lines"][0]["minutes"],
-        way=row["checked_in_by"],
-        left_by=row["checked_out_by"],
+        checked_in_by=row["checked_in_by"],
+        checked_out_by=row["checked_out_by"],
         recorded_by=row["recorded_by"],
         approved_by=evidence["approved_by"] if evidence else None,
         at=row["at"],

@@ -55,7 +55,7 @@ class Findings:
         rows = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
         return {row["base"]: row for row in rows}
 
-    def keep(self, new: Sequence[Document], grown: Sequence[Document]) -> None:
+    def save(self, new: Sequence[Document], grown: Sequence[Document]) -> None:
         """Insert new findings and update open ones that have more evidence."""
         writes = [UpdateOne({"_id": row["_id"]}, {"$setOnInsert": row}, upsert=True) for row in new]
         fields = (

@@ -26,7 +26,7 @@ class Traces:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
 
-    def keep(self, traces: Iterable[Document]) -> None:
+    def save(self, traces: Iterable[Document]) -> None:
         """Insert the traces, ignoring duplicates."""
         writes = [
             UpdateOne({"_id": trace["_id"]}, {"$setOnInsert": trace}, upsert=True)

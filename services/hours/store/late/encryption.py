@@ -29,7 +29,7 @@ class EnvelopeCipher:
             raise MasterKeyMissing("HOURS_KEYS_MASTER is not configured")
         return max(self._master)
 
-    def seal(self, data: bytes, name: str) -> tuple[bytes, WrappedKey]:
+    def encrypt(self, data: bytes, name: str) -> tuple[bytes, WrappedKey]:
         """Return the ciphertext, bound to ``name``, and its key. Raises MasterKeyMissing."""
         key = AESGCM.generate_key(256)
         return _encrypt(AESGCM(key), data, name), self._wrap(key, name)

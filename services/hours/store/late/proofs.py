@@ -41,17 +41,17 @@ class Proofs:
         self._envelopes = EnvelopeCipher(master)
         self._pending = database[PENDING]
 
-    def keep(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
+    def save(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
         """Encrypt and store a file, which stays pending until it is linked to a record."""
         file_id = ObjectId()
-        ciphertext, key = self._envelopes.seal(data, str(file_id))
+        ciphertext, key = self._envelopes.encrypt(data, str(file_id))
         self._pending.insert_one({"_id": file_id, "at": at})
         self._bucket().upload_from_stream_with_id(
             file_id, metadata["sha256"], ciphertext, metadata={**metadata, "sealed": key}
         )
         return file_id
 
-    def name(
+    def mark_linked(
         self, file_id: ObjectId, old_file_id: ObjectId | None, at: datetime, session: ClientSession
     ) -> None:
         """Mark the file as linked, and queue the file it replaces for deletion."""

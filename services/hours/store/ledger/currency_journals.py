@@ -38,7 +38,7 @@ class CurrencyJournals:
         self._rows = cast("Collection[CurrencyJournal]", database[COLLECTION])
         self._chain = chain
 
-    def known(self, keys: Sequence[str], session: ClientSession | None = None) -> set[str]:
+    def existing_ids(self, keys: Sequence[str], session: ClientSession | None = None) -> set[str]:
         """Return those of the journal ids that already exist."""
         rows = self._rows.find({"_id": {"$in": list(keys)}}, {"_id": 1}, session=session)
         return {row["_id"] for row in rows}

@@ -13,9 +13,9 @@ LEASE_SECONDS = 15.0
 
 def acquire_partition(database: Db, owner: str) -> str:
     """Lease and return the lowest free partition."""
-    return next(str(number) for number in count() if keep(database, str(number), owner))
+    return next(str(number) for number in count() if renew_lease(database, str(number), owner))
 
 
-def keep(database: Db, partition: str, owner: str) -> bool:
+def renew_lease(database: Db, partition: str, owner: str) -> bool:
     """Acquire or extend the lease; return False if another worker holds it."""
     return leases.acquire(database, f"shelf:{partition}", owner, LEASE_SECONDS)

@@ -40,7 +40,7 @@ class Seals:
     def last(self, chain: str) -> Seal | None:
         return self._rows.find_one({"chain": chain}, sort=[("page", DESCENDING)])
 
-    def journals(self, chain: str, after: int, to: int) -> int:
+    def count_journals(self, chain: str, after: int, to: int) -> int:
         """Count the journals in blocks ``after`` (exclusive) to ``to`` (inclusive)."""
         book = next(ledger for ledger in LEDGERS if chain.startswith(f"{ledger.name}:"))
         blocks: Document = {

@@ -61,7 +61,7 @@ class Notices:
         rows = self._blocks.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
         return list(rows.sort("_id", ASCENDING))
 
-    def follow(self, block: Block) -> None:
+    def mark_processed(self, block: Block) -> None:
         """Mark a block as processed."""
         update = {"$max": {"page": block["number"]}}
         self._followed.update_one({"_id": block["chain"]}, update, upsert=True)

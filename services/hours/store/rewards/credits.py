@@ -43,7 +43,7 @@ class ServiceQueries:
         self._rows = journal_collection(database)
         self._aggregate = database[COLLECTION].aggregate
 
-    def at_activity(self, volunteer_id: str, activity: Document) -> bool:
+    def has_attended(self, volunteer_id: str, activity: Document) -> bool:
         """Return whether the volunteer has an active credit for the activity."""
         first, last = activity["start"] - _A_DAY, activity["end"] + _A_DAY
         query = {
@@ -69,7 +69,7 @@ class ServiceQueries:
         order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
         yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
 
-    def year(self, year: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
+    def year_totals(self, year: int, organisation_ids: Sequence[str]) -> Iterator[Document]:
         """Yield net totals: {_id: {volunteer, activity, kind}, minutes, back_minutes}."""
         key = {"volunteer": "$volunteer_id", "activity": "$activity_id", "kind": "$activity_kind"}
         pipeline = [_match_year(year, organisation_ids), {"$group": {"_id": key, **_MINUTES}}]

@@ -74,7 +74,7 @@ class People:
     def log_export(self, row: Document) -> None:
         self._exports.insert_one(row)
 
-    def export_written(self, key: str, rows: int) -> None:
+    def set_export_progress(self, key: str, rows: int) -> None:
         """Record the number of rows exported so far."""
         self._exports.update_one({"_id": key}, {"$set": {"rows": rows}})
 

@@ -67,7 +67,7 @@ class Offers(Rows):
             writes["$push"] = command_update
         return self.save(offer_id, writes, session, only={"stock": {"$gte": -stock_delta}})
 
-    def move(self, offer_id: str, delta: int, session: ClientSession) -> bool:
+    def adjust_stock(self, offer_id: str, delta: int, session: ClientSession) -> bool:
         """Add ``delta`` to the stock; return False if that would make it negative."""
         enough = {"_id": offer_id, "stock": {"$gte": -delta}}
         result = self._rows.update_one(enough, {"$inc": {"stock": delta}}, session=session)

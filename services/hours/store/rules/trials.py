@@ -91,7 +91,7 @@ class Trials:
             return_document=ReturnDocument.AFTER,
         )
 
-    def move(
+    def advance(
         self,
         trial: Document,
         changes: Document,
@@ -117,7 +117,7 @@ class Trials:
         )
         return row or {}
 
-    def keep(self, lines: Iterable[Document]) -> None:
+    def save_lines(self, lines: Iterable[Document]) -> None:
         """Store result lines, replacing those of an earlier attempt."""
         writes = [ReplaceOne({"_id": line["_id"]}, line, upsert=True) for line in lines]
         if writes:

@@ -21,7 +21,7 @@ def get_correction_subject(
         if journal is None or journal.get("volunteer_id") != by.volunteer_id:
             raise NoSuchJournal
         return {**journal, "journal_id": journal_id, "shift_id": None}
-    activity = store.copies.activity_of(shift_id)
+    activity = store.copies.activity_for_shift(shift_id)
     if activity is None:
         raise NoSuchShift
     times = next(shift for shift in activity["shifts"] if shift["shift_id"] == shift_id)

@@ -38,7 +38,7 @@ def list_submissions(
     limit: int,
     *,
     by: Identity,
-    among: Submissions,
+    repository: Submissions,
     store: Store,
 ) -> dict[str, Any]:
     """Return a page of the requests in the caller's scope as organiser, newest first.
@@ -46,37 +46,37 @@ def list_submissions(
     Raises NoSuchOrganisation, OutOfScope, CursorInvalid.
     """
     query = _build_query(filters, by, store)
-    return _page(query, cursor, limit, among, store)
+    return _page(query, cursor, limit, repository, store)
 
 
 def list_own_submissions(
-    cursor: str | None, limit: int, *, by: Identity, among: Submissions, store: Store
+    cursor: str | None, limit: int, *, by: Identity, repository: Submissions, store: Store
 ) -> dict[str, Any]:
     """Return a page of the caller's own requests, newest first. Raises CursorInvalid."""
-    return _page({"volunteer_id": by.volunteer_id}, cursor, limit, among, store)
+    return _page({"volunteer_id": by.volunteer_id}, cursor, limit, repository, store)
 
 
 def read_submission(
-    key: str, *, by: Identity, among: Submissions, context: Context
+    key: str, *, by: Identity, repository: Submissions, context: Context
 ) -> dict[str, Any]:
     """Return one request, for its volunteer or an organiser in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope.
     """
     store = context.store
-    record = among.get(key)
+    record = repository.get(key)
     if record["volunteer_id"] != by.volunteer_id:
         by.must_reach(READER, store.copies.path_of(record))
     log_read([record["volunteer_id"]], by, context=context)
     return serialise_submission(record, store=store)
 
 
-def read_proof(key: str, *, by: Identity, among: Submissions, store: Store) -> Download:
+def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store) -> Download:
     """Return the proof, for its submitter or an organiser in scope.
 
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
     """
-    record = among.get(key)
+    record = repository.get(key)
     if record["filed_by"] != by.volunteer_id:
         by.must_reach(READER, store.copies.path_of(record))
     proof = record["proof"]
@@ -104,9 +104,9 @@ def _build_query(filters: SubmissionFilter, by: Identity, store: Store) -> Docum
 
 
 def _page(
-    query: Document, cursor: str | None, limit: int, among: Submissions, store: Store
+    query: Document, cursor: str | None, limit: int, repository: Submissions, store: Store
 ) -> dict[str, Any]:
-    rows = among.list(query, paging.decode_time_cursor(cursor), limit + 1)
+    rows = repository.list(query, paging.decode_time_cursor(cursor), limit + 1)
     page = rows[:limit]
     next_cursor = None
     if len(rows) > limit:

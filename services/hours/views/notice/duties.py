@@ -51,19 +51,19 @@ def pending_duties(
 ) -> Iterator[Duty]:
     """Yield all pending tasks under ``paths``."""
     limit = MAX_PER_KIND
-    for row in store.waiting.activities(paths, now, limit):
+    for row in store.pending_tasks.activities(paths, now, limit):
         yield build_duty(duties.CLOSE, row, row["end"], calendar)
     for name, status, kind in (
         (BACK_ENTRIES, "filed", duties.APPROVE),
         (CORRECTIONS, "filed", duties.CHECK),
         (CORRECTIONS, "checked", duties.DECIDE),
     ):
-        for row in store.waiting.submissions(name, status, paths, limit):
+        for row in store.pending_tasks.submissions(name, status, paths, limit):
             since = row["shift_end"] if name == BACK_ENTRIES else row["filed_at"]
             yield build_duty(kind, row, since, calendar)
-    for row in store.waiting.objections(paths, limit):
+    for row in store.pending_tasks.objections(paths, limit):
         yield build_duty(duties.OBJECTION, row, row["at"], calendar)
-    for row in store.waiting.long_days(paths, limit):
+    for row in store.pending_tasks.long_days(paths, limit):
         yield build_duty(
             duties.LONG_DAY, _long_day_row(row), _end_of_day(row["date"], calendar.zone), calendar
         )

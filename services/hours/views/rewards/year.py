@@ -56,7 +56,7 @@ def _ledger_totals(
     people: defaultdict[str, int] = defaultdict(int)
     activities: defaultdict[tuple[str, str], int] = defaultdict(int)
     kinds: dict[str, dict[str, Any]] = {}
-    for row in store.services.year(year, ids):
+    for row in store.services.year_totals(year, ids):
         key = row["_id"]
         people[key["volunteer"]] += row["minutes"]
         activities[key["kind"], key["activity"]] += row["minutes"]

@@ -111,10 +111,10 @@ def prepare(bank: Bank) -> dict[str, str]:
 
 def _proof(bank: Bank, now: datetime) -> dict[str, Any]:
     facts = {"sha256": "0" * 64, "kind": "application/pdf", "bytes": len(PDF), "at": now}
-    file_id = bank.store.proofs.keep(PDF, facts, now)
+    file_id = bank.store.proofs.save(PDF, facts, now)
 
     def name(session: ClientSession) -> None:
-        bank.store.proofs.name(file_id, None, now, session)
+        bank.store.proofs.mark_linked(file_id, None, now, session)
 
     bank.store.transaction(name)
     return {**facts, "file_id": file_id}

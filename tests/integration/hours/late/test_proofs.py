@@ -182,8 +182,8 @@ def test_the_same_file_again_changes_nothing_and_another_takes_its_place(
 def test_what_a_process_left_that_died_is_cleared_away(office: Office, key: str) -> None:
     store, clock = office.bank.store, office.bank.clock
     facts = {"sha256": "0" * 64, "proves": key}
-    store.proofs.keep(PDF, facts, clock.now)  # … and it died before it could name it
-    half = store.proofs.keep(PDF.ljust(700_000), facts, clock.now)
+    store.proofs.save(PDF, facts, clock.now)  # … and it died before it could name it
+    half = store.proofs.save(PDF.ljust(700_000), facts, clock.now)
     office.bank.database["proofs.files"].delete_one({"_id": half})  # … or amid its parts
     assert stored(office) == (1, 4, 2)
     assert clear_proofs(context=context_of(store, clock)) == 0, "they may still be on their way"
@@ -196,13 +196,13 @@ def test_a_file_that_cannot_be_named_goes_at_once(
     office: Office, key: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It was withdrawn while the file was on its way."""
-    keep = Proofs.keep
+    keep = Proofs.save
 
     def meanwhile(self: Proofs, *args: Any) -> Any:
         office.ask("POST", f"back-entries/{key}/withdraw", by=office.filer)
         return keep(self, *args)
 
-    monkeypatch.setattr(Proofs, "keep", meanwhile)
+    monkeypatch.setattr(Proofs, "save", meanwhile)
     assert office.prove(key).json["type"] == "/problems/settled"
     assert stored(office) == (0, 0, 0)
 

@@ -26,9 +26,15 @@ from tests.integration.hours.ledger.office import post, wallets
 from tests.integration.hours.ledger.season import Season
 
 CHECKS = (
-    ledger.check_no_double_counting, attendance.check_credits_supported, currency.check_earnings, ledger.check_zero_sums, currency.check_zero_sums,
-    ledger.check_balances, currency.check_balances, chain.check_hash_chains,
-)  # fmt: skip
+    ledger.check_no_double_counting,
+    attendance.check_credits_supported,
+    currency.check_earnings,
+    ledger.check_zero_sums,
+    currency.check_zero_sums,
+    ledger.check_balances,
+    currency.check_balances,
+    chain.check_hash_chains,
+)
 PLACES = st.integers(0, 9)
 MINUTES = st.integers(1, 200)
 TIMES = st.tuples(st.integers(8 * 60, 26 * 60), st.integers(1, 5 * 60)).map(

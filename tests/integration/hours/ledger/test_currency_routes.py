@@ -200,8 +200,8 @@ def test_a_statement_tells_each_move_in_both_languages(send: Send, bank: Bank) -
         "earn": "148 minutes earned for “敬老院陪伴” on 2026-05-03, after public notice",
         "cap": "48 minutes from “敬老院陪伴” on 2026-05-03 exceeded the wallet limit "
         "and went to the donation pool of 湖镇",
-        "earn_reversal": "148 minutes deducted: the hours for “敬老院陪伴” on 2026-05-03 were reversed"
-        ": 不在现场",
+        "earn_reversal": "148 minutes deducted: the hours for “敬老院陪伴” on 2026-05-03 "
+        "were reversed: 不在现场",
         "redeem": "60 minutes spent on a reward: 洗衣液",
         "give_back": "60 minutes refunded for a cancelled reservation",
         "expire": "1 minute received before 2025-05 expired",

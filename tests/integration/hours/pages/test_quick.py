@@ -28,7 +28,7 @@ def test_a_picture_of_her_months_reads_her_months_only(bank: Bank) -> None:
     assert read["docsExamined"] <= 14 * 31
     assert read["keysExamined"] <= 15 * 31 + 30
     bank.database.command("profile", 2)
-    [row] = bank.store.served_by.organisations(VOLUNTEER)
+    [row] = bank.store.volunteer_totals.organisations(VOLUNTEER)
     assert row["minutes"] == 400 * 148
     [read] = profiled(bank, "journals")
     assert read["docsExamined"] == 400

@@ -58,13 +58,13 @@ def test_whoever_waits_is_told_how_far_it_has_come(
     counter.serve()
     monkeypatch.setattr(export_progress, "PROGRESS_INTERVAL", 1)
     browser, other, seen = counter.open(), counter.open(), []
-    written = People.export_written
+    written = People.set_export_progress
 
     def write(people: People, key: str, rows: int) -> None:
         written(people, key, rows)
         seen.append(other.get(f"{EXPORT}/now").json)
 
-    monkeypatch.setattr(People, "export_written", write)
+    monkeypatch.setattr(People, "set_export_progress", write)
     assert other.get(f"{EXPORT}/now").json == {"rows": 0, "made": True}, "nothing is waited for"
     form = form_of(browser.get(EXPORT), "format")
     form["from"], form["to"] = "2026-05-01", "2026-05-31"

@@ -11,7 +11,7 @@ from services.hours.domain.certificates.formatting import (
     format_spans,
     sex,
 )
-from services.hours.domain.certificates.labels import LABELS, format_times
+from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS, format_times
 from services.hours.domain.certificates.numbers import (
     certificate_number,
     format_code,
@@ -19,7 +19,6 @@ from services.hours.domain.certificates.numbers import (
     parse_code,
     parse_number,
 )
-from services.hours.domain.certificates.labels import PAGE_LABELS
 from tests.unit.hours.attendances import ZONE
 
 

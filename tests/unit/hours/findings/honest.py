@@ -23,11 +23,11 @@ def line(name: str, came: datetime, left: datetime, **more: Any) -> CreditRow:
         activity_id=id_from("activity", name),
         activity_title="敬老院陪伴",
         organisation_path=f"/{COUNTY}/{id_from('town', '0')}/",
-        came=came,
-        left=left,
+        check_in_at=came,
+        check_out_at=left,
         minutes=int((left - came).total_seconds() // 60),
-        way="qr",
-        left_by="qr",
+        checked_in_by="qr",
+        checked_out_by="qr",
         recorded_by=None,
         approved_by=None,
         at=left + timedelta(minutes=1),
@@ -66,12 +66,18 @@ def _presence(
     ways: dict[str, Any] = {}
     device: str | None = f"phone {team} {who // 2 if who < 6 else who}"
     if dice.random() < 0.15:
-        ways, device = {"way": "roll_call", "left_by": "roll_call", "recorded_by": leader}, None
+        ways, device = (
+            {"checked_in_by": "roll_call", "checked_out_by": "roll_call", "recorded_by": leader},
+            None,
+        )
     elif dice.random() < 0.04:
-        ways, device = {"way": BACK_ENTRY, "left_by": BACK_ENTRY, "recorded_by": leader}, None
+        ways, device = (
+            {"checked_in_by": BACK_ENTRY, "checked_out_by": BACK_ENTRY, "recorded_by": leader},
+            None,
+        )
         ways |= {"approved_by": id_from("secretary"), "at": left + timedelta(days=1)}
     elif near:
-        ways = {"way": "location", "distance": dice.randint(5, 290)}
+        ways = {"checked_in_by": "location", "distance": dice.randint(5, 290)}
         if dice.random() < 0.02:
             ways["distance"] = dice.randint(301, 360)
     return line(

@@ -13,11 +13,16 @@ from services.hours.domain.findings.thresholds import Thresholds
 from tests.unit.hours.attendances import ZONE, at
 from tests.unit.hours.findings.honest import honest_month, line
 
-BY = {"way": BACK_ENTRY, "left_by": BACK_ENTRY, "recorded_by": "seller", "approved_by": "friend"}
+BY = {
+    "checked_in_by": BACK_ENTRY,
+    "checked_out_by": BACK_ENTRY,
+    "recorded_by": "seller",
+    "approved_by": "friend",
+}
 
 
 def found_in(lines: list[CreditRow], **known: set[str]) -> list[Anomaly]:
-    came = {one.activity_id for one in lines if one.way != BACK_ENTRY}
+    came = {one.activity_id for one in lines if one.checked_in_by != BACK_ENTRY}
     return list(run_detectors(lines, Thresholds(), ZONE, **{"attended": came, **known}))
 
 
@@ -47,12 +52,12 @@ def in_two_places() -> list[CreditRow]:
 
 
 def from_the_sofa() -> list[CreditRow]:
-    far = {"way": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
+    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
     return [line(f"f{n}", at("09:00"), at("11:00"), activity_id="big", **far) for n in range(5)]
 
 
 def from_her_sofa() -> list[CreditRow]:
-    far = {"way": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
+    far = {"checked_in_by": "location", "distance": 380, "place": Location(29.45, 119.89, 300)}
     return [
         line(f"h{n}", at("09:00", n), at("11:00", n), volunteer_id="she", **far) for n in range(5)
     ]
@@ -64,7 +69,11 @@ def by_night() -> list[CreditRow]:
 
 def befriended() -> list[CreditRow]:
     """Three friends have 27 hours each of one organiser, by roll call; seven others have two."""
-    called = {"way": "roll_call", "left_by": "roll_call", "recorded_by": "organiser"}
+    called = {
+        "checked_in_by": "roll_call",
+        "checked_out_by": "roll_call",
+        "recorded_by": "organiser",
+    }
     few = [
         line(f"k{n}", at("09:00", n), at("12:00", n), volunteer_id=f"friend {n % 3}", **called)
         for n in range(27)
@@ -132,12 +141,12 @@ def test_where_somebody_objects_already_the_objection_is_enough() -> None:
 
 def test_a_forgotten_check_out_proves_nothing() -> None:
     first, second = in_two_places()
-    assert found_in([first._replace(left_by="system"), second]) == []
+    assert found_in([first._replace(checked_out_by="system"), second]) == []
 
 
 def test_a_way_that_can_be_driven_is_no_wonder() -> None:
     first, second = in_two_places()
-    later = second._replace(came=first.left + timedelta(hours=2))
+    later = second._replace(check_in_at=first.check_out_at + timedelta(hours=2))
     assert found_in([first, later]) == []
 
 
