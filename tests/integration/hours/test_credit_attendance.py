@@ -38,7 +38,7 @@ def test_the_others_are_told_with_the_request_that_began_it(bank: Bank) -> None:
     assert event["subject"] == event["data"]["journal_id"] == f"{data['attendance_id']}-000"
     assert event["data"]["minutes"] == 148
     assert event["data"]["check_in_at"] == data["check_in_at"]
-    assert event["data"]["explanation"]["en"].startswith("09:02–11:47 of the shift 09:00–11:30")
+    assert event["data"]["explanation"]["en"].startswith("Attended 09:02–11:47 (shift 09:00–11:30)")
 
 
 def test_a_repeat_changes_nothing(bank: Bank) -> None:

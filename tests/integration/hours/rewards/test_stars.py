@@ -18,7 +18,7 @@ def test_an_organisation_has_its_own_thresholds(shop: Shop) -> None:
     told = shop.bank.events("star_reached")
     assert [one["data"]["star"] for one in told] == [1, 2]
     refused = shop.ask("POST", "stars/applications")
-    assert (refused.status_code, "by themselves" in refused.json["detail"]) == (409, True)
+    assert (refused.status_code, "automatically" in refused.json["detail"]) == (409, True)
 
 
 def test_on_application_a_star_is_given_when_it_is_granted(shop: Shop) -> None:
