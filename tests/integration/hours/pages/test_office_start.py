@@ -50,12 +50,12 @@ def test_what_is_late_stands_first_with_its_day(counter: Counter) -> None:
     counter.bank.clock.now = at("18:00", 5)
     rows = "ul[aria-labelledby=today] > li"
     first = counter.open().get("/office").html.select(rows)[0]
-    assert "until" in first.text
+    assert " due Mon 18 May" in first.text
     counter.bank.clock.now = at("18:00", 40)
     first = counter.open().get("/office").html.select(rows)[0]
     assert first["class"] == ["late"]
-    assert "late" in first.text
-    assert "working days late" in counter.open().get("/office/hours").text
+    assert "overdue" in first.text
+    assert "working days overdue" in counter.open().get("/office/hours").text
     assert counter.open().get("/hours/parts/late").html.select_one("a")["href"] == "/office/hours"
     assert counter.visitor(counter.api.application).get("/hours/parts/late").text == ""
 

@@ -25,7 +25,10 @@ def test_the_years_figures_with_their_tables(counter: Counter) -> None:
     months = tables["By month"].select("tbody tr")
     assert [one.td.text for one in months] == ["2026-05", "2026-06"]
     assert "镇" in tables["By organisation"].text
-    assert "No hours for this year yet" in counter.open().get("/office/reports?year=2025").text
+    assert (
+        "No hours or activities for this year yet"
+        in counter.open().get("/office/reports?year=2025").text
+    )
 
 
 def test_an_organiser_reads_her_own_and_no_other(counter: Counter) -> None:

@@ -56,7 +56,7 @@ def test_set_by_one_and_confirmed_by_another_they_hold_and_are_inherited(counter
     }  # fmt: skip
     town = {"organisation_id": TOWN, "date": "2026-05-10"}
     after = counter.open().get("/office/rules", town)
-    assert "From 县" in after.text
+    assert "Inherited from 县" in after.text
     assert "50, 150 h" in after.text
     assert "50, 150 h" not in counter.open().get("/office/rules", {**town, "date": "2026-05-09"})
 
@@ -67,7 +67,7 @@ def test_a_row_is_taken_back_before_its_day(counter: Counter) -> None:
     page = sent(form)
     assert told(page) == "Rule change withdrawn."
     assert "will not take effect" in page.text
-    assert "taken back" in counter.open().get(f"/office/rules?organisation_id={COUNTY}").text
+    assert "Withdrawn" in counter.open().get(f"/office/rules?organisation_id={COUNTY}").text
 
 
 @pytest.mark.parametrize(
@@ -101,7 +101,7 @@ def test_a_day_that_has_come_is_too_early(counter: Counter) -> None:
     assert "values.grace_before" not in form.fields, "only the rule that was asked for"
     form["from"], form["values.step"] = "2026-05-03", "15"
     page = sent(form)
-    assert "holds from 2026-05-04 at the earliest" in page.html.select_one("#e-from").text
+    assert "cannot start before 2026-05-04" in page.html.select_one("#e-from").text
 
 
 def test_weights_yes_and_inheriting_again(counter: Counter) -> None:

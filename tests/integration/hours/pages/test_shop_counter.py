@@ -66,7 +66,7 @@ def test_a_wrong_code_and_ones_own_are_refused(town: Town) -> None:
     assert "code is incorrect" in page.text
     assert town.bank.store.reservations.get(key)["status"] == "reserved"
     elsewhere = town.open(OTHER, [("organiser", f"/{'e' * 24}/")])
-    assert "Nothing waits" in elsewhere.get("/office/shop", {"code": code}).text
+    assert "No uncollected reward" in elsewhere.get("/office/shop", {"code": code}).text
 
 
 def test_an_offer_is_made_changed_and_counted(town: Town) -> None:
@@ -97,5 +97,5 @@ def test_given_back_with_a_reason(town: Town) -> None:
     page = sent(form_of(page, "reason"), reason="")
     assert page.html.select_one("#e-reason")
     page = sent(form_of(page, "reason"), reason="质量问题")
-    assert "Refunded" in told(page)
+    assert "Time credits refunded" in told(page)
     assert town.wallet() == before + 60
