@@ -234,7 +234,7 @@ def test_the_page_leaves_it_too(office: Office) -> None:
     lesson = browser(office, her).get(f"/my/shifts/{id_from(ids(made)[0], her)}")
     assert "3 节课中的一节" in words(lesson)
     page = form_to(lesson.click("退出课程"), "/leave").submit().follow()
-    assert "共3节课" in words(page)
+    assert "已取消3个课次的报名" in words(page)
     assert [row["status"] for row in office.rows()] == ["withdrawn"] * 3
 
 

@@ -182,7 +182,7 @@ def test_a_late_promotion_says_how_much_of_the_course_is_left(office):
     give_back(office, activity, 2, learner)
     office.clock.now = office.at(hours=80)
     sweep_waitlists(context=office.context)
-    assert "1 of the 3 lessons; passing takes 2" in messages(office, "moved_up")[0]
+    assert "1 of the 3 lessons. You must attend 2 to pass" in messages(office, "moved_up")[0]
 
 
 def test_a_course_application_is_not_accepted_for_too_few_lessons_to_pass(office):

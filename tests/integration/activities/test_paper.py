@@ -69,7 +69,7 @@ def test_what_was_signed_is_typed_back_with_its_times(site: Site) -> None:
     ]
     assert typed(site, *rows) == ["done"] * 3
     before = office.rows()
-    assert typed(site, *rows) == ["repeated"] * 3
+    assert typed(site, *rows) == ["done"] * 3, "a resubmission replays the first outcomes"
     assert office.rows() == before
     recorded = [one["data"] for one in site.recorded()]
     assert [event["sign_up_id"] for event in recorded].count(ids[0]) == 1

@@ -1,5 +1,6 @@
 """``kindhours import`` against a web server, with a worker beside it."""
 
+import socket
 import threading
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -77,9 +78,9 @@ def test_a_list_with_a_wrong_row(run: Run, tmp_path: Path, volunteers: Office) -
     assert volunteers.store.people.collection.count_documents({}) == 1
     accepted = run("volunteers", file, "--accept-valid", "--problems", tmp_path / "wrong.csv")
     assert accepted.exit_code == 0, accepted.output
-    assert "1 row came in" in accepted.output
+    assert "1 row imported" in accepted.output
     assert (tmp_path / "wrong.csv").read_bytes().startswith(b"\xef\xbb\xbf")
-    assert "0 rows came in, 1 is here already" in run("volunteers", file, "--accept-valid").output
+    assert "0 rows imported, 1 already present" in run("volunteers", file, "--accept-valid").output
 
 
 def test_a_dry_run_and_a_template(run: Run, tmp_path: Path, volunteers: Office) -> None:
@@ -98,13 +99,15 @@ def test_what_cannot_be_is_one_line(run: Run, tmp_path: Path) -> None:
     file.write_bytes(write_csv(HEAD, [line(2)]))
     wrong.write_text("[fields]\nname = '{NAME}'")
     for words, said in (
-        (["--mapping", wrong], "the table lacks NAME"),
+        (["--mapping", wrong], "the table has no column NAME"),
         (["--organisation", "f" * 24], "organisation"),
     ):
         answer = run("volunteers", file, *words)
         assert (answer.exit_code, said in answer.output) == (1, True), answer.output
-    missing = CliRunner().invoke(
-        command, ["--url", "http://127.0.0.1:9", "--phone", "1", "--password", "x",
-                  "volunteers", str(file)],
-    )  # fmt: skip
+    with socket.socket() as closed:  # bound but not listening, so connections are refused
+        closed.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{closed.getsockname()[1]}"
+        missing = CliRunner().invoke(
+            command, ["--url", url, "--phone", "1", "--password", "x", "volunteers", str(file)]
+        )
     assert "no valid Kindhours response" in missing.output

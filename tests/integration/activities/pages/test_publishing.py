@@ -152,7 +152,7 @@ def test_another_person_in_charge_is_named_by_her_number(office: Office) -> None
     number = office.store.people.require(her)["number"]
     form = fill(organiser(office).get("/organise/new"), **USUAL, in_charge="KH-unknown")
     wrong = form.submit("do", value="draft", status=422)
-    assert "未找到相关内容" in wrong
+    assert "没有找到“KH-unknown”" in wrong
     fill(wrong, in_charge=f"{number[:4]} {number[4:]}").submit("do", value="draft").follow()
     [activity] = office.store.activities.rows.find()
     assert (activity["person_in_charge_id"], activity["created_by"]) == (her, ORGANISER)
