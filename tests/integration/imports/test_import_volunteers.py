@@ -238,7 +238,7 @@ def test_the_template_has_every_listed_column_and_drop_downs(volunteers: Office)
     assert {"姓名*", "证件号码", "本人同意*"} <= set(titles)
     assert "来源" not in titles
     book = volunteers.get("template").data
-    with pytest.raises(NotATable, match="no row"):
+    with pytest.raises(NotATable, match="no data rows"):
         extract_table(COLUMNS, None, ("template", book))
     with zipfile.ZipFile(io.BytesIO(book)) as packed:
         sheet = packed.read("xl/worksheets/sheet1.xml").decode()

@@ -17,7 +17,7 @@ PEOPLE, STEP = 300, 100
 # The worker's job in a process of its own; it halts in the transaction of its second step.
 WORKER = """
 import sys
-from shared.imports import working
+from shared.imports import processing
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from services.volunteers.operations.people.import_volunteers import import_volunteers
@@ -28,7 +28,7 @@ from services.volunteers.store import Store
 own = VolunteerSettings("", {1: b"k" * 32}, {1: b"i" * 32})
 given = Settings("volunteers", sys.argv[1], sys.argv[2], "", "", "")
 store = Store(connect(given), own)
-insert, working.STEP = store.people.insert_many, 100
+insert, processing.BATCH_SIZE = store.people.insert_many, 100
 
 
 def halt(rows, session):
@@ -39,7 +39,7 @@ def halt(rows, session):
 
 
 store.people.insert_many = halt
-import_volunteers(context=Context.of(given, store, own))
+import_volunteers(context=Context.from_settings(given, store, own))
 """
 
 
