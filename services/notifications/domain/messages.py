@@ -28,8 +28,17 @@ from services.notifications.domain.words import TEMPLATES
 from shared.contracts.event import Event
 
 _VERBATIM_FIELDS = (
-    "title", "place", "code", "last_day", "unit", "date", "message", "sender", "number", "days",
-)  # fmt: skip
+    "title",
+    "place",
+    "code",
+    "last_day",
+    "unit",
+    "date",
+    "message",
+    "sender",
+    "number",
+    "days",
+)
 
 
 @dataclass(frozen=True)

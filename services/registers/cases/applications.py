@@ -119,22 +119,31 @@ def _detail_rows(record: Record, context: Context) -> list[Fact]:
 
 
 _PROJECT_FIELD_NAMES = (
-    "title", "organisation_id", "partner", "yuan", "own_yuan", "budget", "starts", "check_on",
-    "ends", "purpose",
-)  # fmt: skip
+    "title",
+    "organisation_id",
+    "partner",
+    "yuan",
+    "own_yuan",
+    "budget",
+    "starts",
+    "check_on",
+    "ends",
+    "purpose",
+)
 _PANEL: dict[str, Any] = {"may": _require_call_coordinator, "at": "judge"}
 _REJECTION_REASON = Field(
-    name="reason", zh="未入选原因", en="reason for rejection", most=500,
+    name="reason",
+    zh="未入选原因",
+    en="reason for rejection",
+    most=500,
     hint=("未入选时必填。", "Required if you reject the application."),
-)  # fmt: skip
+)
 APPLICATIONS = Kind(
     "application",
     ("项目申报", "Applications"),
     "applications",
     fields=(
-        Field(
-            name="call_id", zh="项目征集", en="call", kind="id", choose=_open_calls
-        ),
+        Field(name="call_id", zh="项目征集", en="call", kind="id", choose=_open_calls),
         *(replace(PROJECT_FIELDS[name], filled=name == "yuan") for name in _PROJECT_FIELD_NAMES),
         Field(name="project_id", zh="项目", en="project", kind="id", asked=False, blank=None),
     ),
@@ -148,20 +157,32 @@ APPLICATIONS = Kind(
     steps=(
         Step("choose", "评审通过", "Approve", to="judged", **_PANEL),
         Step(
-            "refuse", "未入选", "Reject", to="refused", **_PANEL,
+            "refuse",
+            "未入选",
+            "Reject",
+            to="refused",
+            **_PANEL,
             asks=(_REJECTION_REASON,),
         ),
         Step(
-            "sign", "签约立项", "Sign and start project", to="signed", since=("judged",),
-            never={}, may=_require_call_coordinator, then=_start_project,
+            "sign",
+            "签约立项",
+            "Sign and start project",
+            to="signed",
+            since=("judged",),
+            never={},
+            may=_require_call_coordinator,
+            then=_start_project,
             asks=(
                 Field(name="number", zh="协议编号", en="agreement number", needed=False, most=50),
             ),
         ),
-        Step("withdraw", "撤回", "Withdraw", to="void", since=("applied", "judged"), **ORGANISER_STEP),
+        Step(
+            "withdraw", "撤回", "Withdraw", to="void", since=("applied", "judged"), **ORGANISER_STEP
+        ),
         reopen_step(since=("void",), to="applied"),
     ),
     then=_validate,
     more=_detail_rows,
     **KIND_DEFAULTS,
-)  # fmt: skip
+)

@@ -72,16 +72,16 @@ PROJECTS = Kind(
     fields=(
         Field(name="title", zh="项目名称", en="name", least=1, most=100),
         ORGANISATION_FIELD,
-        Field(name="starts", zh="开始日期", en="first day", kind="date"),
+        Field(name="starts", zh="开始日期", en="start date", kind="date"),
         Field(
             name="check_on",
             zh="中期检查日期",
-            en="day of the midway check",
+            en="mid-term review date",
             kind="date",
             needed=False,
             blank=None,
         ),
-        Field(name="ends", zh="结项日期", en="day of closing", kind="date"),
+        Field(name="ends", zh="结项日期", en="closing date", kind="date"),
         Field(
             name="yuan",
             zh="预算（元）",
@@ -94,7 +94,7 @@ PROJECTS = Kind(
         Field(
             name="own_yuan",
             zh="其中自筹（元）",
-            en="own funds in it (yuan)",
+            en="own funds included (yuan)",
             kind="number",
             most=1_000_000_000,
             needed=False,
@@ -112,15 +112,15 @@ PROJECTS = Kind(
                 "Enter one item and amount per line, for example: Hall 3000.",
             ),
         ),
-        Field(name="fund", zh="资金来源", en="where the money comes from", needed=False, most=100),
+        Field(name="fund", zh="资金来源", en="funding source", needed=False, most=100),
         Field(name="partner", zh="合作单位", en="partner", needed=False, most=100),
         Field(name="purpose", zh="项目目标", en="purpose", needed=False, most=1000),
     ),
     states={
-        "open": ("进行中", "Under way"),
-        "midway": ("已中期检查", "Past the midway check"),
+        "open": ("进行中", "In progress"),
+        "midway": ("已中期检查", "Mid-term review passed"),
         "done": ("已结项", "Closed"),
-        "void": ("已取消", "Dropped"),
+        "void": ("已取消", "Cancelled"),
     },
     steps=(
         Step("check", "通过中期检查", "Pass mid-term review", to="midway", **ORGANISER_STEP),

@@ -1,6 +1,6 @@
 """Match the headings of an uploaded spreadsheet to a register's columns."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from shared.refusal import Invalid
@@ -10,19 +10,27 @@ class NoHeadings(Invalid):
     """Raised when none of a file's headings matches a column."""
 
     zh = "未能识别表头。请上传带表头的 Excel 文件，例如含“日期”“活动名称”等列。"
-    en = "No headings were recognised. Upload a file with headings such as Day and Activity."
+    en = "No headings were recognised. Upload a file with headings such as Date and Activity."
 
 
 class Column(NamedTuple):
-    """A register column. ``also`` lists synonyms for its heading; ``source`` says whether its
+    """A register column. ``synonyms`` are other headings for it; ``source`` says whether its
     numbers come from check-ins ("checked_in") or a manual count ("counted").
     """
 
     name: str
     zh: str
     en: str
-    also: tuple[str, ...] = ()
+    synonyms: tuple[str, ...] = ()
     source: str = ""
+    exported: str = ""
+    """The English heading in downloads and the API, where it differs. Programs rely on it."""
+    exported_cells: Mapping[str, str] | None = None
+    """The wording of choices and states in downloads and the API, by their page label."""
+
+    def heading(self, *, export: bool) -> tuple[str, str]:
+        """Return the Chinese and English heading for an export or for a page."""
+        return self.zh, self.exported if export and self.exported else self.en
 
 
 def match_headings(
@@ -35,7 +43,7 @@ def match_headings(
     by_heading = {
         fold(heading): column.name
         for column in reversed(columns)
-        for heading in (*column.also, column.en, column.zh)
+        for heading in (*column.synonyms, column.en, *column.heading(export=True))
     }
     matches: list[dict[str, str]] = []
     for title in titles:

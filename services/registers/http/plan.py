@@ -91,12 +91,14 @@ def annual_plan_blueprint(context: Context) -> Blueprint:
         return {
             "items": [
                 {
-                    **item, "unit": item["unit"] or home["name"], "targets": progress,
+                    **item,
+                    "unit": item["unit"] or home["name"],
+                    "targets": progress,
                     "points": suggested_points(item["weight"] or 0, progress),
                 }
                 for item, progress in items
             ]
-        }  # fmt: skip
+        }
 
     return routes
 

@@ -12,7 +12,7 @@ from services.registers.context import Context
 from services.registers.domain.plan import TARGETS, Progress, chapter_sort_key, suggested_points
 from services.registers.http.registers.cases import cell_of
 from services.registers.pages.selection import selected_organisation
-from services.registers.pages.sheets import Back, table_response
+from services.registers.pages.sheets import Back, table_label, table_response
 from services.registers.views.papers.tables import Table
 from services.registers.views.plan import plan_of
 from shared.cases import reading
@@ -138,11 +138,13 @@ def _plan_rows(context: Context, year: int) -> list[PlanRow]:
     home, by = selected_organisation(context), current()
     rows = [
         PlanRow(
-            item, progress, item["unit"] or home["name"],
+            item,
+            progress,
+            item["unit"] or home["name"],
             t(f"{item['first_month']}月至{item['last_month']}月", _months(item)),
         )
         for item, progress in plan_of(home, year, by=by, context=context)
-    ]  # fmt: skip
+    ]
     return sorted(rows, key=lambda row: chapter_sort_key(row.item["chapter"]))
 
 
@@ -159,18 +161,28 @@ def _months(item: Document) -> str:
 
 def _table(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
-        t("序号", "No."), t("工作任务", "What is to be done"), t("目标", "Target"),
-        t("责任单位", "Who does it"), t("完成时限", "Until"), t("进展", "Progress"),
-    ]  # fmt: skip
+        t("序号", "No."),
+        table_label("工作任务", "Task", exported="What is to be done"),
+        t("目标", "Target"),
+        table_label("责任单位", "Responsible organisation", exported="Who does it"),
+        table_label("完成时限", "Deadline", exported="Until"),
+        t("进展", "Progress"),
+    ]
     rows: list[list[Any]] = [
         [
-            number, line.item["title"], _format_targets(line, "wanted"), line.unit,
+            number,
+            line.item["title"],
+            _format_targets(line, "wanted"),
+            line.unit,
             t(f"{line.item['last_month']}月底", f"{date(year, line.item['last_month'], 1):%B}"),
             _format_targets(line, "reached"),
         ]
         for number, line in enumerate(lines, 1)
-    ]  # fmt: skip
-    return Table(t(f"{name}{year}年工作计划表", f"{name}: plan of {year}"), heads, rows)
+    ]
+    title = table_label(
+        f"{name}{year}年工作计划表", f"{name}: work plan {year}", exported=f"{name}: plan of {year}"
+    )
+    return Table(title, heads, rows)
 
 
 def _with_custom_columns(
@@ -188,21 +200,37 @@ def _with_custom_columns(
 
 def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
     heads = [
-        t("序号", "No."), t("工作任务", "What is to be done"), t("分值", "Weight"),
-        t("目标", "Target"), t("完成", "Reached"), t("建议得分", "Proposed points"),
+        t("序号", "No."),
+        table_label("工作任务", "Task", exported="What is to be done"),
+        table_label("分值", "Points available", exported="Weight"),
+        t("目标", "Target"),
+        table_label("完成", "Achieved", exported="Reached"),
+        t("建议得分", "Proposed points"),
         t("备注", "Remarks"),
-    ]  # fmt: skip
+    ]
     rows: list[list[Any]] = [
         [
-            number, line.item["title"], line.item["weight"], _format_targets(line, "wanted"),
-            _format_targets(line, "reached"), suggested_points(line.item["weight"] or 0, line.progress), "",
+            number,
+            line.item["title"],
+            line.item["weight"],
+            _format_targets(line, "wanted"),
+            _format_targets(line, "reached"),
+            suggested_points(line.item["weight"] or 0, line.progress),
+            "",
         ]
         for number, line in enumerate(lines, 1)
-    ]  # fmt: skip
+    ]
     weight, proposed = (round(sum(row[at] or 0 for row in rows), 1) for at in (2, 5))
     if rows:
-        rows.append(["", t("合计", "Together"), weight, "", "", proposed, ""])
-    return Table(t(f"{name}{year}年目标管理考核表", f"{name}: assessment of {year}"), heads, rows)
+        rows.append(
+            ["", table_label("合计", "Total", exported="Together"), weight, "", "", proposed, ""]
+        )
+    title = table_label(
+        f"{name}{year}年目标管理考核表",
+        f"{name}: assessment {year}",
+        exported=f"{name}: assessment of {year}",
+    )
+    return Table(title, heads, rows)
 
 
 def _format_targets(line: PlanRow, attribute: str) -> str:

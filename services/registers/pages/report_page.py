@@ -11,9 +11,7 @@ from services.registers.http.report_changes import MAX_SENTENCE_LENGTH
 from services.registers.views.breakdowns import COLUMNS, by_month, by_organisation
 from services.registers.views.figures import figure_page_url
 from services.registers.views.papers.labels import (
-    EARLIER,
     SOURCES,
-    WHOLE_EARLIER,
     format_number,
     title_of,
 )
@@ -24,6 +22,10 @@ from shared.web import current
 from shared.web.problems import language
 
 _YEARS = 8
+_SAME_PERIOD = ("去年同期", "the same period last year")
+_WHOLE_PERIOD = ("去年整个时段", "the whole period last year")
+_UNIT_LABELS = {"pieces": "items", "in all": "in total"}
+"""Page labels for units that downloads and the API word differently."""
 
 
 def report_url(organisation_id: str, year: int, half: int | None) -> str:
@@ -50,7 +52,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         sentence_form=sentence_form,
         submitted=form.submitted.get("name"),
         compared=report.has_comparison,
-        earlier=t(*(EARLIER if report.over else WHOLE_EARLIER)),
+        earlier=t(*(_SAME_PERIOD if report.over else _WHOLE_PERIOD)),
         here=report_url(report.organisation["_id"], report.year, report.half),
         sentences=[
             _sentence_view(row, report.before, locale) for row in sentences if not row.get("left")
@@ -89,7 +91,7 @@ def _sentence_view(sentence: JsonDict, before: dict[str, Number], locale: str) -
     figures = {
         figure["name"]: {
             **figure,
-            "unit": inflect_unit(figure["unit"], figure["value"]),
+            "unit": inflect_unit(_UNIT_LABELS.get(figure["unit"], figure["unit"]), figure["value"]),
             "href": figure_page_url(figure["lines"]),
             "before": before[figure["name"]].value if figure["name"] in before else None,
             "said": SOURCES[figure["source"]][1 if locale == "en" else 0],

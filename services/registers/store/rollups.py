@@ -27,9 +27,11 @@ def _add(sums: dict[str, dict[str, Document]], line: Line | None, sign: int) -> 
         return
     month = line["day"][:7]
     dimensions = {name: line[name] for name in ("what", "kind", "path")}
-    _accumulate(sums[MONTHS], {**dimensions, "day": f"{month}-01"}, {
-        "rows": sign, **{name: sign * line.get(name, 0) for name in SUM_FIELDS}
-    })  # fmt: skip
+    _accumulate(
+        sums[MONTHS],
+        {**dimensions, "day": f"{month}-01"},
+        {"rows": sign, **{name: sign * line.get(name, 0) for name in SUM_FIELDS}},
+    )
     if who := line.get("who"):
         half = f"{month[:4]}-{'01' if month[5:] < '07' else '07'}-01"
         where = {"what": line["what"], "path": line["path"]}

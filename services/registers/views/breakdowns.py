@@ -12,7 +12,7 @@ from shared.json_types import JsonDict
 
 COLUMNS = {
     "sessions": ("场次", "Sessions"),
-    "guests": ("服务群众人次", "Guests"),
+    "guests": ("服务群众人次", "People reached"),
     "presences": ("志愿服务人次", "Attendances"),
     "hours": ("服务小时", "Hours"),
 }

@@ -19,9 +19,17 @@ from datetime import datetime, tzinfo
 from typing import Any
 
 ROW_TYPES = (
-    "session", "course", "presence", "learner", "honour", "team", "organisation", "place",
-    "reported", "spent",
-)  # fmt: skip
+    "session",
+    "course",
+    "presence",
+    "learner",
+    "honour",
+    "team",
+    "organisation",
+    "place",
+    "reported",
+    "spent",
+)
 Line = dict[str, Any]
 EventData = Mapping[str, Any]
 """An event or its data."""

@@ -10,6 +10,13 @@ def apply_honour(line: Line | None, event: Event, path: str) -> Line:
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}
     return {
-        "revoked": False, "what": "honour", "kind": "", "day": data["date"], "path": path,
-        "ids": [], "who": data["volunteer_id"], "people": 1, "level": data.get("level"),
-    }  # fmt: skip
+        "revoked": False,
+        "what": "honour",
+        "kind": "",
+        "day": data["date"],
+        "path": path,
+        "ids": [],
+        "who": data["volunteer_id"],
+        "people": 1,
+        "level": data.get("level"),
+    }

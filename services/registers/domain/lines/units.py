@@ -13,7 +13,11 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     if line and data["revision"] <= line["revision"]:
         return {**line, "day": first}
     row = {
-        "what": what, "kind": data.get("level", ""), "day": first, "ids": [],
-        "path": data.get("path") or data["organisation_path"], "revision": data["revision"],
-    }  # fmt: skip
+        "what": what,
+        "kind": data.get("level", ""),
+        "day": first,
+        "ids": [],
+        "path": data.get("path") or data["organisation_path"],
+        "revision": data["revision"],
+    }
     return row if data["status"] == "active" else {**row, "until": day}

@@ -9,9 +9,18 @@ from services.registers.domain.report.wording import Number, Piece, piece_text
 from shared.json_types import JsonDict
 
 UNITS = {
-    "场": "sessions", "期": "courses", "人": "people", "人次": "times", "小时": "hours",
-    "元": "yuan", "份": "pieces", "个": "in all", "支": "teams", "次": "times", "%": "%",
-}  # fmt: skip
+    "场": "sessions",
+    "期": "courses",
+    "人": "people",
+    "人次": "times",
+    "小时": "hours",
+    "元": "yuan",
+    "份": "pieces",
+    "个": "in all",
+    "支": "teams",
+    "次": "times",
+    "%": "%",
+}
 """English names of the units."""
 _CHECKED_IN = ("presence", "learner")
 
@@ -75,7 +84,9 @@ def unit_of(unit: str, language: str) -> str:
 
 def inflect_unit(unit: str, value: float | None) -> str:
     """Make an English unit singular when the value is 1."""
-    return unit.removesuffix("s") if value == 1 else unit
+    if value != 1:
+        return unit
+    return "person" if unit == "people" else unit.removesuffix("s")
 
 
 def _clause_names(sentence: Sentence) -> list[str]:

@@ -72,18 +72,17 @@ def blueprint(context: Context) -> Blueprint:
         organisation = resolve_organisation(
             args["organisation_id"], current(), context=context, role="organiser"
         )
-        register = register_of(name).at(organisation["path"], context)
+        register = register_of(name).with_custom_columns(organisation["path"], context)
+        rows = register_rows(register, organisation, args["year"], args["half"], context)
         return {
-            "title": t(*register.title),
+            "title": t(*register.heading(export=True)),
             "columns": [
-                {"name": column.name, "title": t(column.zh, column.en)}
+                {"name": column.name, "title": t(*column.heading(export=True))}
                 for column in register.columns
             ],
             "items": [
                 {column.name: row.get(column.name) for column in register.columns}
-                for row in register_rows(
-                    register, organisation, args["year"], args["half"], context
-                )
+                for row in map(register.export_row, rows)
             ],
         }
 

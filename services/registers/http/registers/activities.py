@@ -47,7 +47,7 @@ ACTIVITIES = Register(
     (
         DAY,
         _TITLE,
-        Column("kind", "类别", "Kind", ("活动类别", "类型", "活动类型")),
+        Column("kind", "类别", "Category", ("活动类别", "类型", "活动类型"), exported="Kind"),
         UNIT,
         Column("sessions", "场次", "Sessions"),
         Column(
@@ -60,8 +60,22 @@ ACTIVITIES = Register(
             ("参加人数", "参与人数", "人数", "服务人次"),
             "counted",
         ),
-        Column("goods", "发放物资", "Handed out", ("物资", "发放资料"), "counted"),
-        Column("yuan", "发放金额（元）", "Given (yuan)", ("金额", "资金", "款物"), "counted"),
+        Column(
+            "goods",
+            "发放物资",
+            "Goods distributed",
+            ("物资", "发放资料"),
+            "counted",
+            exported="Handed out",
+        ),
+        Column(
+            "yuan",
+            "发放金额（元）",
+            "Aid distributed (yuan)",
+            ("金额", "资金", "款物"),
+            "counted",
+            exported="Given (yuan)",
+        ),
     ),
     _activity_rows,
 )
@@ -69,7 +83,7 @@ COURSES = Register(
     ("培训台账", "Courses"),
     (
         DAY,
-        _TITLE._replace(zh="培训名称", en="Course", also=("名称", "培训内容", "培训主题")),
+        _TITLE._replace(zh="培训名称", en="Course", synonyms=("名称", "培训内容", "培训主题")),
         UNIT,
         Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "checked_in"),
     ),

@@ -21,6 +21,33 @@ from shared.cases.standing import rows_of
 
 _EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""
+_EXPORTED_HEADINGS = {
+    "rooms": "Rooms",
+    "keeper_id": "Keeper",
+    "level": "Model place of",
+    "until": "Model place until",
+    "starts": "First day",
+    "check_on": "Day of the midway check",
+    "ends": "Day of closing",
+    "own_yuan": "Own funds in it (yuan)",
+    "fund": "Where the money comes from",
+}
+_EXPORTED_CELLS = {
+    "type": {"Parenting school": "School for parents"},
+    "level": {"County": "the county", "City": "the city", "Province": "the province"},
+}
+_CRITERIA = Column("standard", "达标项数", "Criteria met", exported="Points of the standard")
+_STATUS = Column(
+    "state",
+    "状态",
+    "Status",
+    exported="State",
+    exported_cells={
+        "Out of use": "No longer used",
+        "In progress": "Under way",
+        "Mid-term review passed": "Past the midway check",
+    },
+)
 
 
 def cell_of(field: Field, value: Any, names: Names) -> str | int | None:
@@ -101,20 +128,27 @@ def _custom_columns(kind: Kind, path: str, context: Context) -> list[Column]:
     return [Column(f"own.{field.name}", field.name, field.name) for field in custom]
 
 
+def _field_column(field: Field) -> Column:
+    return Column(
+        field.name,
+        *field.words,
+        exported=_EXPORTED_HEADINGS.get(field.name, ""),
+        exported_cells=_EXPORTED_CELLS.get(field.name),
+    )
+
+
 def _register(kind: Kind, zh: str, en: str, use: Mapping[str, Target] | None = None) -> Register:
     """Build a case kind's register; ``use`` adds columns for activity figures."""
-    head, *others = (Column(field.name, *field.words) for field in _column_fields(kind))
-    others += (
-        [Column("standard", "达标项数", "Points of the standard")] if _criteria_fields(kind) else []
-    )
+    head, *others = (_field_column(field) for field in _column_fields(kind))
+    others += [_CRITERIA] if _criteria_fields(kind) else []
     for name, target in (use or {}).items():
         source = "counted" if name == "people" else ""
         others.append(Column(name, target.zh, target.en.capitalize(), source=source))
-    columns = (head._replace(also=("名称",)), UNIT, *others, Column("state", "状态", "State"))
+    columns = (head._replace(synonyms=("名称",)), UNIT, *others, _STATUS)
     return Register(
         (zh, en), columns, partial(_rows, kind, bool(use)), partial(_custom_columns, kind)
     )
 
 
-PLACES_REGISTER = _register(PLACES, "阵地台账", "Places", USAGE_FIGURES)
+PLACES_REGISTER = _register(PLACES, "阵地台账", "Venues", USAGE_FIGURES)._replace(exported="Places")
 PROJECTS_REGISTER = _register(PROJECTS, "项目台账", "Projects")

@@ -56,18 +56,22 @@ TEAMS = Register(
         Column("title", "队伍名称", "Team", ("名称", "服务队", "服务队名称")),
         UNIT,
         Column("leaders", "负责人", "Leaders", ("队长", "联系人")),
-        DAY._replace(zh="成立日期", en="Since", also=("成立时间", "日期")),
+        DAY._replace(
+            zh="成立日期", en="Date founded", exported="Since", synonyms=("成立时间", "日期")
+        ),
     ),
     _team_rows,
 )
 HONOURS = Register(
     ("荣誉台账", "Honours"),
     (
-        DAY._replace(zh="授予日期", en="Day", also=("日期", "时间", "获奖时间", "表彰时间")),
+        DAY._replace(
+            zh="授予日期", en="Date awarded", synonyms=("日期", "时间", "获奖时间", "表彰时间")
+        ),
         Column("name", "姓名", "Name", ("获奖人", "志愿者")),
         Column("title", "荣誉名称", "Honour", ("荣誉", "名称", "奖项")),
         Column("level", "级别", "Level"),
-        Column("unit", "授予单位", "Given by", ("颁奖单位", "表彰单位")),
+        Column("unit", "授予单位", "Awarded by", ("颁奖单位", "表彰单位"), exported="Given by"),
         UNIT,
     ),
     _honour_rows,

@@ -17,22 +17,36 @@ class Register(NamedTuple):
     """A table generated from records.
 
     ``rows`` returns the rows, keyed by column name, for an organisation's subtree and a period.
-    ``own`` returns the custom columns at a path.
+    ``custom_columns`` returns the custom columns at a path.
     """
 
     title: Words
     columns: tuple[Column, ...]
     rows: Callable[[FigureScope], list[Row]]
-    own: Callable[[str, Context], Iterable[Column]] = lambda path, context: ()
+    custom_columns: Callable[[str, Context], Iterable[Column]] = lambda path, context: ()
+    exported: str = ""
+    """The English title in downloads and the API, where it differs."""
 
-    def at(self, path: str, context: Context) -> "Register":
+    def heading(self, *, export: bool) -> Words:
+        """Return the title for an export or for a page."""
+        return (self.title[0], self.exported) if export and self.exported else self.title
+
+    def export_row(self, row: Row) -> Row:
+        """Return the row with its choices and states worded for downloads and the API."""
+        cells = dict(row)
+        for column in self.columns:
+            if column.exported_cells and row[column.name] in column.exported_cells:
+                cells[column.name] = column.exported_cells[row[column.name]]
+        return cells
+
+    def with_custom_columns(self, path: str, context: Context) -> "Register":
         """Return this register with the custom columns that apply at ``path``."""
-        return self._replace(columns=(*self.columns, *self.own(path, context)))
+        return self._replace(columns=(*self.columns, *self.custom_columns(path, context)))
 
 
 NUMBER = Column("number", "序号", "No.", ("编号",))
 """The row number, which is the first column of every register."""
-DAY = Column("day", "日期", "Day", ("时间", "活动日期", "活动时间", "开展时间"))
+DAY = Column("day", "日期", "Date", ("时间", "活动日期", "活动时间", "开展时间"), exported="Day")
 UNIT = Column(
     "organisation", "单位", "Organisation", ("所属单位", "主办单位", "举办单位", "村社区")
 )

@@ -10,7 +10,7 @@ from services.registers.http.registers import REGISTERS, register_of, register_r
 from services.registers.http.registers.register import MAX_ROWS, NUMBER, Register
 from services.registers.pages.registers.layouts import read_headings
 from services.registers.pages.selection import selected_organisation
-from services.registers.pages.sheets import Back, table_response
+from services.registers.pages.sheets import Back, is_download, table_response
 from services.registers.views.papers.labels import SOURCES
 from services.registers.views.papers.tables import Table
 from shared.pages import Form, Pages, done, show, t
@@ -77,18 +77,23 @@ def _layouts(context: Context, home: Document) -> list[Document]:
 
 def _register_page(context: Context, name: str) -> Response:
     home, args = selected_organisation(context), load_query(RegisterArgs())
-    definition = register_of(name).at(home["path"], context)
+    definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
     rows = register_rows(definition, home, year, args["half"], context)
     layouts = [layout for layout in _layouts(context, home) if layout["register"] == name]
     selected = next((layout for layout in layouts if layout["_id"] == args["layout"]), None)
     heads = selected["heads"] if selected else _default_headings(definition)
+    zh_title, en_title = definition.heading(export=is_download())
+    if is_download():
+        rows = [definition.export_row(row) for row in rows]
+    else:
+        heads = _page_headings(definition, heads)
     halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
     when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
     table = Table(
         t(
-            f"{home['name']}{when}{definition.title[0]}",
-            f"{home['name']}: {definition.title[1]}{when}",
+            f"{home['name']}{when}{zh_title}",
+            f"{home['name']}: {en_title}{when}",
         ),
         [head["head"] for head in heads],
         [
@@ -123,8 +128,17 @@ def _source_note(definition: Register, heads: list[dict[str, str]]) -> str:
 
 
 def _default_headings(definition: Register) -> list[dict[str, str]]:
+    """Return every column's heading as it is exported and stored in layouts."""
     columns = (NUMBER, *definition.columns)
-    return [{"head": t(column.zh, column.en), "column": column.name} for column in columns]
+    return [{"head": t(*column.heading(export=True)), "column": column.name} for column in columns]
+
+
+def _page_headings(definition: Register, heads: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Replace built-in export headings with page labels, leaving an office's own unchanged."""
+    labels = {(column.name, column.exported): column.en for column in definition.columns}
+    return [
+        {**head, "head": labels.get((head["column"], head["head"]), head["head"])} for head in heads
+    ]
 
 
 def _notice(heads: list[dict[str, str]], rows: list[Any]) -> str:
@@ -144,7 +158,7 @@ def _notice(heads: list[dict[str, str]], rows: list[Any]) -> str:
 
 def _layout_page(context: Context, name: str) -> Response:
     home, form = selected_organisation(context), Form()
-    definition = register_of(name).at(home["path"], context)
+    definition = register_of(name).with_custom_columns(home["path"], context)
 
     def save() -> Document:
         data = form.load(NewLayout())
@@ -166,6 +180,8 @@ def _layout_page(context: Context, name: str) -> Response:
         title=t("自定义表头", "Custom columns"),
         form=form,
         status=form.status,
-        columns=[(head["column"], head["head"]) for head in _default_headings(definition)],
+        columns=[
+            (column.name, t(column.zh, column.en)) for column in (NUMBER, *definition.columns)
+        ],
         back=(f"{HREF}/{name}", t(*definition.title)),
     )

@@ -10,8 +10,11 @@ SOURCES = {
 }
 TABLE = ("数字来源", "Where the figures come from")
 HEADS = (
-    ("句子", "Sentence"), ("数字", "Figure"), ("单位", "Unit"), ("来源", "Source"),
-)  # fmt: skip
+    ("句子", "Sentence"),
+    ("数字", "Figure"),
+    ("单位", "Unit"),
+    ("来源", "Source"),
+)
 EARLIER = ("去年同期", "A year before")
 WHOLE_EARLIER = ("去年整个时段", "All of it a year before")
 """The comparison heading while the current period is still running."""

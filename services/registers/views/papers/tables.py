@@ -19,6 +19,8 @@ from services.registers.views.papers.labels import (
 from services.registers.views.report import Report
 
 Cell = str | float | None
+_EXPORTED_COLUMNS = COLUMNS | {"guests": ("服务群众人次", "Guests")}
+"""The breakdown headings in downloads, which programs rely on."""
 
 
 class Table(NamedTuple):
@@ -38,13 +40,15 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
     side, compared, before = 1 if language == "en" else 0, report.has_comparison, report.before
     rows: list[list[Cell]] = [
         [
-            sentence["text"] if index == 0 else "", figure["value"], figure["unit"],
+            sentence["text"] if index == 0 else "",
+            figure["value"],
+            figure["unit"],
             SOURCES[figure["source"]][side],
             *([before[figure["name"]].value if figure["name"] in before else None] * compared),
         ]
         for sentence in report.said(language)
         for index, figure in enumerate(sentence["figures"])
-    ]  # fmt: skip
+    ]
     earlier = EARLIER if report.over else WHOLE_EARLIER
     yield Table(TABLE[side], [labels[side] for labels in (*HEADS, *([earlier] * compared))], rows)
     for title, head, breakdown in (
@@ -52,7 +56,7 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
         (UNITS, UNIT, by_organisation(report)),
     ):
         heads = [head[side]]
-        for labels in COLUMNS.values():
+        for labels in _EXPORTED_COLUMNS.values():
             heads += [labels[side], *([BEFORE[side]] * compared)]
         yield Table(title[side], heads, [_row_cells(row, compared) for row in breakdown])
 
