@@ -9,8 +9,7 @@ from services.notifications.context import Context
 from services.notifications.domain.formatting import LANGUAGES
 from services.notifications.domain.people import Preferences
 from services.notifications.domain.words import KINDS
-from services.notifications.operations.mark_all_read import mark_all_read
-from services.notifications.operations.mark_read import mark_read
+from services.notifications.operations.mark_read import mark_all_read, mark_read
 from services.notifications.operations.save_preferences import save_preferences
 from services.notifications.store import Store
 from shared.json_types import JsonDict

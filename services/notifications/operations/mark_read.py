@@ -1,4 +1,4 @@
-"""Mark one of a volunteer's messages as read."""
+"""Mark one or all of a volunteer's messages as read."""
 
 from services.notifications.context import Context
 from services.notifications.domain.refusals import MessageNotFound
@@ -11,3 +11,8 @@ def mark_read(message_id: str, volunteer_id: str, *, context: Context) -> Docume
     if message is None:
         raise MessageNotFound()
     return message
+
+
+def mark_all_read(volunteer_id: str, *, context: Context) -> int:
+    """Mark the messages as read and return how many were unread."""
+    return context.store.inbox.mark_all_read(volunteer_id, context.clock())

@@ -7,10 +7,8 @@ from flask import Response, request
 from services.notifications import views
 from services.notifications.context import Context
 from services.notifications.http import MessagesArgs
-from services.notifications.operations.mark_all_read import mark_all_read
-from services.notifications.operations.mark_read import mark_read
+from services.notifications.operations.mark_read import mark_all_read, mark_read
 from services.notifications.pages.kinds import related_link
-from services.notifications.store import Store
 from shared.english import agree
 from shared.pages import Pages, done, fragment, show, t
 from shared.web import allow, current
@@ -24,12 +22,7 @@ _MAX_BADGE_COUNT = 99
 def pages(context: Context) -> Pages:
     """Build the inbox routes. Another user's message returns 404."""
     routes = Pages("inbox", __name__)
-    _add_inbox_routes(routes, context)
-    _add_unread_badge_route(routes, context.store)
-    return routes
 
-
-def _add_inbox_routes(routes: Pages, context: Context) -> None:
     @routes.get(HERE)
     @allow("volunteer")
     def inbox() -> Response:
@@ -71,10 +64,10 @@ def _add_inbox_routes(routes: Pages, context: Context) -> None:
             agree(f"{count} message[s] marked as read.", count),
         )
 
-
-def _add_unread_badge_route(routes: Pages, store: Store) -> None:
     @routes.get("/notifications/parts/unread")
     @allow("volunteer")
     def unread() -> Response:
-        count = store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
+        count = context.store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
         return fragment("notifications/parts/unread.html", count=count, most=_MAX_BADGE_COUNT)
+
+    return routes

@@ -16,22 +16,15 @@ from services.registers.domain.calls import (
     own_share,
 )
 from services.registers.domain.projects import validate_project_dates
-from services.registers.store.cases import CALLS
 from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
-from shared.cases.refusals import NoSuchCase
 from shared.cases.shown import Fact
 from shared.cases.taking import file_in
 from shared.ids import id_from
 from shared.pages import t
 from shared.pages.words import on_day
-from shared.storage.rows import Rows
 from shared.web import current
-
-
-def _calls(context: Context) -> Rows:
-    return Rows(context.store.database, CALLS, NoSuchCase)
 
 
 def _validate(case: Case) -> None:
@@ -46,7 +39,7 @@ def _validate(case: Case) -> None:
     record["yuan"] = budget_total(record)
     if not record["yuan"]:
         raise NoBudget(field="yuan")
-    call = _calls(case.context).get(record["call_id"], case.session)
+    call = case.context.store.cases.get_call(record["call_id"], case.session)
     copies = case.context.store.copies
     path = copies.path_of(call)
     if record["status"] == APPLICATIONS.first:
@@ -59,7 +52,7 @@ def _validate(case: Case) -> None:
 
 def _require_call_coordinator(record: Record, by: Identity, context: Context) -> None:
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
-    call = _calls(context).get(record["call_id"])
+    call = context.store.cases.get_call(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
 
 
@@ -68,10 +61,9 @@ def _start_project(case: Case) -> None:
 
     Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
     """
-    record, calls = case.record, _calls(case.context)
-    call = calls.get(record["call_id"], case.session)
-    granted = {"$set": {"granted": granted_with(call, record)}}
-    calls.save(record["call_id"], granted, case.session)
+    record, cases = case.record, case.context.store.cases
+    call = cases.get_call(record["call_id"], case.session)
+    cases.set_granted(record["call_id"], granted_with(call, record), case.session)
     values = {field.kept: record.get(field.kept, field.blank) for field in PROJECTS.asked}
     values |= {"fund": call["fund"] or call["title"], "application_id": record["_id"]}
     key = record["project_id"] = id_from("signed", record["_id"])
@@ -84,15 +76,9 @@ def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     paths, today = by.paths("organiser"), context.today.isoformat()
     organisation_ids = {organisation["_id"] for organisation in context.store.copies.within(paths)}
     organisation_ids |= {key for path in paths for key in path.strip("/").split("/")}
-    query = {
-        "organisation_id": {"$in": [*organisation_ids]},
-        "status": "open",
-        "starts": {"$lte": today},
-        "apply_by": {"$gte": today},
-    }
     return [
         (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
-        for call in _calls(context).latest(query, None, 200)
+        for call in context.store.cases.calls_accepting_applications(organisation_ids, today)
         for last in [on_day(call["apply_by"])]
     ]
 
@@ -106,7 +92,7 @@ def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
 
 def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the call, the own funding share and the resulting project."""
-    call, by = _calls(context).get(record["call_id"]), current()
+    call, by = context.store.cases.get_call(record["call_id"]), current()
     can_view = by.reaches("organiser", context.store.copies.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""
     details = [

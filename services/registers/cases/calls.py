@@ -16,10 +16,8 @@ from services.registers.domain.calls import (
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.shown import Fact, state_of
-from shared.cases.standing import rows_of
 from shared.pages import t
 
-_MAX_APPLICATIONS = 200
 _DEADLINE_LABELS = {
     "apply_by": ("申报截止日期", "application deadline"),
     "judge_by": ("评审截止日期", "review deadline"),
@@ -36,7 +34,7 @@ def _fill_deadlines(case: Case) -> None:
 def _detail_rows(record: Record, context: Context) -> list[Fact]:
     """Return detail rows for the granted total, each application and the link to add one."""
     key = record["_id"]
-    rows = rows_of(APPLICATIONS, context).latest({"call_id": key}, None, _MAX_APPLICATIONS)
+    rows = context.store.cases.applications_to(key)
     granted = f"{record.get('granted', 0)} / {record['yuan']}"
     details = [Fact(t("已签约资助（元）", "Grants signed (yuan)"), granted)]
     for application in rows:

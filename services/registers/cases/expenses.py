@@ -1,12 +1,12 @@
 """Project expenses with receipt numbers, recorded for statistics rather than accounting."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from services.registers.cases.common import ORGANISER_STEP, reopen_step
 from services.registers.cases.counting import replace_fact_rows
 from services.registers.cases.form_fields import load_form
 from services.registers.cases.projects import PROJECTS
+from services.registers.context import Context
 from services.registers.domain.budget import budget_lines, must_have_line, yuan_to_fen
 from services.registers.domain.lines.cases import expense_rows
 from services.registers.domain.projects import validate_expense_date
@@ -14,7 +14,6 @@ from shared.auth import Identity
 from shared.cases import Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.cases.standing import found
-from shared.storage.rows import Rows
 
 
 def _validate_new(case: Case) -> None:
@@ -30,21 +29,19 @@ def _validate_new(case: Case) -> None:
     case.record |= {name: project[name] for name in ("organisation_id", "organisation_path")}
 
 
-def _active_projects(by: Identity, context: Any) -> Iterable[Record]:
+def _active_projects(by: Identity, context: Context) -> Iterable[Record]:
     """List the active projects of the caller's organisations."""
     organisation_ids = [
         organisation["_id"] for organisation in context.store.copies.within(by.paths("organiser"))
     ]
-    rows = Rows(context.store.database, PROJECTS.collection, PROJECTS.missing)
-    query = {"organisation_id": {"$in": organisation_ids}, "status": {"$in": ["open", "midway"]}}
-    return rows.latest(query, None, 200)
+    return context.store.cases.active_projects(organisation_ids)
 
 
-def _project_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
+def _project_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
     return [(project["_id"], project["title"]) for project in _active_projects(by, context)]
 
 
-def _budget_line_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
+def _budget_line_choices(by: Identity, context: Context) -> list[tuple[str, str]]:
     """List the budget lines of the caller's active projects."""
     names = {
         name: name for project in _active_projects(by, context) for name in budget_lines(project)

@@ -1,29 +1,12 @@
 """Manually reported figures that cannot be computed from records, with their source documents."""
 
-from typing import Any
-
 from services.registers.cases.common import reopen_step
 from services.registers.cases.counting import replace_fact_rows
 from services.registers.cases.form_fields import load_form
 from services.registers.domain.lines.cases import reported_rows
-from services.registers.domain.reported import CLOSED, INDICATORS
-from shared.auth import Identity
+from services.registers.domain.reported import INDICATORS
+from services.registers.store.cases import reported_read_filter
 from shared.cases import Field, Kind, Step
-
-
-def _read_filter(by: Identity) -> dict[str, Any]:
-    """Limit help-seeker figures to their author and that organisation's own coordinators.
-
-    A village's count could identify the people concerned.
-    """
-    return {
-        "$or": [
-            {"fact": {"$nin": [*CLOSED]}},
-            {"organisation_path": {"$in": by.paths("coordinator")}},
-            {"by": by.volunteer_id},
-        ]
-    }
-
 
 _VOID = Step("take_back", "作废", "Void figure", to="void", role="coordinator", never={})
 
@@ -80,7 +63,7 @@ REPORTED = Kind(
     then=lambda case: replace_fact_rows(case, reported_rows(case.record)),
     waits=False,
     form=load_form,
-    readable=_read_filter,
+    readable=reported_read_filter,
     about=(
         "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。",
         "Only enter figures from other bodies, or from before you used this system.",

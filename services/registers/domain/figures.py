@@ -68,29 +68,6 @@ def period_of(year: int, half: int | None = None) -> Period:
     return Period(f"{year}-{first:02}-01", f"{year}-{last:02}-{30 if last == 6 else 31}")
 
 
-def build_filter(
-    figure: Figure, period: Period, path: str, belongings: Mapping[str, list[str]]
-) -> dict[str, Any]:
-    """Build the MongoDB filter for a figure's fact rows.
-
-    ``belongings`` maps each of the figure's ids to all ids whose rows count towards it.
-    """
-    conditions = {name: _one_of(value) for name, value in figure.of.items()}
-    if "ids" in conditions:
-        conditions["ids"] = {"$in": sorted({key for keys in belongings.values() for key in keys})}
-    if (field := figure.take.removeprefix("sum:")) in SUM_FIELDS:
-        conditions[field] = {"$gt": 0}  # do not list rows that add nothing
-    when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
-    if figure.when == "standing":
-        when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
-    # "0" sorts directly after "/", so this range is a prefix match.
-    return {**conditions, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}
-
-
-def _one_of(value: Any) -> Any:
-    return {"$in": [*value]} if isinstance(value, tuple) else value
-
-
 def rollup_for(figure: Figure, period: Period) -> str | None:
     """Return the rollup that can answer a figure: "months", "halves" or None.
 

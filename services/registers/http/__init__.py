@@ -5,19 +5,16 @@ from flask_smorest import Blueprint
 from services.registers.cases import KINDS
 from services.registers.context import Context
 from services.registers.http import figures, form_fields, plan, registers, reports
-from services.registers.http.report_changes import add_edit_routes
 from shared.cases.routes import routes
 
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the service's API blueprints."""
-    report_routes = reports.blueprint(context)
-    add_edit_routes(report_routes, context)
     case_routes = (routes(kind, context, path) for path, kind in KINDS.items())
     modules = (form_fields, figures, plan, registers)
     return [
         *(module.blueprint(context) for module in modules),
         plan.annual_plan_blueprint(context),
-        report_routes,
+        reports.blueprint(context),
         *case_routes,
     ]

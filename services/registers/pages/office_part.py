@@ -4,7 +4,7 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.domain.report.due import due_on
-from services.registers.pages.report_page import report_url
+from services.registers.pages.report import report_url
 from services.registers.views.organisations import resolve_organisation
 from shared.pages import Pages, fragment
 from shared.pages.rendering import empty_fragment

@@ -19,10 +19,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.registers.domain.figures import Period
+from services.registers.domain.reported import CLOSED
+from shared.auth import Identity
+from shared.cases.refusals import NoSuchCase
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry
-from shared.storage.rows import indexes_by
+from shared.storage.rows import Rows, indexes_by
 
 TASKS, PROJECTS, PLACES, REPORTED = "tasks", "projects", "places", "reported"
 EXPENSES, CALLS, APPLICATIONS = "expenses", "calls", "applications"
@@ -34,7 +38,22 @@ INDEXES = {
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
 }
+_MAX_LISTED = 200
 _MONTH_ORDER = [(name, ASCENDING) for name in ("first_month", "last_month", "_id")]
+
+
+def reported_read_filter(by: Identity) -> Document:
+    """Limit help-seeker figures to their author and that organisation's own coordinators.
+
+    A village's count could identify the people concerned.
+    """
+    return {
+        "$or": [
+            {"fact": {"$nin": [*CLOSED]}},
+            {"organisation_path": {"$in": by.paths("coordinator")}},
+            {"by": by.volunteer_id},
+        ]
+    }
 
 
 class Cases:
@@ -42,6 +61,22 @@ class Cases:
 
     def __init__(self, database: Db) -> None:
         self._database, self._tasks = database, database[TASKS]
+
+    def _rows(self, collection: str) -> Rows:
+        return Rows(self._database, collection, NoSuchCase)
+
+    def active_during(
+        self, collection: str, organisation_ids: Iterable[str], period: Period, limit: int
+    ) -> list[Document]:
+        """List these organisations' venues or projects active in the period, newest first."""
+        query = {
+            "organisation_id": {"$in": [*organisation_ids]},
+            "status": {"$ne": "void"},
+            "starts": {"$not": {"$gt": period.last}},
+            "ends": {"$not": {"$lt": period.first}},
+            "left_on": {"$not": {"$lt": period.first}},
+        }
+        return self._rows(collection).latest(query, None, limit)
 
     def batch_after(
         self, name: str, after: str, limit: int, session: ClientSession
@@ -70,6 +105,38 @@ class Cases:
             rows = self._database[PROJECTS].find(query, {"outbox": 0})
             due += [(row, row[name]) for row in rows if (row.get("reminded") or "") < row[name]]
         return due
+
+    def active_projects(self, organisation_ids: Iterable[str]) -> list[Document]:
+        """List these organisations' projects in progress, newest first."""
+        query = {
+            "organisation_id": {"$in": [*organisation_ids]},
+            "status": {"$in": ["open", "midway"]},
+        }
+        return self._rows(PROJECTS).latest(query, None, _MAX_LISTED)
+
+    def get_call(self, call_id: str, session: ClientSession | None = None) -> Document:
+        """Return a call for projects. Raises NoSuchCase."""
+        return self._rows(CALLS).get(call_id, session)
+
+    def set_granted(self, call_id: str, yuan: int, session: ClientSession) -> None:
+        """Store the total of a call's signed grants."""
+        self._rows(CALLS).save(call_id, {"$set": {"granted": yuan}}, session)
+
+    def calls_accepting_applications(
+        self, organisation_ids: Iterable[str], today: str
+    ) -> list[Document]:
+        """List these organisations' calls that accept applications today, newest first."""
+        query = {
+            "organisation_id": {"$in": [*organisation_ids]},
+            "status": "open",
+            "starts": {"$lte": today},
+            "apply_by": {"$gte": today},
+        }
+        return self._rows(CALLS).latest(query, None, _MAX_LISTED)
+
+    def applications_to(self, call_id: str) -> list[Document]:
+        """List the applications to a call, newest first."""
+        return self._rows(APPLICATIONS).latest({"call_id": call_id}, None, _MAX_LISTED)
 
     def open_calls(self, today: str) -> list[Document]:
         """List open calls that still have a deadline ahead."""

@@ -16,7 +16,7 @@ from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, ReplaceOne, Up
 from pymongo.client_session import ClientSession
 from pymongo.errors import OperationFailure
 
-from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Figure
+from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Figure, Period
 from services.registers.domain.lines import Line
 from services.registers.domain.reported import CLOSED
 from services.registers.store.moves import Moves
@@ -227,3 +227,26 @@ class Lines:
         return list(
             self._collections[COLLECTION].find(match, {"parts": 0}, limit=limit).sort(_NEWEST)
         )
+
+
+def build_filter(
+    figure: Figure, period: Period, path: str, belongings: Mapping[str, list[str]]
+) -> dict[str, Any]:
+    """Build the MongoDB filter for a figure's fact rows.
+
+    ``belongings`` maps each of the figure's ids to all ids whose rows count towards it.
+    """
+    conditions = {name: _one_of(value) for name, value in figure.of.items()}
+    if "ids" in conditions:
+        conditions["ids"] = {"$in": sorted({key for keys in belongings.values() for key in keys})}
+    if (field := figure.take.removeprefix("sum:")) in SUM_FIELDS:
+        conditions[field] = {"$gt": 0}  # do not list rows that add nothing
+    when: dict[str, Any] = {"day": {"$gte": period.first, "$lte": period.last}}
+    if figure.when == "standing":
+        when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
+    # "0" sorts directly after "/", so this range is a prefix match.
+    return {**conditions, **when, "path": {"$gte": path, "$lt": path[:-1] + "0"}}
+
+
+def _one_of(value: Any) -> Any:
+    return {"$in": [*value]} if isinstance(value, tuple) else value

@@ -6,7 +6,8 @@ Rows are in calendar or tree order and are deliberately not ranked.
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 
-from services.registers.domain.figures import SCHEDULED_TYPES, Figure, Period, build_filter
+from services.registers.domain.figures import SCHEDULED_TYPES, Figure, Period
+from services.registers.store.lines import build_filter
 from services.registers.views.report import Report
 from shared.json_types import JsonDict
 

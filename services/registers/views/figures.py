@@ -13,14 +13,13 @@ from services.registers.domain.figures import (
     SCHEDULED_TYPES,
     Figure,
     Period,
-    build_filter,
     rollup_for,
 )
 from services.registers.domain.lines import organisation_id_of
 from services.registers.domain.linked_figures import Sums, is_linked_figure, number, total_goods
 from services.registers.domain.privacy import could_identify_people, is_confidential
 from services.registers.domain.refusals import OnlyTheDesk
-from services.registers.store.lines import only_readable
+from services.registers.store.lines import build_filter, only_readable
 from shared import paging
 from shared.auth import Identity
 from shared.json_types import JsonDict

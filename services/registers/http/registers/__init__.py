@@ -1,7 +1,5 @@
 """The catalogue of automatically generated registers (台账) and their API (/api/v1/registers)."""
 
-from typing import Any
-
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 

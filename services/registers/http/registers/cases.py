@@ -17,7 +17,6 @@ from shared.cases import Field, Kind
 from shared.cases.kind import Record
 from shared.cases.own import OfficeForm
 from shared.cases.shown import Names, state_of, text_of
-from shared.cases.standing import rows_of
 
 _EXCLUDED = ("organisation", "yes", "point", "map", "radius", "budget")
 """Field types and names that get no column."""
@@ -84,14 +83,7 @@ def _rows(kind: Kind, use: bool, scope: FigureScope) -> list[Row]:
     units = {
         organisation["_id"]: organisation["name"] for organisation in store.copies.within([path])
     }
-    query = {
-        "organisation_id": {"$in": [*units]},
-        "status": {"$ne": "void"},
-        "starts": {"$not": {"$gt": period.last}},
-        "ends": {"$not": {"$lt": period.first}},
-        "left_on": {"$not": {"$lt": period.first}},
-    }
-    records = rows_of(kind, scope.context).latest(query, None, MAX_ROWS)
+    records = store.cases.active_during(kind.collection, units, period, MAX_ROWS)
     names, form_settings = (
         Names(kind, records, scope.context),
         store.forms.by_organisation(kind.collection),
