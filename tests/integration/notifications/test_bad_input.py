@@ -105,7 +105,7 @@ def test_ids_nobody_has(client: FlaskClient, bearer: Bearer, message_id: str) ->
 
 
 def test_the_reason_comes_in_the_language_asked_for(client: FlaskClient, bearer: Bearer) -> None:
-    for language, word in (("zh", "未找到相关内容"), ("en", "no such message")):
+    for language, word in (("zh", "没有找到这条消息"), ("en", "This message could not be found")):
         headers = {**bearer("v1"), "Accept-Language": language}
         answer = client.post("/api/v1/messages/x/read", headers=headers)
         assert word in answer.json["detail"]  # type: ignore[index]

@@ -113,11 +113,11 @@ def test_the_language_is_that_of_the_registration_until_another_is_chosen(
 
     assert title() == "zh 报名成功：活动0"
     know("v1", language="en")
-    assert title() == "en You have a place: 活动0"
+    assert title() == "en Sign-up accepted: 活动0"
     client.put("/api/v1/preferences", json={"language": "zh", "email": {}}, headers=me)
     assert title() == "zh 报名成功：活动0"
     client.put("/api/v1/preferences", json={"language": None, "email": {}}, headers=me)
-    assert title() == "en You have a place: 活动0"
+    assert title() == "en Sign-up accepted: 活动0"
 
 
 def test_preferences_follow_the_registration_where_nothing_is_chosen(

@@ -127,4 +127,4 @@ def test_a_wrong_password_gives_the_authorisation_code_hint(provider, hangs_up, 
 @pytest.mark.parametrize(("stage", "hangs_up"), [("EHLO", True), ("AUTH", False)])
 def test_a_silent_server_is_not_a_wrong_password(provider, stage, hangs_up):
     provider.stage, provider.refusal, provider.hangs_up = stage, "", hangs_up
-    assert "does not answer" in explanation(replace(provider.mail, timeout_seconds=0.3), "en")
+    assert "did not respond" in explanation(replace(provider.mail, timeout_seconds=0.3), "en")

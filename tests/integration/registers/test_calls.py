@@ -172,7 +172,7 @@ def test_no_more_is_signed_for_than_there_is(
     with ThreadPoolExecutor() as threads:
         answers = sorted(threads.map(sign, keys), key=lambda one: one.status_code)
     assert [one.status_code for one in answers] == [200, 200, 409]
-    assert "80000 yuan are signed for, and 40000 more" in answers[2].text
+    assert "80000 yuan have been signed. Another 40000 yuan" in answers[2].text
     assert store.database["projects"].count_documents({}) == 2
     anew = {name: value for name, value in CALL.items() if name != "organisation_id"}
     ask("PUT", f"calls/{call}", {**anew, "yuan": 120_000}, COORDINATOR)
@@ -217,7 +217,7 @@ def test_its_page_lists_who_applied(
     form["budget"] = "场地 3000\r\n交通费 2,000元"
     page = form.submit().follow()
     assert "自筹0%" in page.text
-    assert "不能处理自己的" not in page.text
+    assert "处理本人的" not in page.text
     assert "第二个" in page.click("公益创投").text
     form = mine.get(f"/desk/applications/{applied}").forms[0]
     form["verdict"] = "judged"
@@ -233,12 +233,12 @@ def test_its_page_lists_who_applied(
 def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> None:
     """It chooses the call, whose own page is not open to it."""
     mine = visitor(app, HER, VILLAGER, language="en")
-    form = mine.get("/desk/applications").click("Record one").forms[0]
+    form = mine.get("/desk/applications").click("Add record").forms[0]
     assert "公益创投 (until Thu 5 Mar)" in form.text
     for name, value in {**APPLICATION, "call_id": call}.items():
         form[name] = str(value)
     page = form.submit().follow()
-    assert "20% own funds, as preferred" in page.text
+    assert "20% own funds, qualifies for priority" in page.text
     assert not page.html.select(f'a[href="/desk/calls/{call}"]')
     assert "公益创投" not in mine.get("/desk/calls").text
 

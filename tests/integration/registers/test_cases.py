@@ -195,9 +195,11 @@ def test_a_repeat_gets_the_first_answer(ask: Ask, store: Store, path: str) -> No
 @pytest.mark.parametrize("path", FILED)
 def test_its_pages(app: Flask, visitor: Any, path: str) -> None:
     mine = visitor(app, HER, [("organiser", PATH)], language="en")
-    form = mine.get(f"/desk/{path}").click("Record one").forms[0]
+    form = mine.get(f"/desk/{path}").click("Add record").forms[0]
     for name, value in FILED[path][0].items():
         form[name] = value if isinstance(value, bool) else str(value)
+    if path == "places":
+        form["map"] = "wgs84"  # the form requires the source of new coordinates
     page = form.submit().follow()
     assert FILED[path][0]["title"] in page.html.select_one("dl").text
     form = page.click("Edit").forms[0]

@@ -41,7 +41,7 @@ def texts(ask: Ask, organisation_id: str) -> Any:
 
 def test_its_year_goes_with_it(ask: Ask, moved: Store) -> None:
     [held, *_] = texts(ask, OTHER)
-    assert held.startswith("1 session held, 120 guests")
+    assert held.startswith("1 session held, 120 people reached")
     assert texts(ask, TOWN) == []
     assert follow_moves(context=context_of(store=moved)) == 0
     for name in ("tasks", "projects", "places", "reports"):

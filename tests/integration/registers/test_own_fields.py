@@ -203,9 +203,9 @@ def test_the_table_of_the_plan_has_them(ask: Ask, above: Any) -> None:
 @pytest.mark.parametrize(
     ("typed", "said"),
     [
-        (("地址", "prose"), "已经有“地址”"),
-        (("address", "prose"), "已经有"),
-        (("面积", "choice", "自有"), "至少写两个选项"),
+        (("地址", "prose"), "“地址”已存在"),
+        (("address", "prose"), "已存在"),
+        (("面积", "choice", "自有"), "至少填写两个选项"),
         (("", "prose"), "必填"),
         (("字" * 41, "prose"), "40"),
     ],

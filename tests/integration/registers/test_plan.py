@@ -16,6 +16,7 @@ from services.registers.views.plan import plan_of
 from shared.auth import Grant, Identity
 from shared.ids import id_from
 from shared.settings import Settings
+from shared.tables import read_sheets
 from tests.commands import counted
 from tests.conftest import SettableClock
 from tests.contexts import context_of
@@ -62,7 +63,7 @@ def test_it_fills_itself_also_from_below(
     page = visitor(app, HER, COORDINATOR, language="en").get(
         f"/desk/plan/2026?organisation_id={TOWN}"
     )
-    assert "sessions held: 2 of 40, 3 with what is arranged, 11 behind" in page.text
+    assert "sessions held: 2 of 40, 3 including scheduled, 11 behind schedule" in page.text
     assert "people reached: 250 of 10000, 3095 behind" in page.text
     facts = page.click("家教巡回报告").html.select("dl")[1].text
     assert "2 / 40" in facts
@@ -119,7 +120,7 @@ def test_an_item_is_handed_down_once(send: Send, item: str, store: Store) -> Non
     assert [one["task_id"] for one in again.json["items"]] == [own["task_id"]]
     refused = send(path, wanted)
     assert (refused.status_code, refused.json["type"]) == (409, "/problems/handed-down")
-    assert "青禾村 got this item already" in refused.json["detail"]
+    assert "already assigned to 青禾村" in refused.json["detail"]
     assert store.database["tasks"].count_documents({}) == 2
 
 
@@ -158,13 +159,13 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     deliver([talk("one", MARCH, item, guests=250)])
     mine = visitor(app, HER, COORDINATOR, language="en")
     page = mine.get(f"/desk/plan/2027?organisation_id={TOWN}").forms[1].submit().follow()
-    assert "1 item is copied." in page.text
+    assert "1 item copied." in page.text
     assert TASK["title"] in page.text
     form = mine.get(f"/desk/tasks/{item}").click("Assign item").forms[0]
-    assert "Please choose" in form.submit(status=422).text
+    assert "Select at least one organisation" in form.submit(status=422).text
     form["organisation_ids"] = [VILLAGE]
     done = form.submit().follow()
-    assert "Handed down to 1 organisation." in done.text
+    assert "Assigned to 1 organisation." in done.text
     assert "sessions held: 0 / 40, people reached: 0 / 10000" in done.text
     assert "青禾村" not in done.click("Assign item").text
     plan = mine.get(f"/desk/plan/2026?organisation_id={TOWN}")
@@ -176,7 +177,13 @@ def test_its_pages(app: Flask, visitor: Any, item: str, deliver: Deliver) -> Non
     sheet = plan.click("Assessment")
     assert "Proposed points" in sheet.text
     together = [cell.text for cell in sheet.html.select("tbody tr")[-1].select("td")]
-    assert together == ["", "Together", "20", "", "", "0.5", ""]
+    assert together == ["", "Total", "20", "", "", "0.5", ""]
+    assert [head.text for head in sheet.html.select("th")][1:3] == ["Task", "Points available"]
+    [export] = read_sheets("x.xlsx", sheet.click("Excel").body)
+    assert [*export.lines[0].cells[1:5]] == ["What is to be done", "Weight", "Target", "Reached"]
+    assert export.lines[-1].cells[1] == "Together"
+    headings = [cell.text for cell in paper.tables[0].rows[0].cells]
+    assert headings[1:5] == ["What is to be done", "Target", "Who does it", "Until"]
 
 
 def test_a_village_sees_its_own_plan_only(app: Flask, visitor: Any, item: str) -> None:

@@ -81,7 +81,7 @@ def test_an_office_has_its_own_headings(app: Flask, visitor: Any) -> None:
     assert [one.text for one in page.html.select("thead th")] == heads
     cells = [one.text for one in page.html.select("tbody td")]
     assert cells == ["1", "2026-03-05", "普法讲座", "", "120"]
-    assert "留空的列：主持人。" in page.text
+    assert "已留空：主持人。" in page.text
     assert "参加人数：清点" in page.text
     listed = mine.get("/desk/registers")
     assert "县里的表" in listed.text
@@ -101,6 +101,52 @@ def test_columns_are_ticked(app: Flask, visitor: Any) -> None:
     form["name"], form["columns"] = "短表", ["title", "learners"]
     page = form.submit().follow()
     assert [one.text for one in page.html.select("thead th")] == ["培训名称", "参训人次"]
+
+
+RELEASED_HEADINGS = {
+    "activities": "Day|Activity|Kind|Organisation|Sessions|Volunteers|People reached|Handed out|"
+    "Given (yuan)",
+    "courses": "Day|Course|Organisation|Learners",
+    "teams": "Team|Organisation|Leaders|Since",
+    "places": "Name|Organisation|Type|Address|Rooms|Opening hours|Keeper|Model place of|"
+    "Model place until|Points of the standard|Sessions held|People reached|State",
+    "projects": "Name|Organisation|First day|Day of the midway check|Day of closing|Budget (yuan)|"
+    "Own funds in it (yuan)|Where the money comes from|Partner|Purpose|State",
+    "honours": "Day|Name|Honour|Level|Given by|Organisation",
+}
+
+
+@pytest.mark.parametrize("name", REGISTERS)
+def test_exports_keep_their_released_headings(app, visitor, ask, name):
+    headings = RELEASED_HEADINGS[name].split("|")
+    columns = ask("GET", f"registers/{name}").json["columns"]
+    assert [column["title"] for column in columns] == headings
+    page = visitor(app, HER, ORGANISER, language="en").get(f"/desk/registers/{name}")
+    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
+    assert [*sheet.lines[0].cells] == ["No.", *headings]
+
+
+def test_only_exports_use_the_released_cells(app, visitor, ask):
+    ask("POST", "places", {**PLACE, "title": "County", "level": "county"})
+    register = ask("GET", "registers/places").json
+    assert register["title"] == "Places"
+    assert ("County", "the county") in [(row["title"], row["level"]) for row in register["items"]]
+    page = visitor(app, HER, ORGANISER, language="en").get("/desk/registers/projects")
+    assert page.html.select_one("td[data-label=Status]").text == "In progress"
+    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
+    assert sheet.lines[1].cells[-1] == "Under way"
+
+
+@pytest.mark.parametrize("heading", ["Where the money comes from", "Funding source"])
+def test_layouts_match_export_headings_and_page_labels(app, visitor, heading):
+    browser = visitor(app, HER, ORGANISER, language="en")
+    form = browser.get("/desk/registers/projects/columns").forms[0]
+    form["name"], form["file"] = "Short", Upload("x.xlsx", write_xlsx(["Name", heading], [], "x"))
+    page = form.submit().follow()
+    assert "no matching data" not in page.text
+    assert [head.text for head in page.html.select("thead th")] == ["Name", "Funding source"]
+    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
+    assert [*sheet.lines[0].cells] == ["Name", heading]
 
 
 def with_an_empty_sheet() -> bytes:

@@ -54,7 +54,7 @@ def test_the_start_page_names_it_until_it_is_sent(
 def test_days_that_are_none(monkeypatch: pytest.MonkeyPatch) -> None:
     for wrong in ("07-10", "07-32,01-10", "July,January"):
         monkeypatch.setenv("REPORT_DAYS", wrong)
-        with pytest.raises(EnvValidationError, match="write two days"):
+        with pytest.raises(EnvValidationError, match="must be two dates"):
             read()
     monkeypatch.setenv("REPORT_DAYS", "06-30,12-20")
     assert read().report_days == ("06-30", "12-20")

@@ -115,7 +115,9 @@ def test_one_of_her_own_follows_the_records_too(her: Any, deliver: Deliver, text
 def test_what_was_sent_keeps_what_it_said(her: Any, deliver: Deliver, texts: Texts) -> None:
     before, tables = texts(), her.get(PAGE).html.find_all("table")
     assert tables
-    next(form for form in her.get(PAGE).forms.values() if "上级可以看到" in form.html.text).submit()
+    next(
+        form for form in her.get(PAGE).forms.values() if "上级组织可以查看" in form.html.text
+    ).submit()
     deliver([attendance("talk", JULY, "qian")])
     assert texts() == before
     page = her.get(PAGE)
@@ -136,9 +138,11 @@ def test_the_level_above_reads_what_was_made_of_it_once_it_is_sent(
     form.submit().follow()
     above = her.get(page)
     assert HELD in above.html.text
-    assert "还没有报送" in above.text
+    assert "尚未报送" in above.text
     assert not [form for form in above.forms.values() if form.method == "post"]
-    send = next(one for one in theirs.get(page).forms.values() if "上级可以看到" in one.html.text)
+    send = next(
+        one for one in theirs.get(page).forms.values() if "上级组织可以查看" in one.html.text
+    )
     send.action = page
     send.submit().follow()
     above = her.get(page)

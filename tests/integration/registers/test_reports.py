@@ -93,14 +93,14 @@ def test_as_excel_too(client: FlaskClient, who: dict[str, str]) -> None:
 @pytest.mark.parametrize(
     ("address", "status", "said"),
     [
-        ("/api/v1/reports/20x6", 404, "年份请写四位数字"),
-        ("/api/v1/reports/99999", 404, "年份请写四位数字"),
-        ("/api/v1/reports/²⁰²⁶", 404, "年份请写四位数字"),
+        ("/api/v1/reports/20x6", 404, "年份应为四位数字"),
+        ("/api/v1/reports/99999", 404, "年份应为四位数字"),
+        ("/api/v1/reports/²⁰²⁶", 404, "年份应为四位数字"),
         (f"{YEAR}?half=3", 422, "half"),
         (f"{YEAR}?half=one", 422, "half"),
         (f"{YEAR}?format=pdf", 422, "format"),
         (f"{YEAR}?organisation_id=x", 422, "organisation_id"),
-        (f"{YEAR}?organisation_id={'f' * 24}", 404, "没有这个组织"),
+        (f"{YEAR}?organisation_id={'f' * 24}", 404, "未找到该组织"),
         (f"{YEAR}?halve=1", 422, "halve"),
     ],
 )

@@ -187,7 +187,7 @@ def test_7_places(ask: Ask) -> None:
         kind = {"type": "women", "level": "county"} if n < 10 else {"type": "children"}
         body = {"title": f"阵地{n}", "organisation_id": TOWN, "address": f"文溪路{n}号", **kind}
         ask("/api/v1/places", body)
-    assert figures_of(ask, "打造10个妇女之家示范点；儿童之家已达88个。") == [10, 88]
+    assert figures_of(ask, "打造10个妇女之家示范点；建有儿童之家88个。") == [10, 88]
 
 
 def test_8_posts(ask: Ask) -> None:

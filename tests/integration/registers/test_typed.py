@@ -58,7 +58,7 @@ def test_who_is_in_charge_is_called_by_her_name(app: Flask, visitor: Any, delive
         return form.submit(**more)
 
     assert "王芳 V11" in put(" 王芳").follow().text
-    assert "V12、V13" in put("李梅", status=422).text
+    assert "李梅 V12, 李梅 V13" in put("李梅", status=422).text
     assert "没有找到“赵敏”" in put("赵敏", status=422).text
 
 

@@ -75,4 +75,4 @@ def test_a_letter_says_who_writes_and_how_to_stop_it() -> None:
     assert (letter.id, letter.subject) == ("d1", "Title")
     assert letter.body.startswith("Body\n")
     assert "https://hours.example.org" in letter.body
-    assert "消息设置" in render_delivery(delivery(), "a@example.org", "zh", "https://x").body
+    assert "通知设置" in render_delivery(delivery(), "a@example.org", "zh", "https://x").body

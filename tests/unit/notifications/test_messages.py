@@ -72,7 +72,7 @@ def test_a_reason_is_given_once_and_with_one_full_stop() -> None:
 
 def test_what_changed_is_named_and_an_unknown_field_still_shows() -> None:
     assert "地点、场次时间" in told(activities_sign_ups.SignUpRescheduled, "zh")
-    assert "address, parking" in told(
+    assert "location, parking" in told(
         activities_sign_ups.SignUpRescheduled, "en", changes=["address", "parking"]
     )
 
@@ -89,27 +89,27 @@ UNTIL = "2026-11-20T02:30:00.000+00:00"
     ],
 )
 def test_who_has_a_place_reads_until_when_she_can_say_no(contract: type[Contract]) -> None:
-    assert "请在2026年11月20日（周五）10:30前退出报名" in told(contract, "zh", withdraw_until=UNTIL)
+    assert "请在2026年11月20日（周五）10:30前取消报名" in told(contract, "zh", withdraw_until=UNTIL)
     assert "by Fri 20 Nov 2026, 10:30." in told(contract, "en", withdraw_until=UNTIL)
-    assert "请尽早退出报名" in told(contract, "zh"), "an event of the first release"
+    assert "请尽早取消报名" in told(contract, "zh"), "an event of the first release"
 
 
 def test_who_is_entered_on_site_is_not_asked_to_give_it_back() -> None:
     begun = {"start": "2026-11-20T01:00:00.000+00:00", "done_by": "organiser"}
     said = told(activities_sign_ups.SignUpAccepted, "en", done_by_name="王芳", **begun)
     assert "The organiser 王芳 signed you up as 陪护" in said
-    assert "give it back" not in said
+    assert "please cancel" not in said
 
 
 @pytest.mark.parametrize(
     ("contract", "data", "said", "not_said"),
     [
-        (activities_sign_ups.SignUpWithdrawn, {}, "Thank you for saying so", "organiser"),
+        (activities_sign_ups.SignUpWithdrawn, {}, "Thank you for letting us know", "organiser"),
         (
             activities_sign_ups.SignUpWithdrawn,
             {"done_by": "volunteer"},
-            "Thank you for saying so",
-            "asked",
+            "Thank you for letting us know",
+            "at your request",
         ),
         (
             activities_sign_ups.SignUpWithdrawn,
@@ -126,36 +126,41 @@ def test_who_is_entered_on_site_is_not_asked_to_give_it_back() -> None:
         (
             activities_sign_ups.SignUpWithdrawn,
             {"done_by": "organiser"},
-            "The organiser gave back",
+            "The organiser cancelled your sign-up",
             "Thank",
         ),
-        (activities_sign_ups.SignUpDeclined, {}, "not chosen", "took you off"),
-        (activities_sign_ups.SignUpDeclined, {"was": "applied"}, "not chosen", "took you off"),
+        (activities_sign_ups.SignUpDeclined, {}, "not selected", "removed you"),
+        (activities_sign_ups.SignUpDeclined, {"was": "applied"}, "not selected", "removed you"),
         (
             activities_sign_ups.SignUpDeclined,
             {"was": "accepted"},
-            "took you off the list",
-            "not chosen",
+            "removed you from the roster",
+            "not selected",
         ),
         (
             activities_sign_ups.SignUpDeclined,
             {"was": "waitlisted", "again": True},
             "sign up again",
-            "sorry",
+            "Sorry",
         ),
         (
             activities_sign_ups.SignUpAccepted,
             {"restored": True},
-            "again: Sat 21 Nov",
+            "restored: Sat 21 Nov",
             "signed you up",
         ),
         (
             activities_sign_ups.SignUpRescheduled,
             {"overlaps": "讲座"},
-            "You still have both",
+            "You are still signed up for both",
             "cancelled",
         ),
-        (activities_sign_ups.SignUpCancelled, {"left_at": UNTIL}, "counts until 10:30", "check in"),
+        (
+            activities_sign_ups.SignUpCancelled,
+            {"left_at": UNTIL},
+            "is recorded until 10:30",
+            "check in",
+        ),
     ],
 )
 def test_each_message_says_who_did_what(
@@ -169,7 +174,9 @@ def test_each_message_says_who_did_what(
 
 def test_hours_come_with_their_explanation() -> None:
     assert "2小时5分钟。全程在场。" in told(hours.HoursCredited, "zh")
-    assert "your hours grew by 2 h 5 min. Present" in told(hours.HoursCredited, "en")
+    assert "with 2 h 5 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in told(
+        hours.HoursCredited, "en"
+    )
     assert "your hours grew by 1 min. Present" in told(hours.HoursCredited, "en", minutes=1)
     assert "0分钟" in told(hours.HoursCredited, "zh", minutes=0)
     assert "1小时" in told(hours.HoursCredited, "zh", minutes=60)

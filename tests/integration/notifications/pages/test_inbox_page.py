@@ -52,7 +52,7 @@ def test_every_kind_of_news_has_a_name_a_subject_and_a_way() -> None:
 
 def test_an_empty_inbox_says_what_comes(browser: Any) -> None:
     page = browser.get("/messages")
-    assert "还没有消息" in page.text
+    assert "暂无消息" in page.text
     assert "没有未读消息" in browser.get("/messages?unread=true").text
     assert browser.get("/notifications/parts/unread").text.strip() == ""
 

@@ -121,11 +121,11 @@ def test_sms_are_set_up_tried_and_turned_off(
     assert "已发往 +8613800138000" in tried(page, "sms")
     assert [text["TemplateId"] for text in vendor.texts] == ["1111", "2220"]
     for code, said in {
-        "AuthFailure.SecretIdNotFound": "SecretId 或 SecretKey 不对",
-        "FailedOperation.SignatureIncorrectOrUnapproved": "短信签名不对",
-        "FailedOperation.TemplateIncorrectOrUnapproved": "正文模板编号不对",
+        "AuthFailure.SecretIdNotFound": "SecretId 或 SecretKey 不正确",
+        "FailedOperation.SignatureIncorrectOrUnapproved": "短信签名不正确",
+        "FailedOperation.TemplateIncorrectOrUnapproved": "正文模板编号不正确",
         "FailedOperation.InsufficientBalanceInSmsPackage": "套餐已用完",
-        "UnauthorizedOperation.SmsSdkAppIdVerifyFail": "应用 ID 不对",
+        "UnauthorizedOperation.SmsSdkAppIdVerifyFail": "应用 ID 不正确",
     }.items():
         vendor.answers["+8613800138000"] = code
         assert said in tried(page, "sms")
@@ -141,10 +141,10 @@ def test_the_sms_test_reports_each_template(open_page, vendor, know):
     page = typed(open_page(sms_address=vendor.address), "sms", **TEXTS, **KEYS)
     vendor.answers = {"1110": "FailedOperation.TemplateIncorrectOrUnapproved"}
     result = tried(page, "sms")
-    assert "【通知模板】没有发出去：正文模板编号不对" in result
+    assert "【通知模板】发送失败：正文模板编号不正确" in result
     assert "【验证码模板】已发送" in result
     vendor.answers = {"2220": "LimitExceeded.PhoneNumberThirtySecondLimit"}
-    assert "已发送。 【验证码模板】没有发出去：发往这个手机号" in tried(page, "sms")
+    assert "已发送。 【验证码模板】发送失败：发往这个手机号" in tried(page, "sms")
     vendor.answers, vendor.texts = {}, []
     next(form for form in page.forms.values() if "只测验证码" in form.text).submit(status=303)
     assert [text["TemplateParamSet"] for text in vendor.texts] == [["000000"]]
@@ -168,7 +168,7 @@ def test_a_group_hears_of_its_robot_by_the_address_that_was_copied(
     assert "已发往 企业微信群" in tried(page, "group")
     assert [words.splitlines()[0] for words in vendor.posts] == ["测试消息"]
     typed(page, "group", key="another-robot")
-    assert "企业微信没有这个机器人" in tried(page, "group")
+    assert "企业微信群机器人不存在" in tried(page, "group")
     form(page, "group/off").submit()
     assert kept.sending.channels() == set()
 
