@@ -64,8 +64,8 @@ class NotificationSettings:
     """
 
     mail: Mail | None = None
-    messages_kept: timedelta = timedelta(days=730)
-    deliveries_kept: timedelta = timedelta(days=90)
+    message_retention: timedelta = timedelta(days=730)
+    delivery_retention: timedelta = timedelta(days=90)
     sms: Sms | None = None
     group: Group | None = None
     keys: Keys = field(default_factory=dict, repr=False)
@@ -100,8 +100,8 @@ def read() -> NotificationSettings:
     env.seal()
     return NotificationSettings(
         mail=mail if host else None,
-        messages_kept=timedelta(days=messages_days),
-        deliveries_kept=timedelta(days=deliveries_days),
+        message_retention=timedelta(days=messages_days),
+        delivery_retention=timedelta(days=deliveries_days),
         sms=sms,
         group=group,
         keys=keys,

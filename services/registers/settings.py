@@ -12,11 +12,11 @@ from shared.settings import environment
 class RegistersSettings:
     """The privacy threshold and report deadlines.
 
-    Confidential counts below ``fewest`` appear as "fewer than …". ``report_days`` holds the
-    half-year and annual deadlines, like "07-10".
+    Confidential counts below ``privacy_threshold`` appear as "fewer than …". ``report_days`` holds
+    the half-year and annual deadlines, like "07-10".
     """
 
-    fewest: int = 5
+    privacy_threshold: int = 5
     report_days: tuple[str, str] = ("07-10", "01-10")
 
 

@@ -8,13 +8,13 @@ from datetime import timedelta
 class Channel:
     """A delivery channel.
 
-    ``patience`` is the maximum age of a message that is still sent. One run claims up to ``rounds``
-    batches of ``at_once`` deliveries.
+    ``max_age`` is the maximum age of a message that is still sent. One run claims up to ``rounds``
+    batches of ``batch_size`` deliveries.
     """
 
     name: str
-    patience: timedelta
-    at_once: int = 20
+    max_age: timedelta
+    batch_size: int = 20
     rounds: int = 10
 
 
@@ -22,7 +22,7 @@ class Channel:
 EMAIL = Channel("email", timedelta(days=5))
 SMS = Channel("sms", timedelta(days=1))
 # A WeCom bot accepts 20 messages a minute, so the worker sends one every ``GROUP_SECONDS``.
-GROUP = Channel("group", timedelta(days=1), at_once=1, rounds=1)
+GROUP = Channel("group", timedelta(days=1), batch_size=1, rounds=1)
 GROUP_SECONDS = 4
 CHANNELS = (EMAIL, SMS, GROUP)
 

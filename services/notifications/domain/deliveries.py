@@ -35,7 +35,7 @@ class Delivery:
     claim: str
     to: str | None = None
     """A previous email address, or the group. None means the recipient's current address."""
-    patience: timedelta = EMAIL.patience
+    max_age: timedelta = EMAIL.max_age
     code: str | None = None
     """A password reset code, sent regardless of notification preferences."""
 
@@ -96,4 +96,4 @@ def next_retry_at(delivery: Delivery, now: datetime) -> datetime | None:
 
 def is_stale(delivery: Delivery, now: datetime) -> bool:
     """Check whether the delivery is too old to send. The inbox message is unaffected."""
-    return now > delivery.at + delivery.patience
+    return now > delivery.at + delivery.max_age

@@ -38,7 +38,7 @@ def format_datetime(at: datetime, language: str) -> str:
     return f"{weekday} {at.day} {_MONTHS[at.month - 1]} {at.year}, {at:%H:%M}"
 
 
-def days(first: str, last: str, language: str) -> str:
+def format_date_range(first: str, last: str, language: str) -> str:
     """Format a range of ISO dates."""
     return f"{first} 至 {last}" if language == "zh" else f"{first} to {last}"
 

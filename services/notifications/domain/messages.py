@@ -13,8 +13,8 @@ from services.notifications.domain.course_templates import course_placeholders
 from services.notifications.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
-    days,
     field_names,
+    format_date_range,
     format_duration,
     format_time_range,
     overdue_clause,
@@ -131,7 +131,7 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
         values["verdict"] = verdict_label(data["verdict"], language)
     if "certificate_number" in data:
         values |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
-        values |= {"period": days(data["first_day"], data["last_day"], language)}
+        values |= {"period": format_date_range(data["first_day"], data["last_day"], language)}
         values |= {"issuer": data["issuer"]}
     if "explanation" in data:
         values["explanation"] = data["explanation"][language]

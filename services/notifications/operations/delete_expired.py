@@ -7,8 +7,8 @@ from shared.logs import logger
 def delete_expired(*, context: Context) -> None:
     """Delete expired messages and finished deliveries. Recorded hours are unaffected."""
     now = context.clock()
-    messages = context.store.inbox.delete_before(now - context.settings.messages_kept)
-    before = now - context.settings.deliveries_kept
-    deliveries = sum(queue.delete_before(before) for queue in context.store.waiting.values())
+    messages = context.store.inbox.delete_before(now - context.settings.message_retention)
+    before = now - context.settings.delivery_retention
+    deliveries = sum(queue.delete_before(before) for queue in context.store.queues.values())
     if messages or deliveries:
         logger().info("forgotten", messages=messages, deliveries=deliveries)

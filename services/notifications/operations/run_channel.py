@@ -16,18 +16,18 @@ class ChannelState:
 
     channel: Channel
     context: Context
-    means: ChannelConfig | None = None
-    mailing: SendContext | None = None
+    config: ChannelConfig | None = None
+    send_context: SendContext | None = None
 
 
 def run_channel(state: ChannelState) -> None:
     """Send the channel's due deliveries. Changed settings rebuild the sender and reset back-off."""
     config = state.context.store.sending.get_config(state.channel)
-    if config != state.means:
-        state.mailing = _build_send_context(config, state) if config else None
-        state.means = config
-    if state.mailing:
-        send_deliveries(state.mailing)
+    if config != state.config:
+        state.send_context = _build_send_context(config, state) if config else None
+        state.config = config
+    if state.send_context:
+        send_deliveries(state.send_context)
 
 
 def _build_send_context(config: ChannelConfig, state: ChannelState) -> SendContext:

@@ -6,4 +6,4 @@ from services.notifications.store import Store
 
 def save_preferences(volunteer_id: str, preferences: Preferences, *, store: Store) -> None:
     """Replace the stored settings. Unset values default to those given at registration."""
-    store.people.choose(volunteer_id, preferences)
+    store.people.save_preferences(volunteer_id, preferences)

@@ -14,4 +14,4 @@ def send_code(events: Sequence[Event], *, store: Store, by: Collection[Channel])
         messages = [
             build_code_message(event) for event in events if event["data"]["by"] == channel.name
         ]
-        store.waiting[channel.name].add(messages)
+        store.queues[channel.name].add(messages)

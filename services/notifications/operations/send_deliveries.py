@@ -20,7 +20,7 @@ from services.notifications.domain.people import (
     wants_email,
     wants_sms,
 )
-from services.notifications.senders import Connection, NotNow, Refused, Sender, ServerDown
+from services.notifications.senders import Connection, Refused, Sender, ServerDown, TemporaryFailure
 from services.notifications.store.deliveries import Deliveries
 from shared.logs import logger
 
@@ -33,64 +33,68 @@ class SendContext:
     """A channel's sender and back-off state. ``language`` is set only for the WeCom group."""
 
     context: Context
-    post: Sender
-    rest: Backoff
+    sender: Sender
+    backoff: Backoff
     channel: Channel = EMAIL
     language: str | None = None
-    code_rest: Backoff = field(default_factory=Backoff)
-    """The back-off for password codes; ``rest`` is that for notices."""
+    code_backoff: Backoff = field(default_factory=Backoff)
+    """The back-off for password codes; ``backoff`` is that for notices."""
 
     @property
     def deliveries(self) -> Deliveries:
         """Return this channel's delivery queue."""
-        return self.context.store.waiting[self.channel.name]
+        return self.context.store.queues[self.channel.name]
 
 
-def send_deliveries(mailing: SendContext) -> None:
+def send_deliveries(send_context: SendContext) -> None:
     """Send due password codes, then due notices.
 
     The two queues back off separately, so a refused SMS template holds up only its own messages.
     """
-    _send_queue(mailing, mailing.code_rest, codes=True)
-    _send_queue(mailing, mailing.rest, codes=False)
+    _send_queue(send_context, send_context.code_backoff, codes=True)
+    _send_queue(send_context, send_context.backoff, codes=False)
 
 
-def _is_ready(mailing: SendContext, backoff: Backoff, *, codes: bool) -> bool:
-    now = mailing.context.clock()
-    return not backoff.is_active(now) and mailing.deliveries.any_due(now, codes=codes)
+def _is_ready(send_context: SendContext, backoff: Backoff, *, codes: bool) -> bool:
+    now = send_context.context.clock()
+    return not backoff.is_active(now) and send_context.deliveries.any_due(now, codes=codes)
 
 
-def _send_queue(mailing: SendContext, backoff: Backoff, *, codes: bool) -> None:
+def _send_queue(send_context: SendContext, backoff: Backoff, *, codes: bool) -> None:
     """Send one queue over one connection. Notices yield to a new code after each batch."""
-    if not _is_ready(mailing, backoff, codes=codes):
+    if not _is_ready(send_context, backoff, codes=codes):
         return
-    channel = mailing.channel
+    channel = send_context.channel
     try:
-        with mailing.post.line() as connection:
+        with send_context.sender.connect() as connection:
             for _ in range(channel.rounds):
-                now = mailing.context.clock()
-                claimed = mailing.deliveries.claim(now, now + LEASE, channel.at_once, codes=codes)
+                now = send_context.context.clock()
+                claimed = send_context.deliveries.claim(
+                    now, now + LEASE, channel.batch_size, codes=codes
+                )
                 if not claimed:
                     break
-                _send_all(claimed, connection, mailing)
-                if not codes and _is_ready(mailing, mailing.code_rest, codes=True):
+                _send_all(claimed, connection, send_context)
+                if not codes and _is_ready(send_context, send_context.code_backoff, codes=True):
                     break
     except ServerDown as error:
-        backoff.record_failure(mailing.context.clock())
+        backoff.record_failure(send_context.context.clock())
         until = str(backoff.until)
         logger().warning("mail_server_down", by=channel.name, reason=str(error), until=until)
     else:
         backoff.reset()
 
 
-def _send_all(claimed: list[Delivery], connection: Connection, mailing: SendContext) -> None:
+def _send_all(claimed: list[Delivery], connection: Connection, send_context: SendContext) -> None:
     """Process a claimed batch. On ServerDown, release the deliveries not yet tried."""
-    people = mailing.context.store.people.look_up(delivery.volunteer_id for delivery in claimed)
+    people = send_context.context.store.people.look_up(
+        delivery.volunteer_id for delivery in claimed
+    )
     try:
         for delivery in claimed:
-            _process_delivery(delivery, *people[delivery.volunteer_id], connection, mailing)
+            _process_delivery(delivery, *people[delivery.volunteer_id], connection, send_context)
     except ServerDown:
-        mailing.deliveries.release(claimed[0].claim, mailing.context.clock())
+        send_context.deliveries.release(claimed[0].claim, send_context.context.clock())
         raise
 
 
@@ -99,34 +103,38 @@ def _process_delivery(
     person: Person | None,
     preferences: Preferences,
     connection: Connection,
-    mailing: SendContext,
+    send_context: SendContext,
 ) -> None:
     """Send a delivery, unless it has expired, is unwanted or its recipient is still unknown."""
-    now = mailing.context.clock()
+    now = send_context.context.clock()
     if is_stale(delivery, now):
-        mailing.deliveries.finish(delivery, "expired", now)
+        send_context.deliveries.finish(delivery, "expired", now)
     elif delivery.to:
-        _send(delivery, delivery.to, language_of(person, preferences), connection, mailing)
-    elif person is None or not _phone_is_known(delivery, mailing):
-        _schedule_retry(delivery, "the person's details have not arrived", mailing)
-    elif to := _recipient_address(delivery, person, preferences, mailing):
-        _send(delivery, to, language_of(person, preferences), connection, mailing)
+        _send(delivery, delivery.to, language_of(person, preferences), connection, send_context)
+    elif person is None or not _phone_is_known(delivery, send_context):
+        _schedule_retry(delivery, "the person's details have not arrived", send_context)
+    elif to := _recipient_address(delivery, person, preferences, send_context):
+        _send(delivery, to, language_of(person, preferences), connection, send_context)
     else:
-        mailing.deliveries.finish(delivery, "unwanted", now)
+        send_context.deliveries.finish(delivery, "unwanted", now)
 
 
-def _phone_is_known(delivery: Delivery, mailing: SendContext) -> bool:
+def _phone_is_known(delivery: Delivery, send_context: SendContext) -> bool:
     """Check that the phone replica has arrived (it may hold no number). True for other channels."""
-    return mailing.channel is not SMS or mailing.context.store.phones.know(delivery.volunteer_id)
+    return send_context.channel is not SMS or send_context.context.store.phones.is_replicated(
+        delivery.volunteer_id
+    )
 
 
 def _recipient_address(
-    delivery: Delivery, person: Person, preferences: Preferences, mailing: SendContext
+    delivery: Delivery, person: Person, preferences: Preferences, send_context: SendContext
 ) -> str | None:
     """Return the recipient's address on this channel, or None if they have none or opted out."""
-    if mailing.channel is SMS:
+    if send_context.channel is SMS:
         allowed = person.status != "left" and (delivery.code or wants_sms(preferences))
-        return mailing.context.store.phones.of(delivery.volunteer_id) if allowed else None
+        return (
+            send_context.context.store.phones.get_number(delivery.volunteer_id) if allowed else None
+        )
     allowed = can_mail(person) and (
         delivery.code or wants_email(delivery.kind, person, preferences)
     )
@@ -134,27 +142,29 @@ def _recipient_address(
 
 
 def _send(
-    delivery: Delivery, to: str, language: str, connection: Connection, mailing: SendContext
+    delivery: Delivery, to: str, language: str, connection: Connection, send_context: SendContext
 ) -> None:
-    url = mailing.context.url if mailing.channel is EMAIL and not delivery.code else None
+    url = send_context.context.url if send_context.channel is EMAIL and not delivery.code else None
     try:
-        connection.send(render_delivery(delivery, to, mailing.language or language, url))
+        connection.send(render_delivery(delivery, to, send_context.language or language, url))
     except Refused as error:
-        mailing.deliveries.finish(delivery, "refused", mailing.context.clock(), str(error))
-    except NotNow as error:
-        _schedule_retry(delivery, str(error), mailing)
+        send_context.deliveries.finish(
+            delivery, "refused", send_context.context.clock(), str(error)
+        )
+    except TemporaryFailure as error:
+        _schedule_retry(delivery, str(error), send_context)
     except ServerDown as error:
         # Requeue it last, so that one message that breaks the server cannot block the rest.
-        _schedule_retry(delivery, str(error), mailing)
+        _schedule_retry(delivery, str(error), send_context)
         raise
     else:
-        mailing.deliveries.finish(delivery, "sent", mailing.context.clock())
+        send_context.deliveries.finish(delivery, "sent", send_context.context.clock())
 
 
-def _schedule_retry(delivery: Delivery, error: str, mailing: SendContext) -> None:
-    now = mailing.context.clock()
+def _schedule_retry(delivery: Delivery, error: str, send_context: SendContext) -> None:
+    now = send_context.context.clock()
     retry_at = next_retry_at(delivery, now)
     if retry_at is None:
-        mailing.deliveries.finish(delivery, "expired", now, error)
+        send_context.deliveries.finish(delivery, "expired", now, error)
     else:
-        mailing.deliveries.postpone(delivery, retry_at, error)
+        send_context.deliveries.postpone(delivery, retry_at, error)

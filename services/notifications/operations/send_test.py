@@ -8,7 +8,7 @@ from services.notifications.domain.channels import GROUP, SMS, Channel
 from services.notifications.domain.deliveries import OutgoingMessage
 from services.notifications.domain.refusals import NoAddress, NotSetUp, NotTaken
 from services.notifications.domain.sending_errors import PhoneLimitReached, TemplateTestFailed
-from services.notifications.senders import NotNow, Refused, ServerDown
+from services.notifications.senders import Refused, ServerDown, TemporaryFailure
 from services.notifications.senders.factory import create_sender
 from services.notifications.settings import ChannelConfig, Sms
 from services.notifications.store.encryption import KeyMissing
@@ -73,11 +73,11 @@ def _test_templates(sms: Sms, notice: OutgoingMessage, language: str, only: str)
 
 def _send(config: ChannelConfig, message: OutgoingMessage) -> None:
     try:
-        with create_sender(config).line() as connection:
+        with create_sender(config).connect() as connection:
             connection.send(message)
     except ServerDown as error:
-        raise error.why(reason=str(error)[:300]) from error
-    except NotNow as error:
+        raise error.user_error(reason=str(error)[:300]) from error
+    except TemporaryFailure as error:
         error_type = PhoneLimitReached if isinstance(config, Sms) else NotTaken
         raise error_type(reason=str(error)[:300]) from error
     except Refused as error:
@@ -98,7 +98,7 @@ def _own_address(channel: Channel, volunteer_id: str, context: Context) -> str:
     if channel is GROUP:
         return ""
     if channel is SMS:
-        to = context.store.phones.of(volunteer_id)
+        to = context.store.phones.get_number(volunteer_id)
     else:
         person, _ = context.store.people.look_up([volunteer_id])[volunteer_id]
         to = person.email if person else None

@@ -11,4 +11,4 @@ from shared.contracts.envelope import Event
 def tell_group(events: Sequence[Event], *, context: Context) -> None:
     """Queue one group message per event, ignoring duplicates. The messages name no people."""
     messages = [build_group_message(event, context.zone, context.url) for event in events]
-    context.store.waiting[GROUP.name].add([message for message in messages if message])
+    context.store.queues[GROUP.name].add([message for message in messages if message])

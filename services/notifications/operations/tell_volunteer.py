@@ -22,7 +22,7 @@ def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[
         context.store.deliveries.add(_to_mail(messages, context.store))
     if SMS in by:
         urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
-        context.store.waiting[SMS.name].add(urgent)
+        context.store.queues[SMS.name].add(urgent)
     context.store.inbox.put(messages)
 
 

@@ -107,19 +107,19 @@ def _render_page(submitted: Form, context: Context) -> Response:
 def _channel_view(channel: Channel, submitted: Form, context: Context) -> dict[str, Any]:
     """Build a channel's view model.
 
-    ``outside`` holds read-only settings from the environment. ``kept`` means that secrets are
-    stored, so their fields may be left empty.
+    ``env_config`` holds read-only settings from the environment. ``has_secrets`` means that secrets
+    are stored, so their fields may be left empty.
     """
     env_config = context.store.sending.from_environment(channel)
     config = context.store.sending.get_record(channel).get("said")
     form = submitted if submitted.name == channel.name else _form(channel, context)
     return {
-        "outside": env_config,
+        "env_config": env_config,
         "on": bool(env_config or config),
         "has_code_template": bool(
             getattr(env_config, "code_template", config and config.get("code_template"))
         ),
-        "chosen": bool(config),
-        "kept": bool(config and config.get("user", True)),
+        "is_configured": bool(config),
+        "has_secrets": bool(config and config.get("user", True)),
         "form": form,
     }

@@ -50,7 +50,7 @@ def pages(context: Context) -> Pages:
             "notifications/message.html",
             title=message["title"],
             message=message,
-            way=related_link(message["kind"], message["about"]),
+            related=related_link(message["kind"], message["about"]),
             back=(HERE, t("消息", "Messages")),
         )
 
@@ -68,6 +68,6 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def unread() -> Response:
         count = context.store.inbox.count_unread(current().volunteer_id, _MAX_BADGE_COUNT + 1)
-        return fragment("notifications/parts/unread.html", count=count, most=_MAX_BADGE_COUNT)
+        return fragment("notifications/parts/unread.html", count=count, limit=_MAX_BADGE_COUNT)
 
     return routes

@@ -68,7 +68,7 @@ def pages(store: Store) -> Pages:
             kinds=[(kind, definition.name) for kind, definition in KINDS.items()],
             languages=[(code, LANGUAGE_NAMES[code]) for code in LANGUAGES],
             address=effective["address"],
-            texting=sms_enabled,
+            sms_enabled=sms_enabled,
             back=("/messages", t("消息", "Messages")),
         )
 

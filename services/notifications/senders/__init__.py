@@ -13,15 +13,15 @@ from services.notifications.domain.refusals import NotTaken
 class ServerDown(Exception):
     """Raised when the server is unreachable or would reject every message.
 
-    ``why`` is the error to show to the administrator.
+    ``user_error`` is the error to show to the administrator.
     """
 
-    def __init__(self, message: str, why: type[NotTaken] = NotTaken) -> None:
+    def __init__(self, message: str, user_error: type[NotTaken] = NotTaken) -> None:
         super().__init__(message)
-        self.why = why
+        self.user_error = user_error
 
 
-class NotNow(Exception):
+class TemporaryFailure(Exception):
     """Raised when the server rejects this message temporarily."""
 
 
@@ -32,12 +32,12 @@ class Refused(Exception):
 class Connection(Protocol):
     """An open connection to a server."""
 
-    def send(self, letter: OutgoingMessage) -> None:
-        """Send a message. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
+    def send(self, outgoing: OutgoingMessage) -> None:
+        """Send a message. Raises Refused, TemporaryFailure or ServerDown (outcome unknown)."""
 
 
 class Sender(Protocol):
     """A channel's transport."""
 
-    def line(self) -> AbstractContextManager[Connection]:
+    def connect(self) -> AbstractContextManager[Connection]:
         """Open a connection. Raises ServerDown."""

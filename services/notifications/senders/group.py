@@ -28,13 +28,13 @@ class WeComSender:
         self._group = group
 
     @contextmanager
-    def line(self) -> Iterator["WeComSender"]:
+    def connect(self) -> Iterator["WeComSender"]:
         """Yield the sender itself; there is no connection to open."""
         yield self
 
-    def send(self, letter: OutgoingMessage) -> None:
+    def send(self, outgoing: OutgoingMessage) -> None:
         """Post a message. Raises Refused or ServerDown, without the URL, which contains the key."""
-        text = _truncate(f"{letter.subject}\n{letter.body}")
+        text = _truncate(f"{outgoing.subject}\n{outgoing.body}")
         try:
             response = requests.post(
                 self._group.address,

@@ -24,9 +24,9 @@ class SmtpConnection:
         self._smtp = smtp
         self._sender = sender
 
-    def send(self, letter: OutgoingMessage) -> None:
-        """Send an email. Raises Refused, NotNow, or ServerDown (delivery is then unknown)."""
-        message = _build_email(letter, self._sender)
+    def send(self, outgoing: OutgoingMessage) -> None:
+        """Send an email. Raises Refused, TemporaryFailure or ServerDown (outcome unknown)."""
+        message = _build_email(outgoing, self._sender)
         try:
             self._smtp.send_message(message)
         except smtplib.SMTPRecipientsRefused as error:
@@ -49,7 +49,7 @@ class SmtpSender:
         self._sender = Address("爱心计时 Kindhours", addr_spec=mail.sender)
 
     @contextmanager
-    def line(self) -> Iterator[SmtpConnection]:
+    def connect(self) -> Iterator[SmtpConnection]:
         """Connect and sign in. Raises ServerDown."""
         try:
             smtp = self._connect()
@@ -95,16 +95,16 @@ def _log_in(smtp: smtplib.SMTP, mail: Mail) -> None:
         raise ServerDown("the server hung up during authentication", PasswordWrong) from error
 
 
-def _build_email(letter: OutgoingMessage, sender: Address) -> EmailMessage:
+def _build_email(outgoing: OutgoingMessage, sender: Address) -> EmailMessage:
     message = EmailMessage()
     try:
-        message["To"] = Address(addr_spec=letter.to)
+        message["To"] = Address(addr_spec=outgoing.to)
     except ValueError as error:
         raise Refused(f"not an address: {error}"[:300]) from error
     message["From"] = sender
-    message["Subject"] = letter.subject
-    message["Date"] = format_datetime(letter.at)
-    message["Message-ID"] = f"<{letter.id}@{sender.domain}>"
+    message["Subject"] = outgoing.subject
+    message["Date"] = format_datetime(outgoing.at)
+    message["Message-ID"] = f"<{outgoing.id}@{sender.domain}>"
     message["Auto-Submitted"] = "auto-generated"
-    message.set_content(letter.body)
+    message.set_content(outgoing.body)
     return message

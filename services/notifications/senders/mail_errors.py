@@ -19,7 +19,7 @@ from services.notifications.domain.sending_errors import (
     SenderRefused,
     WrongSecurity,
 )
-from services.notifications.senders import NotNow, Refused, ServerDown
+from services.notifications.senders import Refused, ServerDown, TemporaryFailure
 
 _SERVICE_CLOSING = 421
 # Subclasses come before their base classes.
@@ -64,14 +64,14 @@ def server_error(error: Exception) -> ServerDown:
     return ServerDown(reply, error_type)
 
 
-def message_error(code: int, reason: bytes | str) -> ServerDown | NotNow | Refused:
+def message_error(code: int, reason: bytes | str) -> ServerDown | TemporaryFailure | Refused:
     """Classify the refusal of a recipient or of a mail's content."""
     reply = _reply_text(code, reason)
     if _mentions(_SENDER_LIMIT, reply):
         return ServerDown(reply, QuotaReached)
     if code == _SERVICE_CLOSING:
         return ServerDown(reply)
-    return NotNow(reply) if code < 500 or _mentions(_TEMPORARY, reply) else Refused(reply)
+    return TemporaryFailure(reply) if code < 500 or _mentions(_TEMPORARY, reply) else Refused(reply)
 
 
 def _mentions(pattern: re.Pattern[str], reply: str) -> bool:

@@ -20,7 +20,7 @@ from services.notifications.domain.sending_errors import (
     SignatureWrong,
     TemplateWrong,
 )
-from services.notifications.senders import NotNow, Refused, ServerDown
+from services.notifications.senders import Refused, ServerDown, TemporaryFailure
 from services.notifications.settings import Sms
 
 _REGION = "ap-guangzhou"
@@ -75,25 +75,25 @@ class SmsSender:
         self._sms = sms
 
     @contextmanager
-    def line(self) -> Iterator["SmsSender"]:
+    def connect(self) -> Iterator["SmsSender"]:
         """Yield the sender itself; there is no connection to open."""
         yield self
 
-    def send(self, letter: OutgoingMessage) -> None:
+    def send(self, outgoing: OutgoingMessage) -> None:
         """Send an SMS.
 
-        Raises Refused, NotNow or ServerDown with only the provider's error code, because its error
-        text may contain the phone number.
+        Raises Refused, TemporaryFailure or ServerDown with only the provider's error code, because
+        its error text may contain the phone number.
         """
         from tencentcloud.common.exception import TencentCloudSDKException
 
         params = {
-            "PhoneNumberSet": [letter.to],
+            "PhoneNumberSet": [outgoing.to],
             "SmsSdkAppId": self._sms.app_id,
             "SignName": self._sms.sign,
-            "TemplateId": self._sms.code_template if letter.code else self._sms.template,
-            "TemplateParamSet": [letter.code] if letter.code else [],
-            "SessionContext": letter.id,
+            "TemplateId": self._sms.code_template if outgoing.code else self._sms.template,
+            "TemplateParamSet": [outgoing.code] if outgoing.code else [],
+            "SessionContext": outgoing.id,
         }
         try:
             response = json.loads(self._client.call("SendSms", params))
@@ -122,7 +122,7 @@ def _classify_error(code: str) -> Exception:
     if code in _PERMANENT_ERRORS:
         return Refused(code)
     if code.startswith(_TEMPORARY_ERRORS):
-        return NotNow(code)
+        return TemporaryFailure(code)
     matches = (
         error_type for prefix, error_type in _EXPLANATIONS.items() if code.startswith(prefix)
     )

@@ -16,15 +16,15 @@ OUTBOXES = (channel_settings.COLLECTION,)
 
 
 class Store:
-    """The service's collections; ``waiting`` holds one delivery queue per channel."""
+    """The service's collections; ``queues`` holds one delivery queue per channel."""
 
     def __init__(self, database: Db, settings: NotificationSettings | None = None) -> None:
         self.database = database
         self.inbox = Inbox(database)
         self.people = People(database)
         self.phones = Phones(database)
-        self.waiting = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
-        self.deliveries = self.waiting[EMAIL.name]
+        self.queues = {channel.name: Deliveries(database, channel) for channel in CHANNELS}
+        self.deliveries = self.queues[EMAIL.name]
         self.sending = ChannelSettings(database, settings or NotificationSettings())
 
     def prepare(self) -> None:

@@ -84,7 +84,7 @@ class ChannelSettings:
         self, before: Document, config: Document, secrets: Secrets, stamp: ChangeStamp
     ) -> None:
         """Save settings and secrets. Raises KeyMissing, or Changed on a concurrent edit."""
-        encrypted = self._vault.seal(secrets, before["_id"])
+        encrypted = self._vault.encrypt(secrets, before["_id"])
         codes = before["_id"] == EMAIL.name or bool(config.get("code_template"))
         self._write(before, {"$set": {"said": config, **encrypted}}, codes, stamp)
 
@@ -98,7 +98,7 @@ class ChannelSettings:
         count = 0
         for row in self._rows.find({"version": {"$exists": True}}):
             if row["version"] != self._vault.version:
-                encrypted = self._vault.seal(self.secrets(row), row["_id"])
+                encrypted = self._vault.encrypt(self.secrets(row), row["_id"])
                 unchanged = {"_id": row["_id"], "cipher": row["cipher"]}
                 count += self._rows.update_one(unchanged, {"$set": encrypted}).modified_count
         return count

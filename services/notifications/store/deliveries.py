@@ -58,13 +58,13 @@ class Deliveries:
         return self._deliveries.find_one(_due_query(now, codes), {"_id": 1}) is not None
 
     def claim(
-        self, now: datetime, until: datetime, most: int, *, codes: bool = False
+        self, now: datetime, until: datetime, limit: int, *, codes: bool = False
     ) -> list[Delivery]:
-        """Lease up to ``most`` due notices (or password ``codes``), the oldest first."""
+        """Lease up to ``limit`` due notices (or password ``codes``), the oldest first."""
         claim = new_id()
         ids = [
             row["_id"]
-            for row in self._deliveries.find(_due_query(now, codes), {"_id": 1}, limit=most).sort(
+            for row in self._deliveries.find(_due_query(now, codes), {"_id": 1}, limit=limit).sort(
                 "due_at"
             )
         ]
@@ -135,6 +135,6 @@ def _to_document(message: Message, channel: Channel) -> Document:
 def _from_document(row: Document, claim: str, channel: Channel) -> Delivery:
     texts = {language: Text(**text) for language, text in row["texts"].items()}
     copied = {key: row[key] for key in ("volunteer_id", "kind", "at", "tries")}
-    patience = row["until"] - row["at"] if "until" in row else channel.patience
+    max_age = row["until"] - row["at"] if "until" in row else channel.max_age
     extra = {"id": row["_id"], "claim": claim, "to": row.get("to"), "code": row.get("code")}
-    return Delivery(texts=texts, patience=patience, **extra, **copied)
+    return Delivery(texts=texts, max_age=max_age, **extra, **copied)

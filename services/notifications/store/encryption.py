@@ -31,7 +31,7 @@ class Vault:
             raise KeyMissing("SENDING_KEYS is not configured")
         return max(self._keys)
 
-    def seal(self, secrets: Secrets, name: str) -> dict[str, Any]:
+    def encrypt(self, secrets: Secrets, name: str) -> dict[str, Any]:
         """Encrypt secrets into the ``cipher`` and ``version`` fields of the record ``name``."""
         version, nonce = self.version, os.urandom(_NONCE_BYTES)
         cipher = self._keys[version].encrypt(

@@ -60,15 +60,15 @@ class Inbox:
             query["$or"] = [{"at": {"$lt": at}}, {"_id": {"$lt": last}}]
         return list(self._messages.find(query, limit=limit).sort(NEWEST))
 
-    def count_unread(self, volunteer_id: str, most: int = 1_000_000) -> int:
-        """Count unread messages, up to ``most``, using the partial index."""
+    def count_unread(self, volunteer_id: str, limit: int = 1_000_000) -> int:
+        """Count unread messages, up to ``limit``, using the partial index."""
         unread = {"volunteer_id": volunteer_id, "read_at": None}
         try:
-            return self._messages.count_documents(unread, limit=most, hint="unread")
+            return self._messages.count_documents(unread, limit=limit, hint="unread")
         except OperationFailure as error:
             if error.code != _NO_SUCH_INDEX:
                 raise
-        return self._messages.count_documents(unread, limit=most)  # the index is not built yet
+        return self._messages.count_documents(unread, limit=limit)  # the index is not built yet
 
     def mark_read(self, message_id: str, volunteer_id: str, now: datetime) -> Document | None:
         """Mark the volunteer's message as read and return it, keeping the first read time."""

@@ -33,7 +33,7 @@ class People(Replica):
             for key in unique_ids
         }
 
-    def choose(self, volunteer_id: str, preferences: Preferences) -> None:
+    def save_preferences(self, volunteer_id: str, preferences: Preferences) -> None:
         """Replace the volunteer's preferences."""
         self._preferences.replace_one(
             {"_id": volunteer_id},

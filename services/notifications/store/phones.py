@@ -14,11 +14,11 @@ class Phones(Replica):
     def __init__(self, database: Db) -> None:
         super().__init__(database, "phones", "volunteer_id", ("phone",))
 
-    def know(self, volunteer_id: str) -> bool:
+    def is_replicated(self, volunteer_id: str) -> bool:
         """Check whether the volunteer has been replicated, with or without a number."""
         return self.get(volunteer_id) is not None
 
-    def of(self, volunteer_id: str) -> str | None:
+    def get_number(self, volunteer_id: str) -> str | None:
         """Return the volunteer's phone number, if known."""
         row = self.get(volunteer_id)
         return row["phone"] if row else None

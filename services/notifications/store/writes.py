@@ -23,10 +23,10 @@ def insert_new(collection: Collection[Document], documents: Sequence[Document]) 
 
 
 def delete_in_batches(
-    collection: Collection[Document], query: Document, at_once: int = 1000
+    collection: Collection[Document], query: Document, batch_size: int = 1000
 ) -> int:
     """Delete matching documents in batches, so as not to block other operations."""
     deleted = 0
-    while ids := [row["_id"] for row in collection.find(query, {"_id": 1}, limit=at_once)]:
+    while ids := [row["_id"] for row in collection.find(query, {"_id": 1}, limit=batch_size)]:
         deleted += collection.delete_many({"_id": {"$in": ids}}).deleted_count
     return deleted

@@ -18,7 +18,7 @@ def is_linked_figure(figure: Figure) -> bool:
     return figure.of.keys() == {"what", "ids"} and figure.when == "in"
 
 
-def number(figure: Figure, sums: Iterable[Sums]) -> int:
+def value_from_sums(figure: Figure, sums: Iterable[Sums]) -> int:
     """Compute a figure's value from the sums for its id."""
     sums = [group for group in sums if group["_id"]["what"] == figure.of["what"]]
     aggregate, _, field = figure.take.partition(":")

@@ -1,7 +1,7 @@
 """Privacy rules for statistics: a small count in one village could identify a help seeker."""
 
 from services.registers.domain.figures import DENOMINATORS, Figure
-from services.registers.domain.reported import CLOSED as REPORTED_CLOSED
+from services.registers.domain.reported import CONFIDENTIAL as CONFIDENTIAL_INDICATORS
 
 CONFIDENTIAL_TYPES = ("request", "incident")
 """Row types that only the staff handling them may list."""
@@ -15,7 +15,7 @@ def is_confidential(figure: Figure) -> bool:
     what, kind = figure.of["what"], figure.of.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
     return what in CONFIDENTIAL_TYPES or (
-        what == "reported" and bool(kinds & {None, *REPORTED_CLOSED})
+        what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS})
     )
 
 

@@ -1,6 +1,6 @@
 """Indicators that are entered by hand, because they come from other bodies or predate the system.
 
-Each has labels, a unit and a ``closed`` flag that marks confidential figures about help seekers.
+Each has labels, a unit and a ``confidential`` flag that marks figures about help seekers.
 Reports mark their values as "reported".
 """
 
@@ -11,14 +11,18 @@ class Indicator(NamedTuple):
     zh: str
     en: str
     unit: str
-    closed: bool = False
+    confidential: bool = False
 
 
 INDICATORS = {
-    "visits": Indicator("来信来访", "help requests by letter or in person", "人次", closed=True),
-    "calls": Indicator("来电", "help requests by phone", "人次", closed=True),
-    "legal_aid": Indicator("法律援助", "people given legal aid", "人", closed=True),
-    "handled": Indicator("已处理的来信来访和来电", "help requests handled", "件", closed=True),
+    "visits": Indicator(
+        "来信来访", "help requests by letter or in person", "人次", confidential=True
+    ),
+    "calls": Indicator("来电", "help requests by phone", "人次", confidential=True),
+    "legal_aid": Indicator("法律援助", "people given legal aid", "人", confidential=True),
+    "handled": Indicator(
+        "已处理的来信来访和来电", "help requests handled", "件", confidential=True
+    ),
     "consoled": Indicator("慰问", "people who received support visits", "人次"),
     "consolation_money": Indicator("慰问金", "aid given on support visits", "元"),
     "parcels": Indicator("母亲邮包", "parcels for mothers", "个"),
@@ -34,4 +38,4 @@ INDICATORS = {
     "screened": Indicator("两癌普查", "women screened for cancer", "人次"),
     "loans": Indicator("小额贷款", "small loans", "元"),
 }
-CLOSED = frozenset(name for name, indicator in INDICATORS.items() if indicator.closed)
+CONFIDENTIAL = frozenset(name for name, indicator in INDICATORS.items() if indicator.confidential)

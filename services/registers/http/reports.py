@@ -186,7 +186,7 @@ def serialise_report(report: Report) -> JsonDict:
                     for figure in sentence["figures"]
                 ],
             }
-            for sentence in report.said(language())
+            for sentence in report.included_sentences(language())
         ],
     }
 

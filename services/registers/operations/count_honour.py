@@ -15,7 +15,7 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
 
     Raises Hold if an older event has no organisation path and its volunteer is not replicated yet.
     """
-    context.store.honours.keep(event["data"] for event in events)
+    context.store.honours.save_many(event["data"] for event in events)
     people = context.store.copies.people({event["data"]["volunteer_id"] for event in events})
 
     def rewrite(line: Line | None, event: Event) -> Line:

@@ -10,7 +10,7 @@ from services.registers.domain.report.numbers import format_exact
 from services.registers.http.registers.cases import cell_of
 from services.registers.pages.sheets import download
 from services.registers.views.papers.tables import Cell, Table
-from services.registers.views.papers.word import written
+from services.registers.views.papers.word import render_document
 from services.registers.views.projects import (
     BudgetUsage,
     ProjectResult,
@@ -68,7 +68,9 @@ def pages(context: Context) -> Pages:
             ),
         ]
         title = t(f"{project['title']}结项报告", f"Closing report: {project['title']}")
-        return download(written(title, _sentences(project, numbers), tables), "closing", "docx")
+        return download(
+            render_document(title, _sentences(project, numbers), tables), "closing", "docx"
+        )
 
     return routes
 

@@ -64,7 +64,7 @@ def pages(path: str, kind: Kind, context: Context) -> Pages:
             context.store.forms.by_organisation(kind.collection).get(home["_id"], {}).get("own", ())
         )
         return show(
-            "registers/asked.html",
+            "registers/form_fields.html",
             title=str(TITLE),
             home=home,
             back=(f"/desk/{path}", t(*kind.title)),

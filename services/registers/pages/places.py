@@ -61,7 +61,7 @@ def sign_pages(context: Context) -> Pages:
         venue = reading.one(PLACES, key, by=current(), context=context)
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(
-            "registers/door.html",
+            "registers/entrance_sign.html",
             title=venue["title"],
             place=venue,
             code=code.svg_data_uri(scale=10),

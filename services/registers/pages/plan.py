@@ -12,7 +12,7 @@ from services.registers.context import Context
 from services.registers.domain.plan import TARGETS, Progress, chapter_sort_key, suggested_points
 from services.registers.http.registers.cases import cell_of
 from services.registers.pages.selection import selected_organisation
-from services.registers.pages.sheets import Back, table_label, table_response
+from services.registers.pages.sheets import BackLink, table_label, table_response
 from services.registers.views.papers.tables import Table
 from services.registers.views.plan import plan_of
 from shared.cases import reading
@@ -89,7 +89,7 @@ def _assign_page(context: Context, key: str) -> Response:
             agree(f"Assigned to {count} organisation[s].", count),
         )
     return show(
-        "registers/hand_down.html",
+        "registers/assign_item.html",
         title=t("下达工作", "Assign plan item"),
         form=form,
         status=form.status,
@@ -128,9 +128,9 @@ def _plan_url(year: int, organisation_id: str) -> str:
     return f"{HREF}/{year}?organisation_id={organisation_id}"
 
 
-def _back(year: int) -> Back:
+def _back(year: int) -> BackLink:
     organisation_id = request.args.get("organisation_id", "")
-    return Back(_plan_url(year, organisation_id), t(f"{year}年工作计划", f"Work plan {year}"))
+    return BackLink(_plan_url(year, organisation_id), t(f"{year}年工作计划", f"Work plan {year}"))
 
 
 def _plan_rows(context: Context, year: int) -> list[PlanRow]:

@@ -117,7 +117,7 @@ def report_url(organisation_id: str, year: int, half: int | None) -> str:
 def render_report_page(report: Report, form: Form, context: Context) -> Response:
     """Render the page; ``form`` is the submitted form, if any."""
     locale, sent = language(), report.record["sent"]
-    sentences = report.said(locale) if sent else report.live_sentences(locale)
+    sentences = report.included_sentences(locale) if sent else report.live_sentences(locale)
     return show(
         "registers/report.html",
         title=title_of(report, locale),
@@ -127,15 +127,17 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         sent=sent,
         own=report.is_own,
         longest=MAX_SENTENCE_LENGTH,
-        plain=format_number,
+        format_number=format_number,
         year=report.year,
         sentence_form=sentence_form,
         submitted=form.submitted.get("name"),
         compared=report.has_comparison,
-        earlier=t(*(_SAME_PERIOD if report.over else _WHOLE_PERIOD)),
+        earlier=t(*(_SAME_PERIOD if report.has_ended else _WHOLE_PERIOD)),
         here=report_url(report.organisation["_id"], report.year, report.half),
         sentences=[
-            _sentence_view(row, report.before, locale) for row in sentences if not row.get("left")
+            _sentence_view(row, report.previous_year, locale)
+            for row in sentences
+            if not row.get("left")
         ],
         left=[row for row in sentences if row.get("left")],
         months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
@@ -174,7 +176,7 @@ def _sentence_view(sentence: JsonDict, before: dict[str, Number], locale: str) -
             "unit": inflect_unit(_UNIT_LABELS.get(figure["unit"], figure["unit"]), figure["value"]),
             "href": figure_page_url(figure["lines"]),
             "before": before[figure["name"]].value if figure["name"] in before else None,
-            "said": SOURCES[figure["source"]][1 if locale == "en" else 0],
+            "source_label": SOURCES[figure["source"]][1 if locale == "en" else 0],
         }
         for figure in sentence["figures"]
     }

@@ -13,7 +13,7 @@ from shared.pages import show, t
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
 
 
-class Back(NamedTuple):
+class BackLink(NamedTuple):
     """A page's back link."""
 
     href: str
@@ -31,7 +31,7 @@ def table_label(zh: str, en: str, *, exported: str) -> str:
 
 
 def table_response(
-    table: Table, name: str, back: Back, template: str = "registers/sheet.html", **extra: Any
+    table: Table, name: str, back: BackLink, template: str = "registers/sheet.html", **extra: Any
 ) -> Response:
     """Render the table, or download it as ``name`` if the ``format`` parameter is set."""
     if not is_download():

@@ -20,7 +20,7 @@ from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.registers.domain.figures import Period
-from services.registers.domain.reported import CLOSED
+from services.registers.domain.reported import CONFIDENTIAL
 from shared.auth import Identity
 from shared.cases.refusals import NoSuchCase
 from shared.storage.indexes import Indexes
@@ -49,7 +49,7 @@ def reported_read_filter(by: Identity) -> Document:
     """
     return {
         "$or": [
-            {"fact": {"$nin": [*CLOSED]}},
+            {"fact": {"$nin": [*CONFIDENTIAL]}},
             {"organisation_path": {"$in": by.paths("coordinator")}},
             {"by": by.volunteer_id},
         ]

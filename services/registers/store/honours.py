@@ -16,7 +16,7 @@ class Honours:
     def __init__(self, database: Db) -> None:
         self._rows = database["honours"]
 
-    def keep(self, awarded: Iterable[Mapping[str, str]]) -> None:
+    def save_many(self, awarded: Iterable[Mapping[str, str]]) -> None:
         """Store the honours from event data. These fields never change."""
         writes = [
             ReplaceOne(

@@ -18,7 +18,7 @@ from pymongo.errors import OperationFailure
 
 from services.registers.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Figure, Period
 from services.registers.domain.lines import Line
-from services.registers.domain.reported import CLOSED
+from services.registers.domain.reported import CONFIDENTIAL
 from services.registers.store.moves import Moves
 from services.registers.store.rollups import HALVES, MONTHS, field_expression, rollup_deltas
 from shared.storage.mongo import Db, Document
@@ -57,7 +57,7 @@ INDEXES = {
 
 def only_readable(match: Document, own_paths: list[str]) -> Document:
     """Restrict a query to public rows and the confidential rows of exactly these organisations."""
-    confidential = {"what": "reported", "kind": {"$in": sorted(CLOSED)}}
+    confidential = {"what": "reported", "kind": {"$in": sorted(CONFIDENTIAL)}}
     return {**match, "$nor": [{**confidential, "path": {"$nin": own_paths}}]}
 
 

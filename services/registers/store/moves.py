@@ -17,7 +17,9 @@ class Moves:
     def __init__(self, database: Db) -> None:
         self._database = database
 
-    def now(self, paths: Iterable[str], session: ClientSession | None = None) -> dict[str, str]:
+    def current_paths(
+        self, paths: Iterable[str], session: ClientSession | None = None
+    ) -> dict[str, str]:
         """Map each path to its organisation's current path, or to itself if that is unknown."""
         ids = {path: organisation_id_of(path) for path in paths}
         query = {"_id": {"$in": [*set(ids.values())]}}
@@ -29,7 +31,7 @@ class Moves:
         self, lines: Mapping[str, Line | None], session: ClientSession
     ) -> dict[str, Line | None]:
         """Return the fact rows with current paths. An uncounted row may have no path."""
-        current = self.now(
+        current = self.current_paths(
             {row["path"] for row in lines.values() if row and "path" in row}, session
         )
         return {
@@ -41,7 +43,11 @@ class Moves:
         """Map each outdated path in a collection to the current one."""
         field = FIELDS.get(collection, "organisation_path")
         paths = [path for path in self._database[collection].distinct(field) if path]
-        return {path: new_path for path, new_path in self.now(paths).items() if new_path != path}
+        return {
+            path: new_path
+            for path, new_path in self.current_paths(paths).items()
+            if new_path != path
+        }
 
     def update_path(self, collection: str, path: str, new_path: str) -> int:
         """Update the records at a path and return their count."""

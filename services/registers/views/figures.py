@@ -16,7 +16,12 @@ from services.registers.domain.figures import (
     rollup_for,
 )
 from services.registers.domain.lines import organisation_id_of
-from services.registers.domain.linked_figures import Sums, is_linked_figure, number, total_goods
+from services.registers.domain.linked_figures import (
+    Sums,
+    is_linked_figure,
+    total_goods,
+    value_from_sums,
+)
 from services.registers.domain.privacy import could_identify_people, is_confidential
 from services.registers.domain.refusals import OnlyTheDesk
 from services.registers.store.lines import build_filter, only_readable
@@ -53,7 +58,9 @@ class FigureScope:
         return {
             name: self._display_value(
                 figure,
-                number(figure, sums[figure.of["ids"]]) if name in batched else self._count(figure),
+                value_from_sums(figure, sums[figure.of["ids"]])
+                if name in batched
+                else self._count(figure),
             )
             for name, figure in figures.items()
         }
@@ -78,7 +85,7 @@ class FigureScope:
 
     def is_suppressed(self, figure: Figure, value: float) -> bool:
         """Check whether the value must be suppressed because it could identify people."""
-        level, threshold = self.organisation["level"], self.context.settings.fewest
+        level, threshold = self.organisation["level"], self.context.settings.privacy_threshold
         identifying = is_confidential(figure) and could_identify_people(value, level, threshold)
         return identifying and not self._is_own_organisation()
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from services.registers.context import Context
 from services.registers.domain.figures import SCHEDULED_TYPES, period_of
-from services.registers.domain.linked_figures import number
+from services.registers.domain.linked_figures import value_from_sums
 from services.registers.domain.plan import TARGETS, Progress, pro_rata_goal
 from services.registers.views.figures import FigureScope, figure_api_url
 from shared.auth import Identity
@@ -56,9 +56,9 @@ def _progress(
     progress: dict[str, list[Progress]] = {key: [] for key in items_by_id}
     for (key, name), figure in figures.items():
         past = [group for group in sums[key] if not group["_id"]["ahead"]]
-        done = arranged = number(figure, past)
+        done = arranged = value_from_sums(figure, past)
         if figure.take == "rows" and figure.of["what"] in SCHEDULED_TYPES:
-            arranged = number(figure, sums[key])
+            arranged = value_from_sums(figure, sums[key])
         url = figure_api_url(figure, until_today)
         item = items_by_id[key]
         due = pro_rata_goal(item, item[name], context.today) if item["status"] == "open" else 0

@@ -80,7 +80,7 @@ class Report:
 
     def live_sentences(self, language: str) -> list[JsonDict]:
         """Render all sentences from live data: {name, text, pieces, reworded, left, figures}."""
-        threshold, record = self.context.settings.fewest, self.record
+        threshold, record = self.context.settings.privacy_threshold, self.record
         rendered = render_sentences(self.sentences, self.numbers, record, language, threshold)
         return [
             {
@@ -91,7 +91,7 @@ class Report:
             for sentence in rendered
         ]
 
-    def said(self, language: str) -> list[JsonDict]:
+    def included_sentences(self, language: str) -> list[JsonDict]:
         """Return the sentences included in the report.
 
         For a submitted report these are the snapshot, with each figure's current value in ``now``.
@@ -120,7 +120,7 @@ class Report:
         # A rate would give the hidden numbers away: 66.67 % is two of three.
         rates = (name for name in values if name in self.figures and self.figures[name][0].share)
         hidden |= {name: Number(None, "%") for name in rates}
-        threshold = self.context.settings.fewest
+        threshold = self.context.settings.privacy_threshold
         pieces = [
             {**piece, "text": wording.piece_text(piece, hidden, language, threshold)}
             if piece["figure"] in hidden
@@ -152,7 +152,7 @@ class Report:
 
     def _default_texts(self, name: str) -> set[str]:
         """Return a sentence's generated text in both languages."""
-        threshold, unedited = self.context.settings.fewest, {**self.record, "texts": {}}
+        threshold, unedited = self.context.settings.privacy_threshold, {**self.record, "texts": {}}
         rendered = [
             sentence
             for language in ("zh", "en")
@@ -163,19 +163,19 @@ class Report:
         return {sentence["text"] for sentence in rendered if sentence["name"] == name}
 
     @cached_property
-    def before(self) -> dict[str, Number]:
+    def previous_year(self) -> dict[str, Number]:
         """Return the figures for the same period of the previous year."""
         return self._numbers(replace(self.scope, period=self.scope.period.year_before))
 
     @property
-    def over(self) -> bool:
+    def has_ended(self) -> bool:
         """Check whether the period has ended, so that the comparison is like for like."""
         return self.scope.period.last <= self.context.today.isoformat()
 
     @property
     def has_comparison(self) -> bool:
         """Check whether the previous year has any data to compare with."""
-        return any(number.value for number in self.before.values())
+        return any(number.value for number in self.previous_year.values())
 
     def _until_today(self, scope: FigureScope) -> FigureScope:
         """Cut the scope off at today, to exclude scheduled activities."""

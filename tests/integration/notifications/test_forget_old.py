@@ -17,7 +17,7 @@ from tests.integration.notifications.conftest import SENDING_KEYS
 from tests.unit.notifications.events import AT, event
 
 KEPT = NotificationSettings(
-    mail=None, messages_kept=timedelta(days=730), deliveries_kept=timedelta(days=90)
+    mail=None, message_retention=timedelta(days=730), delivery_retention=timedelta(days=90)
 )
 
 
@@ -37,7 +37,7 @@ def test_old_messages_and_settled_mail_go_and_the_others_stay(
 
 def test_much_goes_in_small_steps(store: Store) -> None:
     store.database["messages"].insert_many({"n": n} for n in range(25))
-    assert delete_in_batches(store.database["messages"], {"n": {"$lt": 23}}, at_once=5) == 23
+    assert delete_in_batches(store.database["messages"], {"n": {"$lt": 23}}, batch_size=5) == 23
     assert store.database["messages"].count_documents({}) == 2
 
 
@@ -51,7 +51,7 @@ def test_settings_come_from_the_environment(monkeypatch: pytest.MonkeyPatch) -> 
     found = own_settings.read()
     assert found.mail
     assert (found.mail.port, found.mail.security) == (587, "starttls")
-    assert found.messages_kept == timedelta(days=365)
+    assert found.message_retention == timedelta(days=365)
     monkeypatch.setenv("DELIVERIES_KEPT_DAYS", "3")
     monkeypatch.setenv("SMTP_SECURITY", "perhaps")
     with pytest.raises(EnvValidationError) as refused:

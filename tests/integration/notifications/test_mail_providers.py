@@ -52,7 +52,7 @@ def provider():
 
 
 def queue_mails(desk, provider, count):
-    desk.mailing = replace(desk.mailing, post=SmtpSender(provider.mail))
+    desk.mailing = replace(desk.mailing, sender=SmtpSender(provider.mail))
     people = [f"v{number}" for number in range(count)]
     for person in people:
         desk.know(person)
@@ -60,9 +60,9 @@ def queue_mails(desk, provider, count):
 
 
 def explanation(mail, language):
-    with pytest.raises(ServerDown) as down, SmtpSender(mail).line() as line:
+    with pytest.raises(ServerDown) as down, SmtpSender(mail).connect() as line:
         line.send(LETTER)
-    return down.value.why(reason=str(down.value)).text(language)
+    return down.value.user_error(reason=str(down.value)).text(language)
 
 
 def test_sixty_mails_pass_a_quota_of_ten_each_exactly_once(desk, provider):

@@ -25,7 +25,7 @@ def test_a_server_that_is_down_delays_mail_and_nothing_else(desk: Desk) -> None:
     desk.send()
     assert len(desk.office.letters) == 2
     assert desk.states() == {"v1": "sent", "v2": "sent"}
-    assert desk.mailing.rest == Backoff()
+    assert desk.mailing.backoff == Backoff()
 
 
 def test_the_longer_it_is_down_the_less_often_it_is_asked(desk: Desk) -> None:
@@ -33,9 +33,9 @@ def test_the_longer_it_is_down_the_less_often_it_is_asked(desk: Desk) -> None:
     asked = []
     start = desk.clock.now
     while desk.clock.now < start + timedelta(minutes=12):
-        before = desk.mailing.rest.failures
+        before = desk.mailing.backoff.failures
         desk.send()
-        if desk.mailing.rest.failures > before:
+        if desk.mailing.backoff.failures > before:
             asked.append(int((desk.clock.now - start).total_seconds()))
         desk.clock.advance(seconds=5)
     assert asked == [0, 5, 15, 35, 75, 155, 315, 615]
@@ -110,5 +110,5 @@ def test_a_server_that_wants_a_secure_line_we_cannot_have_is_as_good_as_down(
     post = SmtpSender(
         Mail("127.0.0.1", post_office.port, "h@example.org", "u", "p", "starttls", 2.0)
     )
-    with pytest.raises(ServerDown), post.line():
+    with pytest.raises(ServerDown), post.connect():
         pass

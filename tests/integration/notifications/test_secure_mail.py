@@ -61,7 +61,7 @@ def certificate(tmp_path: Path) -> tuple[Path, Path]:
 
 
 def open_line(mail: Mail) -> None:
-    with SmtpSender(mail).line():
+    with SmtpSender(mail).connect():
         pass
 
 
@@ -92,12 +92,12 @@ def test_starttls_and_sign_in(
         wrong = Mail("127.0.0.1", office.port, "h@example.org", "kind", "guess", "starttls", 5.0)
         with pytest.raises(ServerDown, match="CERTIFICATE_VERIFY_FAILED") as down:
             open_line(right)
-        assert down.value.why is CertificateUnknown
+        assert down.value.user_error is CertificateUnknown
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate[0]))
         with pytest.raises(ServerDown, match="535") as down:
             open_line(wrong)
-        assert down.value.why is PasswordWrong
-        with SmtpSender(right).line() as line:
+        assert down.value.user_error is PasswordWrong
+        with SmtpSender(right).connect() as line:
             line.send(LETTER)
     finally:
         controller.stop()
@@ -114,7 +114,7 @@ def test_each_way_to_be_wrong_is_told_from_the_others(
         )
         with pytest.raises(ServerDown) as down:
             open_line(mail)
-        return down.value.why
+        return down.value.user_error
 
     assert why() is PortClosed
     post_office.open()

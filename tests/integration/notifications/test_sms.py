@@ -226,7 +226,7 @@ def test_a_vendor_that_is_away_is_asked_again_for_a_day(
 def test_the_newest_phone_holds_in_whatever_order_it_is_heard(store: Store, know: Any) -> None:
     know("v1", phone="+8613800138009", revision=3)
     know("v1", phone=PHONE, revision=2)
-    assert store.phones.of("v1") == "+8613800138009"
+    assert store.phones.get_number("v1") == "+8613800138009"
 
 
 def request_code(tell, clock):

@@ -64,7 +64,7 @@ def test_a_code_and_an_activity_leave_once(vendor: Vendors, amqp_uri: str, store
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
         publisher.publish([("", name, encode([known]), {}) for name in (PHONES, PEOPLE)])
-        until(lambda: store.phones.know("v1") and store.people.look_up(["v1"])["v1"][0])
+        until(lambda: store.phones.is_replicated("v1") and store.people.look_up(["v1"])["v1"][0])
         told = [("", CODES, encode([code]), {}), ("", GROUP, encode([new]), {})]
         publisher.publish([*told, *told])
     until(lambda: vendor.texts and vendor.posts)

@@ -54,7 +54,7 @@ def test_tries_are_further_and_further_apart() -> None:
 @given(some.integers(0, 100_000), some.timedeltas(timedelta(0), timedelta(days=400)))
 def test_a_try_is_never_later_than_the_give_up_time(tries: int, later: timedelta) -> None:
     again = next_retry_at(delivery(tries), AT + later)
-    assert again is None or AT + later < again <= AT + EMAIL.patience
+    assert again is None or AT + later < again <= AT + EMAIL.max_age
 
 
 def test_a_server_that_is_down_is_left_alone_longer_and_longer_until_it_answers() -> None:

@@ -10,7 +10,7 @@ from services.registers.http.registers import REGISTERS, register_of, register_r
 from services.registers.http.registers.register import MAX_ROWS, NUMBER, Register
 from services.registers.pages.registers.layouts import read_headings
 from services.registers.pages.selection import selected_organisation
-from services.registers.pages.sheets import Back, is_download, table_response
+from services.registers.pages.sheets import BackLink, is_download, table_response
 from services.registers.views.papers.labels import SOURCES
 from services.registers.views.papers.tables import Table
 from shared.pages import Form, Pages, done, show, t
@@ -105,7 +105,7 @@ def _register_page(context: Context, name: str) -> Response:
     return table_response(
         table,
         f"{name}-{year}",
-        Back(HREF, t("台账", "Registers")),
+        BackLink(HREF, t("台账", "Registers")),
         "registers/register.html",
         register=name,
         layouts=[(layout["_id"], layout["name"]) for layout in layouts],

@@ -10,7 +10,7 @@ from services.registers.views.report import Report
 _OFFICE = "application/vnd.openxmlformats-officedocument"
 
 
-class Kind(NamedTuple):
+class FileFormat(NamedTuple):
     """A MIME type and the function that renders a report in a given language."""
 
     mime: str
@@ -18,6 +18,6 @@ class Kind(NamedTuple):
 
 
 FILE_FORMATS = {
-    "docx": Kind(f"{_OFFICE}.wordprocessingml.document", as_docx),
-    "xlsx": Kind(f"{_OFFICE}.spreadsheetml.sheet", as_xlsx),
+    "docx": FileFormat(f"{_OFFICE}.wordprocessingml.document", as_docx),
+    "xlsx": FileFormat(f"{_OFFICE}.spreadsheetml.sheet", as_xlsx),
 }

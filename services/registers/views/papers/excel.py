@@ -13,7 +13,7 @@ def as_xlsx(report: Report, language: str) -> bytes:
 
     out, name = io.BytesIO(), "Report" if language == "en" else "总结"
     with workbook(out) as book:
-        rows = [[sentence["text"]] for sentence in report.said(language)]
+        rows = [[sentence["text"]] for sentence in report.included_sentences(language)]
         fill_sheet(book, name, [title_of(report, language)], rows)
         for table in tables_of(report, language):
             fill_sheet(book, table.title, table.heads, table.rows)

@@ -37,7 +37,11 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
 
     Each includes the previous year's values if there are any.
     """
-    side, compared, before = 1 if language == "en" else 0, report.has_comparison, report.before
+    side, compared, before = (
+        1 if language == "en" else 0,
+        report.has_comparison,
+        report.previous_year,
+    )
     rows: list[list[Cell]] = [
         [
             sentence["text"] if index == 0 else "",
@@ -46,10 +50,10 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
             SOURCES[figure["source"]][side],
             *([before[figure["name"]].value if figure["name"] in before else None] * compared),
         ]
-        for sentence in report.said(language)
+        for sentence in report.included_sentences(language)
         for index, figure in enumerate(sentence["figures"])
     ]
-    earlier = EARLIER if report.over else WHOLE_EARLIER
+    earlier = EARLIER if report.has_ended else WHOLE_EARLIER
     yield Table(TABLE[side], [labels[side] for labels in (*HEADS, *([earlier] * compared))], rows)
     for title, head, breakdown in (
         (MONTHS, MONTH, by_month(report)),

@@ -16,11 +16,11 @@ _TITLE_FONT, _BODY_FONT = "SimHei", "FangSong"
 
 def as_docx(report: Report, language: str) -> bytes:
     """Render the work report as a .docx file."""
-    sentences = [sentence["text"] for sentence in report.said(language)]
-    return written(title_of(report, language), sentences, tables_of(report, language))
+    sentences = [sentence["text"] for sentence in report.included_sentences(language)]
+    return render_document(title_of(report, language), sentences, tables_of(report, language))
 
 
-def written(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> bytes:
+def render_document(title: str, sentences: Iterable[str], tables: Iterable[Table]) -> bytes:
     """Render a title, paragraphs and tables as a .docx file."""
     from docx.enum.text import WD_ALIGN_PARAGRAPH
     from docx.shared import Pt
