@@ -187,6 +187,6 @@ def test_a_file_appears_when_it_is_whole(tmp_path: Path) -> None:
         out.write(b"whole")
         assert not wanted.exists()
     assert [one.name for one in tmp_path.iterdir()] == ["night.kindhours"]
-    with pytest.raises(FileExistsError, match="Already exists"), open_atomic(wanted):
+    with pytest.raises(FileExistsError, match="already exists"), open_atomic(wanted):
         pass
     assert wanted.read_bytes() == b"whole"

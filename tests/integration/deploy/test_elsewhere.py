@@ -152,7 +152,7 @@ def complaints(folder: Path) -> str:
     ("line", "said"),
     [
         ("BUS_AT=", "not set: BUS_AT"),
-        ("SMTP_PASSWORD='a\\b'", "SMTP_PASSWORD has a line end, a backslash"),
+        ("SMTP_PASSWORD='a\\b'", "SMTP_PASSWORD must not contain a line break or backslash"),
     ],
 )
 def test_what_is_missing_or_cannot_be_written_is_named(

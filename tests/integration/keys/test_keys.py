@@ -168,7 +168,7 @@ def test_the_codes_of_before_hold_for_two_days(
     first = secrets()["CODE_SECRET"]
     run("rotate", "codes")
     assert (secrets()["CODE_SECRET_BEFORE"], secrets()["CODE_SECRET"] != first) == (first, True)
-    assert "changing" in run().output
+    assert "rotating" in run().output
     early = run("rotate", "codes")
     assert (early.exit_code, "try again on 20" in early.output) == (1, True)
     assert secrets()["CODE_SECRET_BEFORE"] == first
