@@ -177,7 +177,9 @@ def test_hours_come_with_their_explanation() -> None:
     assert "with 2 h 5 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in told(
         hours.HoursCredited, "en"
     )
-    assert "your hours grew by 1 min. Present" in told(hours.HoursCredited, "en", minutes=1)
+    assert "with 1 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in told(
+        hours.HoursCredited, "en", minutes=1
+    )
     assert "0分钟" in told(hours.HoursCredited, "zh", minutes=0)
     assert "1小时" in told(hours.HoursCredited, "zh", minutes=60)
 
