@@ -1,11 +1,10 @@
 """Age rules for registration: minimum age, guardian consent and adult accompaniment."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 
 from services.volunteers.domain.dates import DayInFuture, age_on
+from services.volunteers.domain.records import Guardian
 from shared.refusal import Invalid
 
 
@@ -44,9 +43,7 @@ class CompanionNeeded(Invalid):
     en = "Children under {below} must be accompanied. Confirm that an adult will attend with them."
 
 
-def check_age(
-    birth_date: date, today: date, guardian: Mapping[str, Any] | None, ages: AgeLimits
-) -> None:
+def check_age(birth_date: date, today: date, guardian: Guardian | None, ages: AgeLimits) -> None:
     """Validate a birth date and guardian against the age limits.
 
     Raises DayInFuture, TooYoung, GuardianNeeded or CompanionNeeded.

@@ -2,9 +2,10 @@
 
 import re
 import unicodedata
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
+from services.volunteers.domain.records import Organisation
 from shared.refusal import Conflict, Invalid
 
 LEVELS = ("city", "county", "town", "village", "grid", "unit")
@@ -95,7 +96,7 @@ class OrganisationExists(Conflict):
     )
 
 
-def build_path(organisation_id: str, parent: Mapping[str, Any] | None) -> str:
+def build_path(organisation_id: str, parent: Organisation | None) -> str:
     """Return the materialised path "/id/id/…/" from the root to the organisation."""
     return (parent["path"] if parent else "/") + organisation_id + "/"
 
@@ -105,7 +106,7 @@ def split_path(path: str) -> list[str]:
     return path.strip("/").split("/")
 
 
-def check_placement(level: str, parent: Mapping[str, Any] | None) -> None:
+def check_placement(level: str, parent: Organisation | None) -> None:
     """Check that ``level`` is allowed under ``parent``.
 
     Raises LevelMisplaced, ParentClosed, TreeTooDeep.
@@ -125,7 +126,7 @@ def check_placement(level: str, parent: Mapping[str, Any] | None) -> None:
         raise LevelMisplaced(field="level")
 
 
-def check_move(node: Mapping[str, Any], parent: Mapping[str, Any], deepest_below: int) -> None:
+def check_move(node: Organisation, parent: Organisation, deepest_below: int) -> None:
     """Check that ``node`` can move under ``parent``.
 
     ``deepest_below`` is the number of levels below the node. Raises MovedUnderItself,
@@ -169,7 +170,7 @@ def parse_residence_code(
     return digits
 
 
-def event_payload(node: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(node: Organisation) -> dict[str, Any]:
     """Build the payload of the organisation_changed event."""
     return {
         "organisation_id": node["_id"],

@@ -9,7 +9,7 @@ MIN_LENGTH = 8
 MAX_LENGTH = 128
 
 # Passwords common in China or specific to this product, which global dictionaries may lack.
-_COMMON_PASSWORD_TEXT = """
+_BLOCKLIST_TEXT = """
     12345678 123456789 1234567890 87654321 987654321 0123456789 11111111 00000000 88888888
     66666666 99999999 12341234 11223344 12121212 123123123 123321123 147258369 147852369
     123654789 789456123 111222333 123456123 12344321 13145200 13141314 52013140 5201314520
@@ -21,7 +21,7 @@ _COMMON_PASSWORD_TEXT = """
     admin123 admin888 administrator root1234 welcome1 sunshine princess football baseball
     superman trustno1 letmein1 computer internet changeme kindhours aixinjishi zhiyuanzhe
 """
-COMMON_PASSWORDS = tuple(_COMMON_PASSWORD_TEXT.split())
+COMMON_PASSWORDS = tuple(_BLOCKLIST_TEXT.split())
 
 
 class PasswordTooShort(Invalid):

@@ -1,9 +1,9 @@
 """Rules for granting and revoking roles. Each role applies to one organisation subtree."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
 
+from services.volunteers.domain.records import RoleChange, RoleGrant, Volunteer, VolunteerChanges
 from shared.refusal import Conflict, Forbidden
 
 ROLES = ("organiser", "coordinator", "administrator")
@@ -20,7 +20,6 @@ _MAX_ROLES_SIZE = 5_100
 """
 
 _SECOND_FACTOR_GRACE = timedelta(days=14)
-RoleGrant = Mapping[str, Any]  # {"role": …, "organisation_id": …, "organisation_path": "/a/b/"}
 
 
 class RoleNotYours(Forbidden):
@@ -75,7 +74,7 @@ def check_can_grant(grants: Iterable[RoleGrant], role: str, path: str) -> None:
         raise RoleNotYours(field="role")
 
 
-def check_rank(actor: Mapping[str, Any], other: Mapping[str, Any]) -> None:
+def check_rank(actor: Volunteer, other: Volunteer) -> None:
     """Raise RanksAbove unless the actor owns the account or could revoke all its roles.
 
     This stops a coordinator from suspending an administrator or taking over their account with a
@@ -88,13 +87,18 @@ def check_rank(actor: Mapping[str, Any], other: Mapping[str, Any]) -> None:
             raise RanksAbove()
 
 
-def step(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> dict[str, Any]:
+def step(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> RoleChange:
     """Build a role history entry. ``name`` is "given" or "taken"."""
-    role_fields = {key: role[key] for key in ("role", "organisation_id")}
-    return {"step": name, **role_fields, "by": by, "at": at}
+    return {
+        "step": name,
+        "role": role["role"],
+        "organisation_id": role["organisation_id"],
+        "by": by,
+        "at": at,
+    }
 
 
-def history(person: Mapping[str, Any]) -> list[dict[str, Any]]:
+def history(person: Volunteer) -> list[RoleChange]:
     """Return the append-only role history, oldest first.
 
     Entries are synthesised for current roles that predate the history.
@@ -110,8 +114,8 @@ def history(person: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def revocation_changes(
-    person: Mapping[str, Any], remaining: list[RoleGrant], *, by: str, at: datetime
-) -> dict[str, Any]:
+    person: Volunteer, remaining: list[RoleGrant], *, by: str, at: datetime
+) -> VolunteerChanges:
     """Return the field updates that revoke all roles except ``remaining``."""
     revoked = [
         step("taken", grant, by=by, at=at) for grant in person["grants"] if grant not in remaining
@@ -119,7 +123,7 @@ def revocation_changes(
     return {"grants": remaining, "role_history": [*history(person), *revoked]}
 
 
-def is_second_factor_overdue(person: Mapping[str, Any], at: datetime) -> bool:
+def is_second_factor_overdue(person: Volunteer, at: datetime) -> bool:
     """Return whether a coordinator or administrator lacks 2FA after the grace period."""
     grant_times = [grant["at"] for grant in person["grants"] if grant["role"] != "organiser"]
     return (

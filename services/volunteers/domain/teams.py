@@ -1,8 +1,9 @@
 """Rules for team membership and leadership."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import Any, Final
 
+from services.volunteers.domain.records import Team, Volunteer
 from shared.refusal import Conflict, Invalid
 
 MAX_LEADERS = 10
@@ -66,7 +67,7 @@ def check_leaders(leader_ids: Sequence[str]) -> list[str]:
     return unique
 
 
-def check_belongs(team: Mapping[str, Any], person: Mapping[str, Any], in_charge: bool) -> None:
+def check_belongs(team: Team, person: Volunteer, in_charge: bool) -> None:
     """Raise Outsider if the volunteer is outside the team's organisation subtree.
 
     The check is skipped if the caller manages both (``in_charge``).
@@ -75,7 +76,7 @@ def check_belongs(team: Mapping[str, Any], person: Mapping[str, Any], in_charge:
         raise Outsider()
 
 
-def join(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
+def join(team: Team, person: Volunteer) -> list[str]:
     """Return the team IDs after joining. Raises TeamDissolved, NotActive, TooManyTeams."""
     if team["status"] != "active":
         raise TeamDissolved()
@@ -87,14 +88,21 @@ def join(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
     return teams
 
 
-def leave(team: Mapping[str, Any], person: Mapping[str, Any]) -> list[str]:
+def leave(team: Team, person: Volunteer) -> list[str]:
     """Return the team IDs after leaving. Raises LeaderStays."""
     if team["status"] == "active" and person["_id"] in team["leader_ids"]:
         raise LeaderStays()
     return [team_id for team_id in person["team_ids"] if team_id != team["_id"]]
 
 
-def event_payload(team: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(team: Team) -> dict[str, Any]:
     """Build the payload of the team_changed event."""
-    keys = ("name", "organisation_id", "organisation_path", "leader_ids", "status", "revision")
+    keys: Final = (
+        "name",
+        "organisation_id",
+        "organisation_path",
+        "leader_ids",
+        "status",
+        "revision",
+    )
     return {"team_id": team["_id"], **{key: team[key] for key in keys}}

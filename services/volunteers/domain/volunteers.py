@@ -7,9 +7,15 @@ date, ID document, area of residence, contact details, skills and service types.
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, Final, cast
 
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import (
+    ProfileFields,
+    StatusChange,
+    Volunteer,
+    VolunteerChanges,
+)
 from shared.contracts.volunteer_fields import FIELDS, ON_ROSTER
 from shared.fields import said
 from shared.refusal import Conflict, Forbidden, Invalid
@@ -21,10 +27,23 @@ RELATIONS = ("father", "mother", "grandparent", "sibling", "other")
 MAX_TAGS = 20
 
 # Core profile fields published to other services.
-_PUBLISHED_FIELDS = (
-    "number", "name", "pinyin", "sex", "birth_date", "phone", "email", "wants_email", "language",
-    "status", "organisation_id", "organisation_path", "team_ids", "qualifications", "revision",
-)  # fmt: skip
+_PUBLISHED_FIELDS: Final = (
+    "number",
+    "name",
+    "pinyin",
+    "sex",
+    "birth_date",
+    "phone",
+    "email",
+    "wants_email",
+    "language",
+    "status",
+    "organisation_id",
+    "organisation_path",
+    "team_ids",
+    "qualifications",
+    "revision",
+)
 
 
 class AlreadyRegistered(Conflict):
@@ -85,7 +104,7 @@ def check_consent(accepted_version: str | None, version: str) -> None:
         raise ConsentMissing(field="consent_version", version=version)
 
 
-def has_consented(person: Mapping[str, Any], version: str) -> bool:
+def has_consented(person: Volunteer, version: str) -> bool:
     """Return whether the volunteer's latest consent is for this version."""
     consents = person["consents"]
     return bool(consents) and consents[-1]["version"] == version
@@ -105,20 +124,26 @@ def clean_tags(tags: Sequence[str], *, field: str) -> list[str]:
     return unique
 
 
-def extract_profile_fields(given: Mapping[str, Any]) -> dict[str, Any]:
+def extract_profile_fields(given: Mapping[str, Any]) -> ProfileFields:
     """Extract and clean the profile fields present in ``given``. Raises TooManyWords."""
-    return {
+    values = {
         field.name: clean_tags(given[field.name], field=field.name)
         if field.kind == "texts"
         else given[field.name]
         for field in FIELDS
         if field.name in given
     }
+    return cast(ProfileFields, values)  # the keys come from FIELDS at run time
+
+
+def get_profile_fields(person: ProfileFields) -> ProfileFields:
+    """Return every profile field, using its blank value where the record has none."""
+    return cast(ProfileFields, said(FIELDS, person))
 
 
 def status_changes(
-    person: Mapping[str, Any], step: str, *, by: str, reason: str | None, at: datetime
-) -> dict[str, Any]:
+    person: Volunteer, step: str, *, by: str, reason: str | None, at: datetime
+) -> VolunteerChanges:
     """Return the field updates for the transition "suspended", "left" or "returned".
 
     A volunteer who leaves loses their roles, teams and password, but the record is retained (10
@@ -130,8 +155,8 @@ def status_changes(
     if person["status"] not in allowed_from:
         raise StandingUnfit()
     status = "active" if step == "returned" else step
-    entry = {"step": step, "by": by, "reason": reason, "at": at}
-    changes: dict[str, Any] = {"status": status, "standings": [*person["standings"], entry]}
+    entry: StatusChange = {"step": step, "by": by, "reason": reason, "at": at}
+    changes: VolunteerChanges = {"status": status, "standings": [*person["standings"], entry]}
     if step == "left":
         changes |= {
             "team_ids": [],
@@ -141,13 +166,13 @@ def status_changes(
     return changes
 
 
-def status_reason(changes: Mapping[str, Any]) -> dict[str, str]:
+def status_reason(changes: VolunteerChanges) -> dict[str, str]:
     """Return {"reason": …} if the changes include a status change with a reason, else {}."""
     reason = changes["standings"][-1]["reason"] if "standings" in changes else None
     return {"reason": reason} if reason else {}
 
 
-def event_payload(person: Mapping[str, Any]) -> dict[str, Any]:
+def event_payload(person: Volunteer) -> dict[str, Any]:
     """Build the payload of the volunteer_registered and volunteer_changed events."""
     return {
         "volunteer_id": person["_id"],

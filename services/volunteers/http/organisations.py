@@ -14,6 +14,7 @@ from services.volunteers.operations.organisations.add_organisation import (
     add_organisation,
 )
 from services.volunteers.operations.organisations.change_organisation import change_organisation
+from services.volunteers.store.organisations import OrganisationFilter
 from services.volunteers.views import organisations as views
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -30,7 +31,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, OrganisationsAnswer())
     def organisations(args: JsonDict) -> JsonDict:
         """List organisations."""
-        return views.list_organisations(views.OrganisationFilter(**args), context.store)
+        return views.list_organisations(OrganisationFilter(**args), context.store)
 
     def load(organisation_id: str) -> JsonDict:
         return context.store.organisations.get(organisation_id)

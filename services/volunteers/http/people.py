@@ -18,6 +18,7 @@ from services.volunteers.operations.people.view_volunteer import (
     log_list_access,
     view_volunteer,
 )
+from services.volunteers.store.people import Search
 from services.volunteers.views import people as views
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -43,7 +44,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
         actor = current()
         organisation_id = args.pop("organisation_id")
         path = context.store.organisations.get(organisation_id)["path"] if organisation_id else None
-        query = views.Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
+        query = Search(paths=actor.paths("coordinator"), organisation_path=path, **args)
         page = views.search(query, context.store)
         volunteer_ids = [item["volunteer_id"] for item in page["items"]]
         log_list_access(volunteer_ids, actor=actor, context=context)

@@ -11,12 +11,12 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.domain.dates import age_on
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.domain.volunteers import has_consented
 from services.volunteers.http.account_inputs import ConsentInput
 from services.volunteers.operations.people.renew_consent import renew_consent
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url
-from shared.storage.mongo import Document
 from shared.web import allow, current
 
 _EXEMPT_PATHS = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
@@ -64,12 +64,12 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _record_consent(form: Form, context: Context) -> Document:
+def _record_consent(form: Form, context: Context) -> Volunteer:
     version = form.load(ConsentInput())["consent_version"]
     return renew_consent(version, actor=current(), context=context)
 
 
-def _guardian_name(person: Document, context: Context) -> str | None:
+def _guardian_name(person: Volunteer, context: Context) -> str | None:
     """Return the guardian's name if the volunteer is a child."""
     age = age_on(date.fromisoformat(person["birth_date"]), context.today)
     is_child = age < context.settings.guardian_age

@@ -7,6 +7,7 @@ from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.http.inputs import GrantInput, GrantsArgs
 from services.volunteers.operations.organisations.grant_role import (
     RoleAssignment,
@@ -23,9 +24,9 @@ from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
 from services.volunteers.views import accesses, organisations
 from services.volunteers.views import grants as views
+from services.volunteers.views.people import VolunteerSummary
 from shared.auth import Identity
 from shared.pages import Form, Pages, done, show, t
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs, Id, Input, Text
 
@@ -104,7 +105,7 @@ def _add_grant_route(routes: Pages, context: Context) -> None:
     @allow("coordinator")
     def new() -> Response:
         """Assign a role, effective from the holder's next token (within 15 minutes)."""
-        candidates: list[Document] = []
+        candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
         if organisation_picker.submit_unless_search(form, lambda: _grant(form, candidates)):
             name = form.result["name"]
@@ -128,7 +129,7 @@ def _add_grant_route(routes: Pages, context: Context) -> None:
             ),
         )
 
-    def _grant(form: Form, candidates: list[Document]) -> Document:
+    def _grant(form: Form, candidates: list[VolunteerSummary]) -> Volunteer:
         values = form.load(GivingPage())
         volunteer_id = find_volunteer_id(values.pop("number"), "number", candidates, context)
         assignment = RoleAssignment(volunteer_id=volunteer_id, **values)
@@ -153,7 +154,7 @@ def _add_revoke_route(routes: Pages, context: Context) -> None:
             form=form,
         )
 
-    def _revoke(form: Form) -> Document:
+    def _revoke(form: Form) -> Volunteer:
         assignment = RoleAssignment(**form.load(GrantInput()))
         return revoke_role(assignment, actor=current(), context=context)
 

@@ -1,11 +1,13 @@
 """My profile pages: view and edit details, see the access log and stop volunteering."""
 
+from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
 from flask import Response, request
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.http.inputs import OwnFields, Phone, StandingInput
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.change_status import change_status
@@ -13,7 +15,8 @@ from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.pages import cookies, labels, organisation_picker
 from services.volunteers.store import Store
 from services.volunteers.views import accesses as looks
-from services.volunteers.views import organisations, people, teams
+from services.volunteers.views import organisations, people
+from services.volunteers.views.people import Profile
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.cookies import LANGUAGE, put
@@ -42,7 +45,7 @@ def pages(context: Context) -> Pages:
     """Build the /me profile blueprint."""
     routes = Pages("me", __name__, url_prefix="/me")
 
-    def load_profile() -> dict[str, Any]:
+    def load_profile() -> Profile:
         actor = current()
         person = view_volunteer(actor.volunteer_id, actor=actor, context=context)
         return people.serialise_profile(person, context.settings, context.clock())
@@ -54,7 +57,7 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _add_read_routes(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def record() -> Response:
@@ -89,7 +92,9 @@ def _add_read_routes(routes: Pages, load_profile: Any, context: Context) -> None
         )
 
 
-def _add_contact_route(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_contact_route(
+    routes: Pages, load_profile: Callable[[], Profile], context: Context
+) -> None:
     @routes.route("/contact", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def contact() -> Response:
@@ -114,7 +119,7 @@ def _add_contact_route(routes: Pages, load_profile: Any, context: Context) -> No
         )
 
 
-def _add_move_route(routes: Pages, load_profile: Any, context: Context) -> None:
+def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context: Context) -> None:
     @routes.route("/organisation", methods=["GET", "POST"])
     @allow("volunteer")
     def organisation() -> Response:
@@ -135,7 +140,7 @@ def _add_move_route(routes: Pages, load_profile: Any, context: Context) -> None:
         )
 
 
-def _save_profile(form: Form, schema: Input, context: Context) -> Any:
+def _save_profile(form: Form, schema: Input, context: Context) -> Volunteer:
     actor = current()
     return change_details(actor.volunteer_id, form.load(schema), actor=actor, context=context)
 
@@ -162,7 +167,7 @@ def _add_leave_route(routes: Pages, context: Context) -> None:
             form=form,
         )
 
-    def _leave(form: Form) -> Any:
+    def _leave(form: Form) -> Volunteer:
         actor = current()
         reason = form.load(StandingInput())["reason"]
         return change_status(
@@ -170,7 +175,7 @@ def _add_leave_route(routes: Pages, context: Context) -> None:
         )
 
 
-def profile_context(person: dict[str, Any], store: Store) -> dict[str, Any]:
+def profile_context(person: Profile, store: Store) -> dict[str, Any]:
     """Build a profile's template context: organisation, team and role names, and labels."""
     role_organisation_ids = [
         entry["organisation_id"] for entry in (*person["roles"], *person["role_history"])
@@ -178,7 +183,7 @@ def profile_context(person: dict[str, Any], store: Store) -> dict[str, Any]:
     grantor_names = store.people.names(entry["by"] for entry in person["role_history"])
     nodes = organisations.get_by_ids(store, [person["organisation_id"], *role_organisation_ids])
     trails = organisations.build_breadcrumbs(store, list(nodes.values()))
-    names = teams.names(store, person["team_ids"])
+    names = store.teams.names(person["team_ids"])
     return {
         "organisation": trails.get(person["organisation_id"], ""),
         "teams": [names[team_id] for team_id in person["team_ids"] if team_id in names],
@@ -206,7 +211,7 @@ def profile_context(person: dict[str, Any], store: Store) -> dict[str, Any]:
     }
 
 
-def to_form_values(person: dict[str, Any]) -> dict[str, Any]:
+def to_form_values(person: Profile) -> dict[str, Any]:
     """Convert a profile to initial form values, joining each list into one line."""
     lists = {name: value for name, value in person.items() if name in _LIST_FIELDS}
     return {**person, **{name: "、".join(value) for name, value in lists.items()}}

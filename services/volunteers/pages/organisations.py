@@ -6,18 +6,19 @@ from typing import Any
 from flask import Response, request
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Organisation
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.store import Store
 from services.volunteers.views import organisations as views
+from services.volunteers.views.organisations import OrganisationView
 from shared.pages import EditForm, Pages, done, show, t
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Input, Text
 
 _MAX_TREE_ROWS = 300
-Change = Callable[[str, dict[str, Any]], Document]
+Change = Callable[[str, dict[str, Any]], Organisation]
 
 
 class NamePage(Input):
@@ -37,7 +38,7 @@ def pages(context: Context) -> Pages:
     """Build the /office/organisations blueprint."""
     routes = Pages("organisations", __name__, url_prefix="/office/organisations")
 
-    def change(organisation_id: str, fields: dict[str, Any]) -> Document:
+    def change(organisation_id: str, fields: dict[str, Any]) -> Organisation:
         return change_organisation(organisation_id, fields, actor=current(), context=context)
 
     _add_read_routes(routes, context.store)
@@ -91,7 +92,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
         )
 
 
-def _tree_rows(store: Store, paths: Sequence[str]) -> list[dict[str, Any]]:
+def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
     """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
     roots = views.list_roots(store, paths)
     nodes = views.list_subtrees(
@@ -143,7 +144,7 @@ def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
         node = get_managed_organisation(organisation_id, store)
         form = EditForm({"organisation_id": node["parent_id"]}, record=node)
 
-        def submit() -> Document:
+        def submit() -> Organisation:
             return change(organisation_id, {"parent_id": form.load(MovePage())["organisation_id"]})
 
         if organisation_picker.submit_unless_search(form, submit):
@@ -161,7 +162,7 @@ def _add_move_route(routes: Pages, store: Store, change: Change) -> None:
         )
 
 
-def get_managed_organisation(organisation_id: str, store: Store) -> Document:
+def get_managed_organisation(organisation_id: str, store: Store) -> Organisation:
     """Return an organisation the caller administers. Raises UnknownOrganisation, OutOfScope."""
     node = store.organisations.get(organisation_id)
     current().must_reach("administrator", node["path"])

@@ -4,6 +4,7 @@ from flask import Response
 
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import LEVELS, check_placement
+from services.volunteers.domain.records import Organisation
 from services.volunteers.http.inputs import NewOrganisationInput
 from services.volunteers.operations.organisations.add_organisation import (
     NewOrganisation,
@@ -14,7 +15,6 @@ from services.volunteers.pages import labels
 from services.volunteers.pages.organisations import get_managed_organisation
 from shared.pages import Form, Pages, done, show, t
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import Input, PastedText
 
@@ -42,7 +42,7 @@ def _add_single_route(routes: Pages, context: Context) -> None:
         allowed_levels = [level for level in LEVELS if _is_level_allowed(level, parent)]
         form = Form({"level": allowed_levels[0] if allowed_levels else ""})
 
-        def submit() -> Document:
+        def submit() -> Organisation:
             details = NewOrganisation(**form.load(NewOrganisationInput()))
             return add_organisation(details, actor=current(), context=context)
 
@@ -89,7 +89,7 @@ def _add_bulk_route(routes: Pages, context: Context) -> None:
         )
 
 
-def _is_level_allowed(level: str, parent: Document) -> bool:
+def _is_level_allowed(level: str, parent: Organisation) -> bool:
     try:
         check_placement(level, parent)
     except Refusal:

@@ -9,6 +9,7 @@ from services.volunteers.http.inputs import VolunteersArgs
 from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.pages.people import parse_search_term
 from services.volunteers.pages.queries import parse_query
+from services.volunteers.store.people import Search
 from services.volunteers.views import organisations, people, teams
 from services.volunteers.views.pending import count_pending
 from shared.pages import Pages, fragment
@@ -49,9 +50,8 @@ def pages(context: Context) -> Pages:
     @allow("administrator")
     def first_day() -> Response:
         """Render the Getting started step for giving a second person a role."""
-        people = context.store.people.collection
-        holders = people.count_documents({"grants.0": {"$exists": True}}, limit=2)
-        alone = people.count_documents({}, limit=2) < 2
+        holders = context.store.people.count_role_holders(limit=2)
+        alone = context.store.people.count(Search(paths=["/"]), limit=2) < 2
         return fragment("volunteers/parts_first_day.html", done=holders > 1, alone=alone)
 
     _add_search_route(routes, context)
@@ -68,7 +68,7 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             return empty_fragment()
         args = parse_query(VolunteersArgs(), limit=str(_MAX_RESULTS), **parse_search_term(term))
         del args["organisation_id"]
-        results = people.search(people.Search(paths=paths, **args), context.store)
+        results = people.search(Search(paths=paths, **args), context.store)
         volunteer_ids = [person["volunteer_id"] for person in results["items"]]
         log_list_access(volunteer_ids, actor=current(), context=context)
         nodes = organisations.get_by_ids(

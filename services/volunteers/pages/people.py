@@ -14,7 +14,9 @@ from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.pages.queries import parse_query
 from services.volunteers.store import Store
-from services.volunteers.views import organisations, people, teams
+from services.volunteers.store.people import Search
+from services.volunteers.views import organisations, people
+from services.volunteers.views.people import SearchResults, VolunteerSummary
 from shared.pages import Both, Form, Pages, show, t
 from shared.web import allow, current
 
@@ -34,7 +36,7 @@ def pages(context: Context) -> Pages:
         """Show search results. Listing is logged as data access, so nobody is listed by default."""
         actor = current()
         has_query = any(request.args.get(name) for name in ("q", "all", *_FILTERS))
-        results: dict[str, Any] = {"items": [], "next_cursor": None, "total": 0}
+        results: SearchResults = {"items": [], "next_cursor": None, "total": 0}
         if has_query:
             results = _run_search(context.store)
             volunteer_ids = [person["volunteer_id"] for person in results["items"]]
@@ -72,14 +74,14 @@ def _last_month_query(today: date) -> str:
     return f"from={last.replace(day=1)}&to={last}&presence=came"
 
 
-def _run_search(store: Store) -> dict[str, Any]:
+def _run_search(store: Store) -> SearchResults:
     args = parse_query(
         VolunteersArgs(), *_FILTERS, "cursor", **parse_search_term(request.args.get("q", ""))
     )
     organisation_id = args.pop("organisation_id")
     path = store.organisations.get(organisation_id)["path"] if organisation_id else None
     paths = current().paths("coordinator")
-    return people.search(people.Search(paths=paths, organisation_path=path, **args), store)
+    return people.search(Search(paths=paths, organisation_path=path, **args), store)
 
 
 def parse_search_term(text: str) -> dict[str, str]:
@@ -103,7 +105,7 @@ def _page_url(**overrides: str) -> str:
     return "?" + urlencode({**params, **overrides})
 
 
-def _load_names(items: list[dict[str, Any]], store: Store) -> dict[str, Any]:
+def _load_names(items: list[VolunteerSummary], store: Store) -> dict[str, Any]:
     """Load organisation and team names for the results and the team filter."""
     team_ids = {team_id for item in items for team_id in item["team_ids"]}
     if selected_team_id := request.args.get("team_id"):
@@ -111,5 +113,5 @@ def _load_names(items: list[dict[str, Any]], store: Store) -> dict[str, Any]:
     nodes = organisations.get_by_ids(store, [item["organisation_id"] for item in items])
     return {
         "offices": {key: node["name"] for key, node in nodes.items()},
-        "teams": teams.names(store, team_ids),
+        "teams": store.teams.names(team_ids),
     }

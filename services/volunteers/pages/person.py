@@ -6,6 +6,7 @@ from typing import Any
 from flask import Response
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.http.inputs import StandingInput, SuspensionInput
 from services.volunteers.operations.accounts.set_password import issue_sign_in_code
 from services.volunteers.operations.accounts.vouch_for_password import vouch_for_password
@@ -53,7 +54,7 @@ def _add_status_routes(routes: Pages, render_profile: ProfileRenderer, context: 
     def apply_transition(volunteer_id: str, name: str, schema: Any, zh: str, en: str) -> Response:
         form = Form()
 
-        def submit() -> Any:
+        def submit() -> Volunteer:
             reason = form.load(schema)["reason"]
             return change_status(
                 volunteer_id, name, reason=reason, actor=current(), context=context
@@ -119,7 +120,7 @@ def _add_sign_in_code_routes(
         """Confirm that a password set with a sign-in code belongs to the volunteer."""
         form = Form()
 
-        def submit() -> Any:
+        def submit() -> Volunteer:
             return vouch_for_password(volunteer_id, actor=current(), context=context)
 
         if form.attempt(submit):

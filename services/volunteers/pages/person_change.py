@@ -1,20 +1,19 @@
 """Pages for correcting a volunteer's profile and ID document (Order 67, articles 12 and 13)."""
 
-from typing import Any
-
 from flask import Response
 from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.http.inputs import AllFields, Phone
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.pages.me import to_form_values
 from services.volunteers.views import people
+from services.volunteers.views.people import Profile
 from shared.contracts.volunteer_fields import FIELDS
-from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
@@ -96,11 +95,11 @@ def _add_document_route(routes: Pages, context: Context) -> None:
         )
 
 
-def _load_profile(volunteer_id: str, context: Context) -> JsonDict:
+def _load_profile(volunteer_id: str, context: Context) -> Profile:
     """Return the serialised profile and log the access."""
     person = view_volunteer(volunteer_id, actor=current(), context=context)
     return people.serialise_profile(person, context.settings, context.clock())
 
 
-def _save_profile(volunteer_id: str, form: Form, schema: AllFields, context: Context) -> Any:
+def _save_profile(volunteer_id: str, form: Form, schema: AllFields, context: Context) -> Volunteer:
     return change_details(volunteer_id, form.load(schema), actor=current(), context=context)

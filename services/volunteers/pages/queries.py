@@ -5,10 +5,10 @@ from typing import Any
 from flask import request
 from marshmallow import Schema, ValidationError
 
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.store import Store
 from services.volunteers.store.people import UnknownVolunteer
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 
 
 class AddressUnreadable(Invalid):
@@ -33,7 +33,7 @@ def parse_query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
     return parsed
 
 
-def find_volunteer(volunteer_id: str, store: Store) -> Document | None:
+def find_volunteer(volunteer_id: str, store: Store) -> Volunteer | None:
     """Return the volunteer, or None if the ID is unknown."""
     try:
         return store.people.get(volunteer_id)

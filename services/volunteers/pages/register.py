@@ -6,6 +6,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, volunteers
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.people.complete_registration import complete_registration
 from services.volunteers.operations.people.enter_volunteer import enter_volunteer
 from services.volunteers.operations.people.register_volunteer import (
@@ -18,7 +19,6 @@ from services.volunteers.pages.sign_in import check_password_confirmation, sign_
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import safe_local_url
-from shared.storage.mongo import Document
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
@@ -55,7 +55,7 @@ def _add_self_registration_route(routes: Pages, context: Context) -> None:
             "register", t("注册成为志愿者", "Register as a volunteer"), form, context
         )
 
-    def _register(form: Form) -> tuple[Document, str]:
+    def _register(form: Form) -> tuple[Volunteer, str]:
         fields = form.load(RegistrationPage())
         check_password_confirmation(fields, "password")
         values = complete_registration({**fields, "language": language()}, store=context.store)
@@ -77,7 +77,7 @@ def _add_staff_registration_route(routes: Pages, context: Context) -> None:
         paths = current().paths("coordinator")
         return _render_page("enter", t("代为登记", "Add volunteer"), form, context, paths)
 
-    def _enter(form: Form) -> Document:
+    def _enter(form: Form) -> Volunteer:
         registration = Registration(
             **complete_registration(form.load(EntryPage()), store=context.store)
         )

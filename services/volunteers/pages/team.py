@@ -1,6 +1,6 @@
 """The team page, for managing members and leaders."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -8,6 +8,7 @@ from flask import Response, request
 from marshmallow import fields
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Team, Volunteer
 from services.volunteers.http.inputs import VolunteersArgs
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
 from services.volunteers.operations.organisations.manage_team import change_team
@@ -15,9 +16,10 @@ from services.volunteers.operations.people.view_volunteer import log_list_access
 from services.volunteers.pages.queries import parse_query
 from services.volunteers.pages.volunteer_lookup import find_volunteer_id
 from services.volunteers.store import Store
+from services.volunteers.store.people import Search
 from services.volunteers.views import organisations, people
+from services.volunteers.views.people import SearchResults, VolunteerSummary
 from shared.pages import Form, Pages, done, show, t
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.schemas import Id, Input, Text
 
@@ -39,7 +41,9 @@ def pages(context: Context) -> Pages:
     """Build the /office/teams/{id} blueprint."""
     routes = Pages("team", __name__, url_prefix="/office/teams")
 
-    def render_page(team_id: str, form: Form, candidates: Any = ()) -> Response:
+    def render_page(
+        team_id: str, form: Form, candidates: Sequence[VolunteerSummary] = ()
+    ) -> Response:
         team = get_managed_team(team_id, context.store)
         members = _search(context.store, team_id=team_id)
         listed_people = [*members["items"], *candidates]
@@ -90,7 +94,7 @@ class TeamActions:
         return self.render_page(team_id, form)
 
 
-def get_managed_team(team_id: str, store: Store) -> Document:
+def get_managed_team(team_id: str, store: Store) -> Team:
     """Return a team that the caller manages. Raises UnknownTeam, OutOfScope."""
     team = store.teams.get(team_id)
     current().must_reach("coordinator", team["organisation_path"])
@@ -103,9 +107,9 @@ def _add_join_route(routes: Pages, actions: TeamActions) -> None:
     def add(team_id: str) -> Response:
         """Add a member by number or name, or from a list of matching candidates."""
         form = Form()
-        candidates: list[dict[str, Any]] = []
+        candidates: list[VolunteerSummary] = []
 
-        def join() -> Any:
+        def join() -> Volunteer:
             if "volunteer_id" in request.form:
                 volunteer_id = form.load(MemberPage())["volunteer_id"]
             else:
@@ -126,7 +130,7 @@ def _add_remove_route(routes: Pages, actions: TeamActions) -> None:
         """Remove a member."""
         form = Form()
 
-        def leave() -> Any:
+        def leave() -> Volunteer:
             volunteer_id = form.load(MemberPage())["volunteer_id"]
             return leave_team(team_id, volunteer_id, **actions.operation_kwargs())
 
@@ -140,7 +144,7 @@ def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
         """Appoint or remove a team leader."""
         form = Form()
 
-        def change() -> Any:
+        def change() -> Team:
             values = form.load(MemberPage())
             volunteer_id, current_ids = (
                 values["volunteer_id"],
@@ -153,7 +157,7 @@ def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
         return actions.run(team_id, form, change)
 
 
-def _search(store: Store, **filters: Any) -> dict[str, Any]:
+def _search(store: Store, **filters: Any) -> SearchResults:
     args = parse_query(VolunteersArgs(), *(("cursor",) if "team_id" in filters else ()), **filters)
     del args["organisation_id"]
-    return people.search(people.Search(paths=current().paths("coordinator"), **args), store)
+    return people.search(Search(paths=current().paths("coordinator"), **args), store)

@@ -1,11 +1,11 @@
 """Pages for listing, creating, renaming, dissolving and restoring teams."""
 
-from typing import Any
 from urllib.parse import urlencode
 
 from flask import Response, request
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Team, TeamChanges
 from services.volunteers.http.inputs import NewTeamInput, TeamsArgs
 from services.volunteers.operations.organisations.manage_team import (
     NewTeam,
@@ -19,7 +19,6 @@ from services.volunteers.store import Store
 from services.volunteers.views import organisations
 from services.volunteers.views import teams as views
 from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Text
@@ -96,13 +95,13 @@ def _add_create_route(routes: Pages, context: Context) -> None:
             ),
         )
 
-    def _create(form: Form) -> Document:
+    def _create(form: Form) -> Team:
         details = NewTeam(**form.load(NewTeamInput()))
         return create_team(details, actor=current(), context=context)
 
 
 def _add_edit_routes(routes: Pages, context: Context) -> None:
-    def change(team_id: str, fields: dict[str, Any]) -> Document:
+    def change(team_id: str, fields: TeamChanges) -> Team:
         return change_team(team_id, fields, actor=current(), context=context)
 
     @routes.route("/<string:team_id>/rename", methods=["GET", "POST"])

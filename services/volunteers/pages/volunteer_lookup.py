@@ -2,11 +2,10 @@
 
 from services.volunteers.context import Context
 from services.volunteers.views import people
+from services.volunteers.views.people import VolunteerSummary
 from shared.identity_numbers import redact
-from shared.people.directory import Directory
 from shared.people.matching import PersonNotFound
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.web import current
 
 
@@ -22,10 +21,12 @@ class NoExactMatch(Invalid):
     en = "No exact match was found. Did you mean the volunteer below?"
 
 
-def find_volunteer_id(text: str, field: str, candidates: list[Document], context: Context) -> str:
+def find_volunteer_id(
+    text: str, field: str, candidates: list[VolunteerSummary], context: Context
+) -> str:
     """Return the matching volunteer's ID, or fill ``candidates`` and raise a form error."""
     paths = current().paths("coordinator")
-    match = Directory(context.store.people.collection, paths, context.today).match_text(text, field)
+    match = context.store.people.directory(paths, context.today).match_text(text, field)
     if match.person:
         return str(match.person["_id"])
     candidates.extend(map(people.serialise_summary, match.candidates))

@@ -2,10 +2,14 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import Literal
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.volunteers.domain.records import Volunteer
+from services.volunteers.store.records import fetch_page
+from shared import paging
 from shared.ids import new_id
 from shared.storage.indexes import expiry
 from shared.storage.mongo import Db, Document
@@ -28,7 +32,7 @@ class AccessLog:
     def __init__(self, database: Db) -> None:
         self.collection = database[COLLECTION]
 
-    def contact_editors(self, person: Document) -> dict[str, str | None]:
+    def contact_editors(self, person: Volunteer) -> dict[str, str | None]:
         """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
 
         Older records lack this field, so their last editor is assumed.
@@ -39,6 +43,24 @@ class AccessLog:
         last_edit = self.collection.find_one(query, sort=[("_id", DESCENDING)])
         by = last_edit["by"] if last_edit else person.get("created_by")
         return {"sms": by, "email": by}
+
+    def list_page(
+        self, field: Literal["about", "by"], volunteer_id: str, cursor: str | None, limit: int
+    ) -> tuple[list[Document], str | None]:
+        """Return a page of entries about or by a volunteer, newest first, and the next cursor."""
+        query: Document = {field: volunteer_id}
+        if cursor:
+            query["_id"] = {"$lt": str(paging.decode(cursor, 1)[0])}
+        return fetch_page(self.collection.find(query).sort("_id", DESCENDING), limit, "_id")
+
+    def list_code_events(self, volunteer_id: str, after: datetime, limit: int) -> list[Document]:
+        """Return the latest entries for sign-in codes that were issued, used or confirmed."""
+        query = {
+            "about": volunteer_id,
+            "what": {"$in": ["sign_in_code", "sign_in_code_used", "vouched"]},
+            "at": {"$gte": after},
+        }
+        return list(self.collection.find(query, {"about": 0}).sort("_id", DESCENDING).limit(limit))
 
     def record_once(self, key: str, by: str, about: Sequence[str], what: str, at: datetime) -> None:
         """Store an entry that another service reported, unless ``key`` is stored already."""

@@ -9,13 +9,12 @@ import hashlib
 import hmac
 import os
 from collections.abc import Mapping
-from typing import Any
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from services.volunteers.domain.documents import IdentityDocument
+from services.volunteers.domain.records import EncryptedIdentity
 
-EncryptedIdentity = dict[str, Any]
 _NONCE_BYTES = 12
 
 
@@ -44,7 +43,7 @@ class Vault:
             "indexes": self.indexes(document),
         }
 
-    def decrypt(self, sealed: Mapping[str, Any], person_id: str) -> IdentityDocument:
+    def decrypt(self, sealed: EncryptedIdentity, person_id: str) -> IdentityDocument:
         """Decrypt a document.
 
         Raises KeyRetired, and cryptography's InvalidTag if the record was tampered with.
@@ -86,7 +85,7 @@ class Vault:
         """Return the active index key versions as they appear in index prefixes."""
         return {str(version) for version in self._index_keys}
 
-    def is_current(self, encrypted: Mapping[str, Any]) -> bool:
+    def is_current(self, encrypted: EncryptedIdentity) -> bool:
         """Return whether a record uses the newest encryption key and all active index keys."""
         stored = {index.split(":", 1)[0] for index in encrypted["indexes"]}
         return encrypted["key_version"] == self.version and stored == self.index_versions()

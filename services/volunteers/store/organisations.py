@@ -1,14 +1,13 @@
-"""The ``organisations`` collection: a tree stored with materialised paths.
+"""The ``organisations`` collection: a tree stored with materialised paths."""
 
-The ``untold`` flag marks a node that changed along with an ancestor and whose event has not been
-published yet.
-"""
-
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.domain.organisations import (
@@ -16,7 +15,15 @@ from services.volunteers.domain.organisations import (
     OrganisationExists,
     event_payload,
 )
-from services.volunteers.store.records import WITHOUT_OUTBOX, save, starts_with
+from services.volunteers.domain.records import Organisation, OrganisationChanges
+from services.volunteers.store.records import (
+    WITHOUT_OUTBOX,
+    fetch_page,
+    save,
+    starts_with,
+    with_event,
+)
+from shared import paging
 from shared.contracts.volunteers import OrganisationChanged
 from shared.refusal import Invalid, NotFound
 from shared.storage.mongo import Db, Document
@@ -60,46 +67,62 @@ class NoSuchOrganisation(Invalid):
     en = "The selected organisation does not exist. Select another."
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrganisationFilter:
+    """List filters. ``under`` selects a whole subtree and ``parent_id`` only direct children."""
+
+    parent_id: str | None = None
+    under: str | None = None
+    level: str | None = None
+    code: str | None = None
+    status: str | None = "active"
+    q: str | None = None
+    cursor: str | None = None
+    limit: int = 50
+
+
 class Organisations:
     """The organisation repository."""
 
     def __init__(self, database: Db) -> None:
-        self.collection = database[COLLECTION]
+        self.collection = cast(Collection[Organisation], database[COLLECTION])
         self._lock = database[LOCK]
 
-    def get(self, organisation_id: str, session: ClientSession | None = None) -> Document:
+    def get(self, organisation_id: str, session: ClientSession | None = None) -> Organisation:
         """Return the organisation without its outbox. Raises UnknownOrganisation."""
         node = self.find(organisation_id, session)
         if node is None:
             raise UnknownOrganisation()
         return node
 
-    def root(self) -> Document:
+    def root(self) -> Organisation:
         """Return the root organisation. Raises UnknownOrganisation before set-up."""
         root = self.find_root()
         if root is None:
             raise UnknownOrganisation()
         return root
 
-    def find_root(self, session: ClientSession | None = None) -> Document | None:
+    def find_root(self, session: ClientSession | None = None) -> Organisation | None:
         """Return the organisation at the top of the tree, or None before set-up."""
         order = [("path", ASCENDING)]
         return self.collection.find_one(
             {"parent_id": None}, WITHOUT_OUTBOX, sort=order, session=session
         )
 
-    def find(self, organisation_id: str, session: ClientSession | None = None) -> Document | None:
+    def find(
+        self, organisation_id: str, session: ClientSession | None = None
+    ) -> Organisation | None:
         """Return the organisation without its outbox, or None."""
         return self.collection.find_one({"_id": organisation_id}, WITHOUT_OUTBOX, session=session)
 
-    def find_child(self, parent_id: str, name: str, session: ClientSession) -> Document | None:
+    def find_child(self, parent_id: str, name: str, session: ClientSession) -> Organisation | None:
         """Return the active direct child with this name, or None."""
         query = {"parent_id": parent_id, "name": name, "status": "active"}
         return self.collection.find_one(query, WITHOUT_OUTBOX, session=session)
 
     def get_active(
         self, organisation_id: str, session: ClientSession | None = None, *, field: str
-    ) -> Document:
+    ) -> Organisation:
         """Return an active organisation, reporting errors against the input ``field``.
 
         Raises NoSuchOrganisation, OrganisationClosed.
@@ -112,12 +135,51 @@ class Organisations:
             raise OrganisationClosed(field=field)
         return node
 
-    def find_matching(self, text: str, scope: str) -> list[Document]:
+    def find_matching(self, text: str, scope: str) -> list[Organisation]:
         """Return the organisations under ``scope`` with this name, area code or ID."""
         conditions: list[Document] = [{"_id": text}, {"name": text}, {"code": text}]
         return list(
             self.collection.find({"path": starts_with(scope), "$or": conditions}, WITHOUT_OUTBOX)
         )
+
+    def find_many(self, ids: Iterable[str]) -> list[Organisation]:
+        """Return the organisations with these IDs, skipping unknown ones."""
+        return list(self.collection.find({"_id": {"$in": list(set(ids))}}, WITHOUT_OUTBOX))
+
+    def list_roots(self) -> list[Organisation]:
+        return list(self.collection.find({"parent_id": None}, WITHOUT_OUTBOX))
+
+    def list_page(self, filters: OrganisationFilter) -> tuple[list[Organisation], str | None]:
+        """Return a page in tree order and the next cursor. Raises UnknownOrganisation."""
+        query: Document = {
+            key: value
+            for key, value in (
+                ("parent_id", filters.parent_id),
+                ("level", filters.level),
+                ("code", filters.code),
+                ("status", filters.status),
+            )
+            if value is not None
+        }
+        conditions: list[Document] = [query]
+        if filters.under:
+            conditions.append({"path": starts_with(self.get(filters.under)["path"])})
+        if filters.q:
+            conditions.append({"name": starts_with(filters.q)})
+        if filters.cursor:
+            conditions.append({"path": {"$gt": str(paging.decode(filters.cursor, 1)[0])}})
+        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
+        return fetch_page(results.sort("path", 1), filters.limit, "path")
+
+    def search(self, term: str, paths: Sequence[str] | None, limit: int) -> list[Organisation]:
+        """Find active organisations by name prefix or area code, within ``paths`` if given."""
+        conditions: list[Document] = [
+            {"status": "active", "$or": [{"name": starts_with(term)}, {"code": term}]}
+        ]
+        if paths is not None:
+            conditions.append({"$or": [{"path": starts_with(path)} for path in paths]})
+        rows = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX)
+        return list(rows.sort("path", 1).limit(limit))
 
     def count_below(self, path: str, limit: int, session: ClientSession) -> int:
         """Count the descendants of ``path``, up to ``limit``."""
@@ -129,7 +191,7 @@ class Organisations:
         """Return the number of levels below the node at ``path``."""
         ids: Document = {"$size": {"$split": ["$path", "/"]}}
         deepest: Document = {"$group": {"_id": None, "ids": {"$max": ids}}}
-        rows = self.collection.aggregate(
+        rows = cast(Collection[Document], self.collection).aggregate(
             [{"$match": _descendants_filter(path)}, deepest], session=session
         )
         return next((row["ids"] - len(path.split("/")) for row in rows), 0)
@@ -170,30 +232,37 @@ class Organisations:
             session=session,
         )
 
-    def insert(self, node: Document, at: datetime, session: ClientSession | None = None) -> None:
+    def insert(
+        self, node: Organisation, at: datetime, session: ClientSession | None = None
+    ) -> None:
         """Add a node with its event. Raises OrganisationExists."""
         event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
         try:
-            self.collection.insert_one({**node, "outbox": [event]}, session=session)
+            self.collection.insert_one(with_event(node, event), session=session)
         except DuplicateKeyError:
             raise OrganisationExists(field="name") from None
 
     def change(
-        self, node: Document, changes: dict[str, Any], *, at: datetime, session: ClientSession
-    ) -> Document:
+        self,
+        node: Organisation,
+        changes: OrganisationChanges,
+        *,
+        at: datetime,
+        session: ClientSession,
+    ) -> Organisation:
         """Save changes with organisation_changed in one write. Raises OrganisationExists."""
-        after = {**node, **changes, "revision": node["revision"] + 1}
+        after: Organisation = {**node, **changes, "revision": node["revision"] + 1}
         event = fact(OrganisationChanged, node["_id"], event_payload(after), at=at)
         try:
             return save(self.collection, node, changes, [event], session)
         except DuplicateKeyError:
             raise OrganisationExists(field="name") from None
 
-    def list_recently_moved(self) -> list[Document]:
+    def list_recently_moved(self) -> list[Organisation]:
         """Return recently moved nodes, whose volunteers and teams may have stale paths."""
         return list(self.collection.find({"moved_from.at": {"$exists": True}}, WITHOUT_OUTBOX))
 
-    def prune_moves(self, node: Document, before: datetime) -> None:
+    def prune_moves(self, node: Organisation, before: datetime) -> None:
         """Remove the node's move records that are older than ``before``."""
         self.collection.update_one(
             {"_id": node["_id"]}, {"$pull": {"moved_from": {"at": {"$lt": before}}}}
@@ -205,7 +274,7 @@ def _descendants_filter(path: str) -> Document:
     return {"$and": [{"path": starts_with(path)}, {"path": {"$ne": path}}]}
 
 
-def _publish_update(node: Document, at: datetime) -> UpdateOne:
+def _publish_update(node: Organisation, at: datetime) -> UpdateOne:
     event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
     unchanged = {"_id": node["_id"], "revision": node["revision"]}
     return UpdateOne(unchanged, {"$push": {FIELD: event}, "$unset": {"untold": ""}})

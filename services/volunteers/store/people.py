@@ -1,24 +1,105 @@
 """The ``people`` collection: one document per volunteer, each with an embedded outbox."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import datetime
-from typing import Any
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any, cast
 
+from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
 
+from services.volunteers.domain.names import is_han, normalise_query
+from services.volunteers.domain.organisations import split_path
+from services.volunteers.domain.records import (
+    EncryptedIdentity,
+    SearchFields,
+    Volunteer,
+    VolunteerChanges,
+)
 from services.volunteers.domain.roles import RoleNotYours
+from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import AlreadyRegistered, event_payload, status_reason
-from services.volunteers.store.people_indexes import COLLECTION, INDEXES
-from services.volunteers.store.records import WITHOUT_OUTBOX, save, starts_with
-from services.volunteers.store.search_fields import derive_search_fields
+from services.volunteers.store.phones import national_digits
+from services.volunteers.store.records import (
+    WITHOUT_OUTBOX,
+    fetch_page,
+    save,
+    starts_with,
+    with_event,
+    within,
+)
+from services.volunteers.store.spelling import name_search_fields
+from shared import paging
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
+from shared.people.directory import Directory
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.names import letters
+from shared.storage.outbox import OutboxEntry, fact, outbox_index
 from shared.storage.repeats import marking
 
 __all__ = ["COLLECTION", "INDEXES", "People"]
+
+COLLECTION = "people"
+_PROVISIONAL = {"provisional_by": {"$type": "string"}}
+INDEXES = [
+    IndexModel([("identity.indexes", ASCENDING)], name="one_document_one_person", unique=True),
+    IndexModel([("number", ASCENDING)], name="number", unique=True),
+    IndexModel([("phone", ASCENDING)], name="phone"),
+    IndexModel([("phone_reversed", ASCENDING)], name="phone_tail"),
+    IndexModel([("ancestors", ASCENDING), ("sort_name", ASCENDING), ("_id", ASCENDING)]),
+    IndexModel(
+        [("ancestors", ASCENDING), ("created_at", DESCENDING), ("_id", DESCENDING)], name="newest"
+    ),
+    # Partial indexes for the counts on the office's To do page.
+    IndexModel(
+        [("status", ASCENDING), ("ancestors", ASCENDING)],
+        name="suspended",
+        partialFilterExpression={"status": "suspended"},
+    ),
+    IndexModel(
+        [("identity.kind", ASCENDING), ("status", ASCENDING), ("ancestors", ASCENDING)],
+        name="unverified",
+        partialFilterExpression={"identity.kind": UNVERIFIED},
+    ),
+    IndexModel([("organisation_path", ASCENDING)]),
+    IndexModel([("name_pieces", ASCENDING)]),
+    IndexModel([("pinyin", ASCENDING)]),
+    IndexModel([("team_ids", ASCENDING)]),
+    IndexModel([("grants.organisation_path", ASCENDING)], name="grants", sparse=True),
+    IndexModel([("identity.key_version", ASCENDING)], name="key_version"),
+    IndexModel([("second_factor.key_version", ASCENDING)], sparse=True),
+    IndexModel([("second_factor_offered.key_version", ASCENDING)], sparse=True),
+    IndexModel([("provisional_by", ASCENDING)], partialFilterExpression=_PROVISIONAL),
+    IndexModel(
+        [("imported.key", ASCENDING)],
+        name="imported_once",
+        unique=True,
+        partialFilterExpression={"imported.key": {"$exists": True}},
+    ),
+    outbox_index(),
+]
+_SORTS = {"name": ("sort_name", 1), "newest": ("created_at", -1)}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Search:
+    """Volunteer search filters. ``paths`` are the subtrees that the caller may see."""
+
+    paths: Sequence[str]
+    organisation_path: str | None = None
+    q: str | None = None
+    phone_tail: str | None = None
+    number: str | None = None
+    status: str | None = None
+    team_id: str | None = None
+    unverified: bool = False
+    provisional: bool = False
+    sort: str = "name"
+    cursor: str | None = None
+    limit: int = 50
 
 
 class UnknownVolunteer(NotFound):
@@ -47,9 +128,9 @@ class People:
     """The volunteer repository, which also maintains the derived search fields."""
 
     def __init__(self, database: Db) -> None:
-        self.collection = database[COLLECTION]
+        self.collection = cast(Collection[Volunteer], database[COLLECTION])
 
-    def get(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
+    def get(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
         """Return the volunteer without the outbox. Raises UnknownVolunteer."""
         person = self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX, session=session)
         if person is None:
@@ -61,7 +142,7 @@ class People:
         rows = self.collection.find({"_id": {"$in": list(set(ids))}}, {"name": 1})
         return {row["_id"]: row["name"] for row in rows}
 
-    def get_actor(self, volunteer_id: str, session: ClientSession | None = None) -> Document:
+    def get_actor(self, volunteer_id: str, session: ClientSession | None = None) -> Volunteer:
         """Load the acting user with their current roles, since a token may be out of date.
 
         Raises RoleNotYours unless the user is active.
@@ -73,9 +154,48 @@ class People:
             raise RoleNotYours()
         return person
 
-    def find(self, volunteer_id: str) -> Document | None:
+    def find(self, volunteer_id: str) -> Volunteer | None:
         """Return the record without its outbox, or None."""
         return self.collection.find_one({"_id": volunteer_id}, WITHOUT_OUTBOX)
+
+    def find_many(self, ids: Iterable[str], *fields: str) -> list[Volunteer]:
+        """Load only the given fields of these volunteers, skipping unknown IDs."""
+        return list(self.collection.find({"_id": {"$in": list(set(ids))}}, fields))
+
+    def search(self, filters: Search) -> tuple[list[Volunteer], str | None]:
+        """Return a page of matching volunteers and the next cursor. Raises CursorInvalid."""
+        conditions = _build_conditions(filters)
+        field, direction = _SORTS[filters.sort]
+        if filters.cursor:
+            conditions.append(_cursor_condition(paging.decode(filters.cursor, 2), field, direction))
+        order = [(field, direction), ("_id", direction)]
+        results = self.collection.find({"$and": conditions}, WITHOUT_OUTBOX, sort=order)
+        return fetch_page(results, filters.limit, field, "_id")
+
+    def count(self, filters: Search, limit: int | None = None) -> int:
+        """Count the matching volunteers on all pages, stopping at ``limit``."""
+        query = {"$and": _build_conditions(filters)}
+        if limit is None:
+            return self.collection.count_documents(query)
+        return self.collection.count_documents(query, limit=limit)
+
+    def directory(self, paths: Sequence[str], today: date) -> Directory:
+        """Return a directory for matching names and numbers to the volunteers within ``paths``."""
+        return Directory(self.collection.database[COLLECTION], paths, today)
+
+    def list_role_holders(
+        self, paths: Sequence[str], cursor: str | None, limit: int
+    ) -> tuple[list[Volunteer], str | None]:
+        """Return a page of role holders (number, name and grants only) and the next cursor."""
+        in_scope = [{"grants.organisation_path": starts_with(path)} for path in paths]
+        conditions: list[Document] = [{"$or": in_scope}]
+        if cursor:
+            conditions.append({"_id": {"$gt": str(paging.decode(cursor, 1)[0])}})
+        results = self.collection.find({"$and": conditions}, {"number": 1, "name": 1, "grants": 1})
+        return fetch_page(results.sort("_id", 1), limit, "_id")
+
+    def count_role_holders(self, limit: int) -> int:
+        return self.collection.count_documents({"grants.0": {"$exists": True}}, limit=limit)
 
     def has_administrator(self, session: ClientSession | None = None) -> bool:
         """Return whether anybody holds the administrator role, at any level."""
@@ -88,13 +208,13 @@ class People:
         query = {"grants": grant, "status": "active", "_id": {"$ne": than}}
         return self.collection.find_one(query, {"_id": 1}, session=session) is not None
 
-    def find_by_phone(self, phone: str) -> list[Document]:
+    def find_by_phone(self, phone: str) -> list[Volunteer]:
         """Return the volunteers with this phone number, excluding those who have left."""
         return list(
             self.collection.find({"phone": phone, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
         )
 
-    def find_by_number(self, number: str) -> list[Document]:
+    def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left."""
         return list(
             self.collection.find({"number": number, "status": {"$ne": "left"}}, WITHOUT_OUTBOX)
@@ -110,17 +230,19 @@ class People:
         )
         return {index: row["_id"] for row in rows for index in row["identity"]["indexes"]}
 
-    def iter_in_subtree(self, path: str) -> Iterator[Document]:
+    def iter_in_subtree(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers whose stored path is at or below ``path``."""
         yield from self.collection.find({"organisation_path": starts_with(path)}, WITHOUT_OUTBOX)
 
-    def with_roles_below(self, path: str) -> Iterator[Document]:
+    def with_roles_below(self, path: str) -> Iterator[Volunteer]:
         """Yield the volunteers with a role at or below ``path``."""
         yield from self.collection.find(
             {"grants.organisation_path": starts_with(path)}, WITHOUT_OUTBOX
         )
 
-    def iter_with_outdated_keys(self, version: int, index_versions: set[str]) -> Iterator[Document]:
+    def iter_with_outdated_keys(
+        self, version: int, index_versions: set[str]
+    ) -> Iterator[Volunteer]:
         """Yield the volunteers whose ID number is encrypted or indexed with other key versions."""
         patterns = [
             {"identity.indexes": starts_with(f"{index_version}:")}
@@ -133,7 +255,7 @@ class People:
         }
         yield from self.collection.find({"$nor": [fresh]}, {"identity": 1})
 
-    def save_reencrypted(self, person: Document, sealed: Document) -> bool:
+    def save_reencrypted(self, person: Volunteer, sealed: EncryptedIdentity) -> bool:
         """Store a re-encrypted ID document; return False if it changed concurrently."""
         result = self.collection.update_one(
             {"_id": person["_id"], "identity.cipher": person["identity"]["cipher"]},
@@ -141,13 +263,13 @@ class People:
         )
         return bool(result.matched_count)
 
-    def complete(self, person: Document, at: datetime) -> Document:
+    def complete(self, person: Volunteer, at: datetime) -> Volunteer:
         """Add the search fields and the registration event to a new record."""
-        record = {**person, **derive_search_fields(person)}
+        record: Volunteer = {**person, **_derive_search_fields(person)}
         event = fact(VolunteerRegistered, record["_id"], event_payload(record), at=at)
-        return {**record, "outbox": [event]}
+        return with_event(record, event)
 
-    def insert(self, person: Document, session: ClientSession | None = None) -> None:
+    def insert(self, person: Volunteer, session: ClientSession | None = None) -> None:
         """Insert a volunteer. Unique indexes raise AlreadyRegistered, NumberTaken, SameCommand."""
         try:
             self.collection.insert_one(person, session=session)
@@ -157,22 +279,22 @@ class People:
                 raise error_class() from None
             raise
 
-    def insert_many(self, people: Sequence[Document], session: ClientSession) -> None:
+    def insert_many(self, people: Sequence[Volunteer], session: ClientSession) -> None:
         """Insert volunteers in a transaction. The caller must check for duplicates first."""
         self.collection.insert_many(list(people), session=session)
 
     def change(
         self,
-        person: Document,
-        changes: dict[str, Any],
+        person: Volunteer,
+        changes: VolunteerChanges,
         *,
         told: str,
         at: datetime,
         session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
-    ) -> Document:
+    ) -> Volunteer:
         """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
-        updates = {**changes, **derive_search_fields(changes)}
+        updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}
         event = fact(VolunteerChanged, person["_id"], state, at=at)
@@ -189,9 +311,12 @@ class People:
         )
 
     def change_silently(
-        self, person: Document, changes: dict[str, Any], session: ClientSession | None = None,
+        self,
+        person: Volunteer,
+        changes: VolunteerChanges,
+        session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
-    ) -> Document:  # fmt: skip
+    ) -> Volunteer:
         """Save private fields (roles, passwords) without volunteer_changed. Raises Changed."""
         return save(self.collection, person, changes, events, session)
 
@@ -204,3 +329,52 @@ class People:
     reseal = save_reencrypted
     sealed_with_other_keys = iter_with_outdated_keys
     tell = append_event
+
+def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:
+    """Derive name spellings, the reversed phone number and ancestor IDs from the given fields."""
+    result: SearchFields = {}
+    if "name" in fields:
+        result |= name_search_fields(fields["name"])
+    if "phone" in fields:
+        phone = fields["phone"]
+        result["phone_reversed"] = national_digits(phone)[::-1] if phone else None
+    if "organisation_path" in fields:
+        result["ancestors"] = split_path(fields["organisation_path"])
+    return result
+
+
+def _build_conditions(filters: Search) -> list[Document]:
+    """Build the query conditions, using only exact and prefix matches so that indexes apply."""
+    conditions = [within(filters.paths)]
+    if filters.organisation_path:
+        conditions.append({"ancestors": split_path(filters.organisation_path)[-1]})
+    if filters.q:
+        conditions.append(_name_condition(filters.q))
+    if filters.phone_tail:
+        conditions.append({"phone_reversed": starts_with(filters.phone_tail[::-1])})
+    if filters.unverified:
+        conditions.append({"identity.kind": UNVERIFIED})
+    if filters.provisional:
+        conditions.append(_PROVISIONAL)
+    exact = {"number": filters.number, "status": filters.status, "team_ids": filters.team_id}
+    conditions += [{key: value} for key, value in exact.items() if value is not None]
+    return conditions
+
+
+def _name_condition(q: str) -> Document:
+    """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
+    term = normalise_query(q)
+    if not term:
+        return {"_id": None}
+    folded = letters(term) or term
+    alternatives = [
+        {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
+    ]
+    if not any(is_han(letter) for letter in term):
+        alternatives.append({"pinyin": starts_with(folded)})
+    return {"$or": alternatives}
+
+
+def _cursor_condition(last: list[Any], field: str, direction: int) -> Document:
+    operator = "$gt" if direction == 1 else "$lt"
+    return {"$or": [{field: {operator: last[0]}}, {field: last[0], "_id": {operator: last[1]}}]}

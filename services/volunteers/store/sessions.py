@@ -72,6 +72,10 @@ class Sessions:
         )
         return (record, f"{session_id}.{next_secret}") if record else None
 
+    def find_own(self, session_id: str, volunteer_id: str) -> Document | None:
+        """Return the session if it belongs to this volunteer."""
+        return self.collection.find_one({"_id": session_id, "volunteer_id": volunteer_id})
+
     def find_by_token(self, token: str) -> Document | None:
         """Return the session that issued this token, even if it has since been rotated."""
         session_id, _, secret = token.partition(".")

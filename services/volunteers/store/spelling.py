@@ -5,9 +5,9 @@ import re
 from collections.abc import Callable
 from functools import cache
 from itertools import islice, product
-from typing import Any
 
 from services.volunteers.domain.names import name_suffixes
+from services.volunteers.domain.records import SearchFields
 from shared.storage.names import letters
 
 _MAX_READINGS = 24
@@ -44,7 +44,7 @@ def _syllables(name: str) -> list[tuple[str, ...]]:
     return list(islice(product(*choices), _MAX_READINGS))
 
 
-def name_search_fields(name: str) -> dict[str, Any]:
+def name_search_fields(name: str) -> SearchFields:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
     variants, suffixes = readings(name), name_suffixes(name)
     terms = list(dict.fromkeys([*suffixes, *map(letters, suffixes)]))

@@ -5,7 +5,6 @@ from datetime import datetime
 from typing import Any
 
 from services.volunteers.store import Store
-from shared import paging
 from shared.storage.mongo import Document
 
 
@@ -13,7 +12,7 @@ def list_by_subject(
     volunteer_id: str, store: Store, *, cursor: str | None, limit: int
 ) -> dict[str, Any]:
     """Return a page of accesses to a volunteer's data, newest first. Raises CursorInvalid."""
-    rows, next_cursor = _load_page({"about": volunteer_id}, store, cursor, limit)
+    rows, next_cursor = store.accesses.list_page("about", volunteer_id, cursor, limit)
     return {"items": _serialise_entries(rows, store), "next_cursor": next_cursor}
 
 
@@ -24,12 +23,11 @@ def list_by_actor(
 
     Only volunteers within ``paths`` are named. Raises CursorInvalid.
     """
-    rows, next_cursor = _load_page({"by": volunteer_id}, store, cursor, limit)
+    rows, next_cursor = store.accesses.list_page("by", volunteer_id, cursor, limit)
     subject_ids = {subject_id for row in rows for subject_id in row["about"]}
-    fields = {"name": 1, "organisation_path": 1}
     names = {
         user["_id"]: user["name"]
-        for user in store.people.collection.find({"_id": {"$in": list(subject_ids)}}, fields)
+        for user in store.people.find_many(subject_ids, "name", "organisation_path")
         if any(user["organisation_path"].startswith(path) for path in paths)
     }
     items = []
@@ -42,45 +40,20 @@ def list_by_actor(
     return {"items": items, "next_cursor": next_cursor}
 
 
-def _load_page(
-    query: dict[str, Any], store: Store, cursor: str | None, limit: int
-) -> tuple[list[Document], str | None]:
-    """Return a page of log entries and the next cursor."""
-    if cursor:
-        query = {**query, "_id": {"$lt": str(paging.decode(cursor, 1)[0])}}
-    rows = list(store.accesses.collection.find(query).sort("_id", -1).limit(limit + 1))
-    has_more, rows = len(rows) > limit, rows[:limit]
-    return rows, paging.encode([rows[-1]["_id"]]) if has_more else None
-
-
 def codes(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str, Any]]:
     """Return the latest five sign-in code events (issued, used, confirmed) since ``after``.
 
     They are shown on the volunteer's profile because a code gives its issuer account access.
     """
-    query = {
-        "about": volunteer_id,
-        "what": {"$in": ["sign_in_code", "sign_in_code_used", "vouched"]},
-        "at": {"$gte": after},
-    }
-    entries = store.accesses.collection.find(query, {"about": 0}).sort("_id", -1)
-    return _serialise_entries(list(entries.limit(5)), store)
+    return _serialise_entries(store.accesses.list_code_events(volunteer_id, after, limit=5), store)
 
 
 def _serialise_entries(rows: Sequence[Document], store: Store) -> list[dict[str, Any]]:
     """Serialise log entries with each actor's name and organisation."""
-    people = {
-        person["_id"]: person
-        for person in store.people.collection.find(
-            {"_id": {"$in": [row["by"] for row in rows]}}, {"name": 1, "organisation_id": 1}
-        )
-    }
-    offices = {
-        office["_id"]: office["name"]
-        for office in store.organisations.collection.find(
-            {"_id": {"$in": [user["organisation_id"] for user in people.values()]}}, {"name": 1}
-        )
-    }
+    actors = store.people.find_many((row["by"] for row in rows), "name", "organisation_id")
+    people = {actor["_id"]: actor for actor in actors}
+    nodes = store.organisations.find_many(actor["organisation_id"] for actor in actors)
+    offices = {node["_id"]: node["name"] for node in nodes}
     items = []
     for row in rows:
         person = people.get(row["by"])

@@ -3,12 +3,9 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from services.volunteers.domain.organisations import split_path
-from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.store import Store
-from services.volunteers.store.people_indexes import PROVISIONAL
+from services.volunteers.store.people import Search
 from shared.imports import jobs
-from shared.storage.mongo import Document
 
 _MAX_COUNT = 1000
 
@@ -19,17 +16,10 @@ def count_pending(store: Store, paths: Sequence[str], at: datetime) -> dict[str,
     The keys are "imports" (previewed but not confirmed), "suspended", "unverified" (no ID document)
     and "provisional" (password set by code and not yet confirmed).
     """
-    scope: Document = {}
-    if "/" not in paths:
-        scope = {"ancestors": {"$in": [split_path(path)[-1] for path in paths]}}
-    people = store.people.collection
-
-    def count(**filters: object) -> int:
-        return people.count_documents({**scope, **filters}, limit=_MAX_COUNT)
-
+    count = store.people.count
     return {
         "imports": jobs.count_pending_previews(store.database, "volunteers", paths, at),
-        "suspended": count(status="suspended"),
-        "unverified": count(**{"identity.kind": UNVERIFIED, "status": "active"}),
-        "provisional": count(**PROVISIONAL, status="active"),
+        "suspended": count(Search(paths=paths, status="suspended"), _MAX_COUNT),
+        "unverified": count(Search(paths=paths, status="active", unverified=True), _MAX_COUNT),
+        "provisional": count(Search(paths=paths, status="active", provisional=True), _MAX_COUNT),
     }

@@ -7,8 +7,9 @@ import pytest
 
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
+from services.volunteers.store.people import Search
 from services.volunteers.views.pending import count_pending
-from services.volunteers.views.people import Search, search
+from services.volunteers.views.people import search
 from shared.storage.mongo import Db
 
 AT, PEOPLE = datetime(2026, 1, 1, tzinfo=UTC), 600

@@ -15,6 +15,7 @@ from services.volunteers.domain.backoff import (
     RESET_CODE_MINUTES,
 )
 from services.volunteers.domain.numbers import is_volunteer_number
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.accounts.set_password import is_password_retry, replace_password
 from services.volunteers.operations.accounts.sign_in import SeveralAccounts
 from services.volunteers.settings import VolunteerSettings
@@ -23,7 +24,6 @@ from services.volunteers.store.phones import can_receive_sms, parse_phone
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.refusal import Conflict, Invalid
-from shared.storage.mongo import Document
 from shared.storage.outbox import fact
 from shared.storage.repeats import is_repeat
 
@@ -132,7 +132,7 @@ def _parse_login(raw_login: object, settings: VolunteerSettings) -> str:
     )
 
 
-def _find_accounts(login: str, store: Store) -> list[Document]:
+def _find_accounts(login: str, store: Store) -> list[Volunteer]:
     return (
         store.people.find_by_number(login)
         if is_volunteer_number(login)
@@ -140,7 +140,7 @@ def _find_accounts(login: str, store: Store) -> list[Document]:
     )
 
 
-def _issue_code(people: Sequence[Document], by: str, store: Store, at: datetime) -> None:
+def _issue_code(people: Sequence[Volunteer], by: str, store: Store, at: datetime) -> None:
     """Issue one code for all the accounts. It is hashed even for none, to equalise timing."""
     code = f"{secrets.randbelow(10**6):06}"
     hashed = store.passwords.hash(code)

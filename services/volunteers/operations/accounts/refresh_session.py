@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.accounts.sign_in import SessionTokens, signed
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
@@ -47,7 +48,7 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
 
 
 def _is_idle(
-    session: Document, person: Document, settings: VolunteerSettings, at: datetime
+    session: Document, person: Volunteer, settings: VolunteerSettings, at: datetime
 ) -> bool:
     """Return whether a coordinator's or administrator's session has passed the idle timeout."""
     is_staff = any(grant["role"] in ("coordinator", "administrator") for grant in person["grants"])

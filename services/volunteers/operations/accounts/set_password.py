@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import SignInCode, Volunteer, VolunteerChanges
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.domain.volunteers import StandingUnfit
 from services.volunteers.store import Store
@@ -22,7 +23,6 @@ from services.volunteers.store.records import again
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, fact
 from shared.storage.repeats import is_repeat
 
@@ -75,7 +75,7 @@ def issue_sign_in_code(
     at = context.clock()
     expires_at = at + timedelta(days=context.settings.sign_in_code_days)
 
-    def work() -> Document:
+    def work() -> Volunteer:
         person = context.store.people.get(volunteer_id)
         actor.must_reach("coordinator", person["organisation_path"])
         issuer = context.store.people.get_actor(actor.volunteer_id)
@@ -89,7 +89,7 @@ def issue_sign_in_code(
             "volunteer_id": volunteer_id,
         }
         event = fact(SignInCodeIssued, volunteer_id, payload, at=at)
-        stored_code = {"hash": hashed, "expires_at": expires_at, "by": issuer["_id"]}
+        stored_code: SignInCode = {"hash": hashed, "expires_at": expires_at, "by": issuer["_id"]}
         return context.store.people.change_silently(
             person, {"sign_in_code": stored_code}, events=[event]
         )
@@ -123,13 +123,13 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
     context.store.accesses.record(stored_code["by"], [accounts[0]["_id"]], "sign_in_code_used", at)
 
 
-def credential_changed_event(person: Document, what: str, at: datetime) -> OutboxEntry:
+def credential_changed_event(person: Volunteer, what: str, at: datetime) -> OutboxEntry:
     """Build the event that alerts the owner, at their previous email, to a credential change."""
     payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
     return fact(SignInChanged, person["_id"], payload, at=at)
 
 
-def is_password_retry(person: Document, new: str, store: Store) -> bool:
+def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
     """Return whether this is a retry of a command that already set this password.
 
     Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
@@ -137,7 +137,9 @@ def is_password_retry(person: Document, new: str, store: Store) -> bool:
     return is_repeat(person) and store.passwords.fits(new, person["password_hash"])
 
 
-def replace_password(volunteer_id: str, new: str, context: Context, **extra: str) -> None:
+def replace_password(
+    volunteer_id: str, new: str, context: Context, *, provisional_by: str | None = None
+) -> None:
     """Validate, hash and save a new password, and end all sessions.
 
     An ordinary change keeps ``provisional_by``, because an account hijacker could make one too.
@@ -153,7 +155,9 @@ def replace_password(volunteer_id: str, new: str, context: Context, **extra: str
 
     def work(session: ClientSession) -> None:
         latest = context.store.people.get(volunteer_id, session)
-        changes = {"password_hash": hashed, "sign_in_code": None, **extra}
+        changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
+        if provisional_by is not None:
+            changes["provisional_by"] = provisional_by
         at = context.clock()
         events = [credential_changed_event(latest, "password", at)]
         context.store.people.change_silently(latest, changes, session, events)

@@ -10,13 +10,13 @@ from services.volunteers.domain.backoff import (
     FREE_ATTEMPTS_PER_ACCOUNT,
     MAX_ACCOUNT_DELAY_SECONDS,
 )
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.accounts.confirm_password import confirm_password
 from services.volunteers.operations.accounts.set_password import credential_changed_event
 from services.volunteers.store import Store
 from services.volunteers.store.second_factors import provisioning_uri
 from shared.auth import Identity
 from shared.refusal import Forbidden, Invalid
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -42,7 +42,7 @@ class NotForHerself(Forbidden):
 
 
 def check_one_time_code(
-    person: Document, code: str | None, address: str, *, store: Store, at: datetime
+    person: Volunteer, code: str | None, address: str, *, store: Store, at: datetime
 ) -> None:
     """Verify a one-time code, with its own rate limit since the password was already correct.
 
@@ -93,7 +93,7 @@ def turn_off_second_factor(password: str | None, *, actor: Identity, context: Co
     _remove(actor.volunteer_id, actor, context)
 
 
-def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Reset two-step verification for a volunteer who lost their device; notify and log it.
 
     Raises NotForHerself, OutOfScope, RanksAbove.
@@ -109,8 +109,8 @@ def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context)
     return _remove(volunteer_id, actor, context)
 
 
-def _remove(volunteer_id: str, actor: Identity, context: Context) -> Document:
-    def work(session: ClientSession) -> Document:
+def _remove(volunteer_id: str, actor: Identity, context: Context) -> Volunteer:
+    def work(session: ClientSession) -> Volunteer:
         person = context.store.people.get(volunteer_id, session)
         if not person.get("second_factor") or is_repeat(person):
             return person
@@ -121,7 +121,7 @@ def _remove(volunteer_id: str, actor: Identity, context: Context) -> Document:
 
 
 def _notify_and_sign_out(
-    person: Document, actor: Identity, context: Context, session: ClientSession
+    person: Volunteer, actor: Identity, context: Context, session: ClientSession
 ) -> None:
     """Notify the owner, and end every session but the one that made the change."""
     at = context.clock()

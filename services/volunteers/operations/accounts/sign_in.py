@@ -11,6 +11,7 @@ from services.volunteers.domain.backoff import (
     MAX_ACCOUNT_DELAY_SECONDS,
 )
 from services.volunteers.domain.numbers import is_volunteer_number
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.accounts.set_second_factor import check_one_time_code
 from services.volunteers.operations.accounts.sign_out import sign_out
 from services.volunteers.settings import VolunteerSettings
@@ -20,7 +21,6 @@ from services.volunteers.store.throttles import TooManyTries
 from shared.auth import Grant, Identity
 from shared.logs import logger
 from shared.refusal import Changed, Conflict, Invalid
-from shared.storage.mongo import Document
 from shared.tokens import NotSignedIn, sign
 
 
@@ -138,11 +138,11 @@ class _SignInAttempt:
         )
 
 
-def _credentials_version(person: Document) -> tuple[datetime | None, datetime | None]:
+def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime | None]:
     return person.get("not_before"), (person.get("second_factor") or {}).get("since")
 
 
-def _check_second_factor(person: Document, attempt: _SignInAttempt) -> None:
+def _check_second_factor(person: Volunteer, attempt: _SignInAttempt) -> None:
     """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
     code, address = attempt.credentials.one_time_code, attempt.credentials.address
     try:
@@ -173,7 +173,7 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
 
 
 def signed(
-    person: Document, refresh_token: str, settings: VolunteerSettings, at: datetime
+    person: Volunteer, refresh_token: str, settings: VolunteerSettings, at: datetime
 ) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
     minutes = settings.access_token_minutes
@@ -183,7 +183,7 @@ def signed(
     return SessionTokens(person["_id"], token, at + timedelta(minutes=minutes), refresh_token)
 
 
-def build_identity(person: Document) -> Identity:
+def build_identity(person: Volunteer) -> Identity:
     """Build the token's identity. Suspended and provisional accounts get no roles."""
     provisional = person.get("provisional_by") is not None
     grants = person["grants"] if person["status"] == "active" and not provisional else []
@@ -198,7 +198,7 @@ def build_identity(person: Document) -> Identity:
     )
 
 
-def _find_accounts(login: str, store: Store) -> list[Document]:
+def _find_accounts(login: str, store: Store) -> list[Volunteer]:
     """Return the accounts with this phone or volunteer number that have a password."""
     accounts = (
         store.people.find_by_number(login)
@@ -208,7 +208,7 @@ def _find_accounts(login: str, store: Store) -> list[Document]:
     return [person for person in accounts if person["password_hash"]]
 
 
-def _match_password(accounts: Sequence[Document], password: str, store: Store) -> list[Document]:
+def _match_password(accounts: Sequence[Volunteer], password: str, store: Store) -> list[Volunteer]:
     """Return the accounts that match the password. With none, a dummy check equalises timing."""
     if not accounts:
         store.passwords.fits(password, None)
@@ -217,7 +217,7 @@ def _match_password(accounts: Sequence[Document], password: str, store: Store) -
     ]
 
 
-def _rehash_if_outdated(person: Document, password: str, store: Store) -> None:
+def _rehash_if_outdated(person: Volunteer, password: str, store: Store) -> None:
     """Rehash the password if the hash parameters changed. On a write conflict, skip it."""
     if store.passwords.needs_rehash(person["password_hash"]):
         try:

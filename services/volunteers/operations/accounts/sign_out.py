@@ -20,10 +20,7 @@ def sign_out(token: str, *, context: Context) -> None:
 
 def end_session(session_id: str, *, actor: Identity, context: Context) -> None:
     """End one of the actor's sessions. Unknown IDs and other users' sessions are ignored."""
-    user_session = context.store.sessions.collection.find_one(
-        {"_id": session_id, "volunteer_id": actor.volunteer_id}
-    )
-    if user_session:
+    if user_session := context.store.sessions.find_own(session_id, actor.volunteer_id):
         context.store.transaction(
             lambda session: context.store.sessions.end(user_session, context.clock(), session)
         )

@@ -6,10 +6,10 @@ the volunteer's identity in person. Until then the account is provisional.
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.store.records import again
 from shared.auth import Identity
 from shared.refusal import Conflict, Forbidden
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -37,13 +37,13 @@ class NothingToVouch(Conflict):
     en = "This volunteer's password does not need confirming, or has already been confirmed."
 
 
-def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Clear the provisional flag and log who did so. Takes effect with the next token.
 
     Raises OutOfScope, RanksAbove, VouchesForHerself, IssuerVouches, NothingToVouch.
     """
 
-    def work() -> Document:
+    def work() -> Volunteer:
         person = context.store.people.get(volunteer_id)
         actor.must_reach("coordinator", person["organisation_path"])
         if actor.volunteer_id == volunteer_id:

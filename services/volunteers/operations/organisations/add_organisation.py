@@ -7,10 +7,10 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import build_path, check_placement, parse_area_code
+from services.volunteers.domain.records import Organisation
 from services.volunteers.store.districts import is_district
 from shared.auth import Identity
 from shared.ids import command_id
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -25,14 +25,16 @@ class NewOrganisation:
     code: str | None = None
 
 
-def add_organisation(details: NewOrganisation, *, actor: Identity, context: Context) -> Document:
+def add_organisation(
+    details: NewOrganisation, *, actor: Identity, context: Context
+) -> Organisation:
     """Create and return an organisation.
 
     Raises OutOfScope, NoSuchOrganisation, LevelMisplaced, CodeUnknown, OrganisationExists.
     """
     node_id = command_id()
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Organisation:
         context.store.organisations.lock(session)
         if existing := context.store.organisations.find(node_id, session):
             return existing
@@ -50,8 +52,8 @@ def add_organisation(details: NewOrganisation, *, actor: Identity, context: Cont
 
 
 def new_node(
-    node_id: str, name: str, level: str, code: str | None, parent: Document | None, at: datetime
-) -> Document:
+    node_id: str, name: str, level: str, code: str | None, parent: Organisation | None, at: datetime
+) -> Organisation:
     """Build the document for a new organisation."""
     return {
         "_id": node_id,

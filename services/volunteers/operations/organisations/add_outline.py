@@ -12,12 +12,12 @@ from services.volunteers.domain.outlines import (
     line_error,
     parse_outline,
 )
+from services.volunteers.domain.records import Organisation
 from services.volunteers.operations.organisations.add_organisation import new_node
 from services.volunteers.store.districts import is_district
 from shared.auth import Identity
 from shared.ids import id_from, new_id
 from shared.refusal import Refusal
-from shared.storage.mongo import Document
 
 
 def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context) -> int:
@@ -57,8 +57,8 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
 
 
 def _create_from_line(
-    line: Line, parent: Document, context: Context, session: ClientSession
-) -> Document:
+    line: Line, parent: Organisation, context: Context, session: ClientSession
+) -> Organisation:
     level = level_below(parent["level"], line.unit)
     check_placement(level, parent)
     check_level(line, level)

@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain.organisations import check_placement, parse_area_code
+from services.volunteers.domain.records import Organisation, RoleGrant, Volunteer
 from services.volunteers.domain.roles import ROLES
 from services.volunteers.domain.setup import AlreadySetUp
 from services.volunteers.operations.organisations.add_organisation import new_node
@@ -21,7 +22,6 @@ from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.phones import parse_phone
 from shared.ids import id_from
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,8 +52,8 @@ class BootstrapPlan:
 class BootstrapResult:
     """The resulting organisations by name, and accounts in plan order."""
 
-    organisations: dict[str, Document]
-    people: list[Document]
+    organisations: dict[str, Organisation]
+    people: list[Volunteer]
 
 
 def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> BootstrapResult:
@@ -62,7 +62,7 @@ def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> Bootstra
     Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
     """
     store, at = context.store, context.clock()
-    tree: dict[str, Document] = {}
+    tree: dict[str, Organisation] = {}
     new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
     ids = [first_person_id(person, context) for person in plan.people]
     new_people = [
@@ -95,12 +95,12 @@ def name_site(name: str, store: Store, at: datetime, session: ClientSession) -> 
 
 def _missing_nodes(
     planned: Mapping[str, Any],
-    parent: Document | None,
+    parent: Organisation | None,
     ancestor_names: tuple[str, ...],
-    tree: dict[str, Document],
+    tree: dict[str, Organisation],
     store: Store,
     at: datetime,
-) -> Iterator[Document]:
+) -> Iterator[Organisation]:
     """Add the planned node and its descendants to ``tree``; yield those not stored yet."""
     name = planned["name"]
     if name in tree:
@@ -125,8 +125,8 @@ def first_person_id(planned: InitialAccount, context: Context) -> str:
 
 
 def build_first_person(
-    planned: InitialAccount, tree: Mapping[str, Document], context: Context
-) -> Document:
+    planned: InitialAccount, tree: Mapping[str, Organisation], context: Context
+) -> Volunteer:
     """Validate a person and build the record with roles and password. Needs no database."""
     at, organisation = context.clock(), tree[planned.organisation]
     registration = Registration(
@@ -148,7 +148,7 @@ def build_first_person(
     return context.store.people.complete(person, at)
 
 
-def first_grant(role: str, organisation: Document, at: datetime) -> Document:
+def first_grant(role: str, organisation: Organisation, at: datetime) -> RoleGrant:
     """Build a role grant issued by the system rather than by a user."""
     if role not in ROLES:
         raise ValueError(f"unknown role: {role}")

@@ -14,16 +14,17 @@ from services.volunteers.domain.organisations import (
     check_move,
     parse_area_code,
 )
+from services.volunteers.domain.records import Organisation, OrganisationChanges
 from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
+from services.volunteers.store.records import changed_fields
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
 def change_organisation(
     organisation_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
-) -> Document:
+) -> Organisation:
     """Apply a partial update of name, code, parent_id or status and return the organisation.
 
     Descendants are moved or closed in the same transaction. Within seconds their events are
@@ -31,12 +32,15 @@ def change_organisation(
     MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Organisation:
         context.store.organisations.lock(session)
         at = context.clock()
         node = context.store.organisations.get(organisation_id, session)
         actor.must_reach("administrator", node["path"])
-        updates = {key: patch[key] for key in ("name", "status") if key in patch}
+        updates: OrganisationChanges = {}
+        for key in ("name", "status"):
+            if key in patch:
+                updates[key] = patch[key]
         if "code" in patch:
             updates["code"] = parse_area_code(node["level"], patch["code"], is_district)
         if patch.get("parent_id", node["parent_id"]) != node["parent_id"]:
@@ -44,7 +48,7 @@ def change_organisation(
             updates["moved_from"] = [*node.get("moved_from", ()), {"path": node["path"], "at": at}]
         if updates.get("status") == "active":
             _check_parent_open({**node, **updates}, context.store, session)
-        changes = {key: value for key, value in updates.items() if node.get(key) != value}
+        changes = changed_fields(node, updates)
         if not changes:
             return node
         _cascade(node, changes, context.store, session)
@@ -55,8 +59,10 @@ def change_organisation(
     return changed
 
 
-def _cascade(node: Document, changes: Document, store: Store, session: ClientSession) -> None:
-    path, closing = str({**node, **changes}["path"]), changes.get("status") == "closed"
+def _cascade(
+    node: Organisation, changes: OrganisationChanges, store: Store, session: ClientSession
+) -> None:
+    path, closing = changes.get("path", node["path"]), changes.get("status") == "closed"
     if not closing and path == node["path"]:
         return
     if (
@@ -68,19 +74,19 @@ def _cascade(node: Document, changes: Document, store: Store, session: ClientSes
 
 
 def _plan_move(
-    node: Document,
+    node: Organisation,
     parent_id: str,
     actor: Identity,
     store: Store,
     session: ClientSession,
-) -> dict[str, Any]:
+) -> OrganisationChanges:
     parent = store.organisations.get_active(parent_id, session, field="parent_id")
     actor.must_reach("administrator", parent["path"])
     check_move(node, parent, store.organisations.levels_below(node["path"], session))
     return {"parent_id": parent_id, "path": build_path(node["_id"], parent)}
 
 
-def _check_parent_open(node: Mapping[str, Any], store: Store, session: ClientSession) -> None:
+def _check_parent_open(node: Organisation, store: Store, session: ClientSession) -> None:
     if node["parent_id"] is None:
         return
     if store.organisations.get(node["parent_id"], session)["status"] != "active":

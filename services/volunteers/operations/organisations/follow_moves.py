@@ -4,6 +4,7 @@ from contextlib import suppress
 from datetime import timedelta
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import RoleGrant, VolunteerChanges
 from services.volunteers.operations.organisations.publish_cascade import publish_cascaded_changes
 from services.volunteers.store import Store
 from shared.refusal import Changed
@@ -51,7 +52,7 @@ def _update_people(old_path: str, paths: _PathCache, context: Context) -> int:
         path = paths.get(person["organisation_id"])
         if path != person["organisation_path"]:
             with suppress(Changed):
-                changes = {"organisation_path": path}
+                changes: VolunteerChanges = {"organisation_path": path}
                 context.store.people.change(person, changes, told="details", at=context.clock())
                 changed += 1
     return changed
@@ -71,7 +72,7 @@ def _update_teams(old_path: str, paths: _PathCache, context: Context) -> int:
 def _update_roles(old_path: str, paths: _PathCache, store: Store) -> int:
     changed = 0
     for person in store.people.with_roles_below(old_path):
-        grants = [
+        grants: list[RoleGrant] = [
             {**grant, "organisation_path": paths.get(grant["organisation_id"])}
             for grant in person["grants"]
         ]

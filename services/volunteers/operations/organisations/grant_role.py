@@ -6,11 +6,11 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import RoleGrant, Volunteer, VolunteerChanges
 from services.volunteers.domain.teams import NotActive
 from services.volunteers.operations.people.change_status import check_not_last_administrator
 from services.volunteers.store.records import again
 from shared.auth import Identity
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -23,7 +23,7 @@ class RoleAssignment:
     organisation_id: str
 
 
-def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Document:
+def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
     """Grant a role and return the holder. It takes effect with their next token.
 
     Permission is checked against the actor's stored roles. Raises OwnRole, RoleNotYours, NotActive.
@@ -31,7 +31,7 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
     if assignment.volunteer_id == actor.volunteer_id:
         raise roles.OwnRole(field="volunteer_id")
 
-    def work() -> Document:
+    def work() -> Volunteer:
         organisation = context.store.organisations.get_active(
             assignment.organisation_id, field="organisation_id"
         )
@@ -43,14 +43,14 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         if person["status"] != "active":
             raise NotActive(name=person["name"])
         by, at = actor.volunteer_id, context.clock()
-        grant = {
+        grant: RoleGrant = {
             "role": assignment.role,
             "organisation_id": organisation["_id"],
             "organisation_path": organisation["path"],
             "by": by,
             "at": at,
         }
-        changes = {
+        changes: VolunteerChanges = {
             "grants": roles.with_role(person["grants"], grant),
             "role_history": [*roles.history(person), roles.step("given", grant, by=by, at=at)],
         }
@@ -59,14 +59,14 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
     return again(work)
 
 
-def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Document:
+def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
     """Revoke a role, if held, and return the volunteer.
 
     Their access tokens are revoked but their sessions continue. Anyone may give up their own role.
     Raises RoleNotYours, LastAdministrator.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Volunteer:
         organisation = context.store.organisations.get(assignment.organisation_id, session)
         person = context.store.people.get(assignment.volunteer_id, session)
         if assignment.volunteer_id != actor.volunteer_id:

@@ -2,19 +2,19 @@
 
 from services.volunteers.context import Context
 from services.volunteers.domain import teams
+from services.volunteers.domain.records import Team, Volunteer
 from services.volunteers.store.records import again
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
-def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Add a member idempotently and return their record.
 
     The actor must lead the team or manage its organisation. Raises OutOfScope, Outsider,
     TeamDissolved, NotActive, TooManyTeams.
     """
 
-    def work() -> Document:
+    def work() -> Volunteer:
         team = context.store.teams.get(team_id)
         _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
@@ -25,10 +25,10 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
     return again(work)
 
 
-def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Remove a member; anyone may remove themselves. Raises OutOfScope, LeaderStays."""
 
-    def work() -> Document:
+    def work() -> Volunteer:
         team = context.store.teams.get(team_id)
         if actor.volunteer_id != volunteer_id:
             _check_actor(team, actor)
@@ -38,12 +38,12 @@ def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Con
     return again(work)
 
 
-def _check_actor(team: Document, actor: Identity) -> None:
+def _check_actor(team: Team, actor: Identity) -> None:
     if actor.volunteer_id not in team["leader_ids"]:
         actor.must_reach("organiser", team["organisation_path"])
 
 
-def _save(person: Document, team_ids: list[str], context: Context) -> Document:
+def _save(person: Volunteer, team_ids: list[str], context: Context) -> Volunteer:
     if team_ids == person["team_ids"]:
         return person
     return context.store.people.change(

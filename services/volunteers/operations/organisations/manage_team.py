@@ -1,20 +1,20 @@
 """Create, edit, dissolve and restore teams."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.domain import teams
+from services.volunteers.domain.records import Team, TeamChanges, VolunteerChanges
 from services.volunteers.store import Store
 from services.volunteers.store.people import UnknownVolunteer
+from services.volunteers.store.records import changed_fields
 from shared.auth import Identity
 from shared.ids import command_id
 from shared.refusal import Invalid
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
@@ -34,12 +34,12 @@ class NewTeam:
     leader_ids: Sequence[str] = ()
 
 
-def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Document:
+def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Team:
     """Create a team. Raises OutOfScope, TeamExists, NoSuchLeader, NotActive, Outsider."""
     team_id = command_id()
     leaders = teams.check_leaders(details.leader_ids)
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Team:
         if existing := context.store.teams.find(team_id, session):
             return existing
         at = context.clock()
@@ -47,7 +47,7 @@ def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Docum
             details.organisation_id, session, field="organisation_id"
         )
         actor.must_reach("coordinator", organisation["path"])
-        team: Document = {
+        team: Team = {
             "_id": team_id,
             "name": details.name,
             "organisation_id": organisation["_id"],
@@ -64,16 +64,14 @@ def create_team(details: NewTeam, *, actor: Identity, context: Context) -> Docum
     return context.store.transaction(work)
 
 
-def change_team(
-    team_id: str, patch: Mapping[str, Any], *, actor: Identity, context: Context
-) -> Document:
+def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: Context) -> Team:
     """Apply a partial update of name, leader_ids or status and return the team.
 
     New leaders become members. A dissolved team stays in its members' records. Raises OutOfScope,
     TeamDissolved, TeamExists, NoSuchLeader, NotActive, Outsider.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Team:
         at = context.clock()
         team = context.store.teams.get(team_id, session)
         actor.must_reach("coordinator", team["organisation_path"])
@@ -84,11 +82,11 @@ def change_team(
                 raise teams.TeamDissolved()
             # A team can only be restored in an active organisation.
             context.store.organisations.get_active(team["organisation_id"], session, field="status")
-        updates = dict(patch)
+        updates = patch.copy()
         if "leader_ids" in patch:
             updates["leader_ids"] = teams.check_leaders(patch["leader_ids"])
             _add_leaders_as_members(team, updates["leader_ids"], actor, context.store, session, at)
-        changes = {key: value for key, value in updates.items() if team[key] != value}
+        changes = changed_fields(team, updates)
         if not changes:
             return team
         return context.store.teams.change(team, changes, at=at, session=session)
@@ -97,7 +95,7 @@ def change_team(
 
 
 def _add_leaders_as_members(
-    team: Document,
+    team: Team,
     leaders: Sequence[str],
     actor: Identity,
     store: Store,
@@ -112,5 +110,5 @@ def _add_leaders_as_members(
         teams.check_belongs(team, person, actor.reaches("organiser", person["organisation_path"]))
         team_ids = teams.join(team, person)
         if team_ids != person["team_ids"]:
-            changes = {"team_ids": team_ids}
+            changes: VolunteerChanges = {"team_ids": team_ids}
             store.people.change(person, changes, told="teams", at=at, session=session)

@@ -8,6 +8,7 @@ from services.volunteers.context import Context
 from services.volunteers.domain import documents
 from services.volunteers.domain.ages import GuardianNeeded, TooYoung
 from services.volunteers.domain.organisations import parse_area_code
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.domain.setup import (
     AdministratorTooYoung,
     AlreadySetUp,
@@ -23,7 +24,6 @@ from services.volunteers.operations.organisations.bootstrap import (
 from services.volunteers.operations.people.register_volunteer import Registration, build_person
 from services.volunteers.store.districts import is_district
 from shared.ids import command_id, new_id
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,7 +58,7 @@ def check_link(token: str, context: Context, session: ClientSession | None = Non
         raise SetupLinkInvalid()
 
 
-def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Document:
+def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunteer:
     """Write organisation, administrator and site name in one transaction; return the administrator.
 
     An organisation without an administrator, which a failed ``first-people`` of an earlier release
@@ -66,7 +66,7 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Documen
     """
     store, at, person_id = context.store, context.clock(), command_id()
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Volunteer:
         store.organisations.lock(session)
         if store.setup.completed_by(session) == person_id:  # the same form, sent twice
             return store.people.get(person_id, session)

@@ -1,7 +1,7 @@
 """Update or correct a volunteer's profile (Order 67, articles 12 and 13)."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Final
 
 from pymongo.errors import DuplicateKeyError
 
@@ -10,18 +10,18 @@ from services.volunteers.domain import documents, names, roles, volunteers
 from services.volunteers.domain.ages import AgeLimits, check_age
 from services.volunteers.domain.dates import parse_date
 from services.volunteers.domain.organisations import parse_residence_code
+from services.volunteers.domain.records import Guardian, Volunteer, VolunteerChanges
 from services.volunteers.operations.accounts.confirm_password import confirm_password
 from services.volunteers.operations.accounts.set_password import credential_changed_event
 from services.volunteers.operations.people.register_volunteer import check_phone, parse_guardian
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.phones import parse_phone
-from services.volunteers.store.records import again
+from services.volunteers.store.records import again, changed_fields
 from shared.auth import Identity
-from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 
-_VERBATIM_FIELDS = ("sex", "email", "wants_email", "language")
+_VERBATIM_FIELDS: Final = ("sex", "email", "wants_email", "language")
 
 
 def change_details(
@@ -31,7 +31,7 @@ def change_details(
     actor: Identity,
     context: Context,
     trust_recent_sign_in: bool = False,
-) -> Document:
+) -> Volunteer:
     """Apply a partial update and return the volunteer.
 
     The routes restrict the fields: only coordinators edit name, sex, birth date, ID document,
@@ -44,7 +44,7 @@ def change_details(
     if actor.volunteer_id == volunteer_id and "qualifications" in patch:
         raise volunteers.OwnQualification(field="qualifications")
 
-    def work() -> Document:
+    def work() -> Volunteer:
         person = context.store.people.get(volunteer_id)
         _check_actor(person, actor, context.store)
         if person["status"] == "left":
@@ -52,7 +52,7 @@ def change_details(
         updates = _parse_patch(person, patch, context)
         if "organisation_path" in updates and actor.volunteer_id != volunteer_id:
             actor.must_reach("coordinator", updates["organisation_path"])
-        changes = {key: value for key, value in updates.items() if person.get(key) != value}
+        changes = changed_fields(person, updates)
         if not changes:
             return person
         changed_contacts = [name for name in ("phone", "email") if name in changes]
@@ -72,8 +72,8 @@ def change_details(
 
 
 def _contact_editor_changes(
-    person: Document, changed_contacts: Sequence[str], actor: Identity, store: Store
-) -> dict[str, Any]:
+    person: Volunteer, changed_contacts: Sequence[str], actor: Identity, store: Store
+) -> VolunteerChanges:
     """Return the update that records who entered the phone and email (None for the owner).
 
     A reset code is only fully trusted if it goes to contact details that the owner entered.
@@ -86,8 +86,8 @@ def _contact_editor_changes(
 
 
 def _save(
-    person: Document, changes: dict[str, Any], events: Sequence[OutboxEntry], context: Context
-) -> Document:
+    person: Volunteer, changes: VolunteerChanges, events: Sequence[OutboxEntry], context: Context
+) -> Volunteer:
     change_type = "qualifications" if set(changes) == {"qualifications"} else "details"
     if "reached_by" in changes:
         context.store.own_codes.invalidate(person["_id"])
@@ -99,16 +99,18 @@ def _save(
         raise volunteers.AlreadyRegistered() from None
 
 
-def _check_actor(person: Document, actor: Identity, store: Store) -> None:
+def _check_actor(person: Volunteer, actor: Identity, store: Store) -> None:
     if actor.volunteer_id != person["_id"]:
         actor.must_reach("coordinator", person["organisation_path"])
         roles.check_rank(store.people.get_actor(actor.volunteer_id), person)
 
 
-def _parse_patch(person: Document, patch: Mapping[str, Any], context: Context) -> dict[str, Any]:
+def _parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) -> VolunteerChanges:
     """Normalise the submitted fields and validate them individually and in combination."""
-    updates = {key: patch[key] for key in _VERBATIM_FIELDS if key in patch}
-    updates |= volunteers.extract_profile_fields(patch)
+    updates: VolunteerChanges = {**volunteers.extract_profile_fields(patch)}
+    for key in _VERBATIM_FIELDS:
+        if key in patch:
+            updates[key] = patch[key]
     if "qualifications" in patch:
         updates["qualifications"] = volunteers.clean_tags(
             patch["qualifications"], field="qualifications"
@@ -131,17 +133,17 @@ def _parse_patch(person: Document, patch: Mapping[str, Any], context: Context) -
         }
     if patch.keys() & {"sex", "birth_date", "identity", "guardian"}:
         updates |= _parse_identity_fields(person, patch, context)
-    merged = {**person, **updates}
+    merged: Volunteer = {**person, **updates}
     volunteers.check_mail(merged["email"], merged["wants_email"])
     return updates
 
 
 def _parse_identity_fields(
-    person: Document, patch: Mapping[str, Any], context: Context
-) -> dict[str, Any]:
+    person: Volunteer, patch: Mapping[str, Any], context: Context
+) -> VolunteerChanges:
     """Cross-check birth date, sex, ID document and guardian, as at registration."""
     at = context.clock()
-    updates: dict[str, Any] = {}
+    updates: VolunteerChanges = {}
     if "identity" in patch:
         identity = patch["identity"]
         document = documents.parse_document(
@@ -167,7 +169,7 @@ def _parse_identity_fields(
     )
     today = at.astimezone(context.zone).date()
     check_age(birth_date, today, updates.get("guardian", person["guardian"]), ages)
-    sex = {"sex": patch["sex"]} if "sex" in patch else {}
+    sex: VolunteerChanges = {"sex": patch["sex"]} if "sex" in patch else {}
     return {**updates, **sex, "birth_date": birth_date.isoformat()}
 
 
@@ -177,6 +179,6 @@ def _details_from_document(document: documents.IdentityDocument) -> dict[str, st
     return {name: str(value) for name, value in details.items() if value is not None}
 
 
-def _is_same_guardian(first: Mapping[str, Any] | None, second: Mapping[str, Any] | None) -> bool:
+def _is_same_guardian(first: Guardian | None, second: Guardian | None) -> bool:
     """Compare guardians ignoring the consent time, so that resubmitting is not a new consent."""
     return {**(first or {}), "consented_at": None} == {**(second or {}), "consented_at": None}

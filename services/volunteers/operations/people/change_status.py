@@ -5,15 +5,15 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import roles, volunteers
 from services.volunteers.domain.organisations import OrganisationClosed
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.store import Store
 from shared.auth import Identity
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_repeat
 
 
 def change_status(
     volunteer_id: str, step: str, *, reason: str | None, actor: Identity, context: Context
-) -> Document:
+) -> Volunteer:
     """Apply ``step`` ("suspended", "left" or "returned") and return the volunteer.
 
     Volunteers may leave on their own; everything else needs a coordinator. Leaving or suspension
@@ -21,7 +21,7 @@ def change_status(
     OutOfScope, RanksAbove, StandingUnfit, LastAdministrator, OrganisationClosed.
     """
 
-    def work(session: ClientSession) -> Document:
+    def work(session: ClientSession) -> Volunteer:
         at = context.clock()
         person = context.store.people.get(volunteer_id, session)
         is_resigning = step == "left" and actor.volunteer_id == volunteer_id
@@ -47,7 +47,7 @@ def change_status(
     return context.store.transaction(work)
 
 
-def check_not_last_administrator(person: Document, store: Store, session: ClientSession) -> None:
+def check_not_last_administrator(person: Volunteer, store: Store, session: ClientSession) -> None:
     """Raise LastAdministrator if ``person`` is the only administrator of a root organisation.
 
     The lock serialises two administrators who try to remove each other.
@@ -65,12 +65,12 @@ def check_not_last_administrator(person: Document, store: Store, session: Client
             raise roles.LastAdministrator()
 
 
-def _check_organisation_active(person: Document, store: Store, session: ClientSession) -> None:
+def _check_organisation_active(person: Volunteer, store: Store, session: ClientSession) -> None:
     if store.organisations.get(person["organisation_id"], session)["status"] != "active":
         raise OrganisationClosed()
 
 
-def _remove_as_team_leader(person: Document, context: Context, session: ClientSession) -> None:
+def _remove_as_team_leader(person: Volunteer, context: Context, session: ClientSession) -> None:
     for team in context.store.teams.led_by(person["_id"], session):
         others = [leader_id for leader_id in team["leader_ids"] if leader_id != person["_id"]]
         context.store.teams.change(

@@ -46,14 +46,9 @@ def complete_registration(form_data: JsonDict, *, store: Store) -> JsonDict:
 
 def find_area_code(organisation_id: str, store: Store) -> str | None:
     """Return the area code of the organisation or of its nearest ancestor that has one."""
-    nodes = store.organisations.collection
-    node = nodes.find_one({"_id": organisation_id}, {"path": 1})
+    node = store.organisations.find(organisation_id)
     if node is None:
         return None
-    ancestors = nodes.find(
-        {"_id": {"$in": split_path(node["path"])}, "code": {"$ne": None}}, {"code": 1}
-    )
-    codes = {ancestor["_id"]: str(ancestor["code"]) for ancestor in ancestors}
-    return next(
-        (codes[key][:12] for key in reversed(split_path(node["path"])) if key in codes), None
-    )
+    ids = split_path(node["path"])
+    codes = {ancestor["_id"]: ancestor["code"] for ancestor in store.organisations.find_many(ids)}
+    return next((code[:12] for key in reversed(ids) if (code := codes.get(key))), None)

@@ -1,15 +1,15 @@
 """Registration by a coordinator, with the volunteer's consent (Order 67, article 6)."""
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.operations.people.register_volunteer import (
     Registration,
     register_volunteer,
 )
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
-def enter_volunteer(registration: Registration, *, actor: Identity, context: Context) -> Document:
+def enter_volunteer(registration: Registration, *, actor: Identity, context: Context) -> Volunteer:
     """Register a volunteer without a password. They can set one with a sign-in code.
 
     Raises OutOfScope and the errors of register_volunteer.

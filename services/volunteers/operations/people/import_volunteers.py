@@ -10,6 +10,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, numbers, teams
 from services.volunteers.domain.organisations import OrganisationClosed
+from services.volunteers.domain.records import Organisation, Volunteer
 from services.volunteers.domain.unverified import build_external_key
 from services.volunteers.domain.volunteers import PhoneOverused
 from services.volunteers.operations.people.complete_registration import find_area_code
@@ -67,11 +68,11 @@ class VolunteerImporter:
         self._context, self._store = context, context.store
         self._phones: Counter[str] = Counter()
         self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
-        self._organisations: dict[str, Document] = {}
+        self._organisations: dict[str, Organisation] = {}
         self._areas: dict[str, str | None] = {}
         self._batch: Sequence[ParsedRow] = ()
-        self._holders: dict[str, Document] = {}
-        self._entered_by_name: dict[str, list[Document]] | None = None
+        self._holders: dict[str, Volunteer] = {}
+        self._entered_by_name: dict[str, list[Volunteer]] | None = None
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Start a batch by prefetching how many accounts use each of its phone numbers."""
@@ -107,7 +108,8 @@ class VolunteerImporter:
             keys.append(id_from("listed person", external_key))
             person["imported"] = {"key": keys[-1], "source": source, "job_id": job["_id"]}
         self._check_person(person, keys, job)
-        self._check_phone(person["phone"], keys)
+        if person["phone"]:
+            self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
         return Entry(keys, person)
 
@@ -134,7 +136,7 @@ class VolunteerImporter:
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return self._store.vault.decrypt_file(data, job_id)
 
-    def _check_person(self, person: Document, keys: Sequence[str], job: Document) -> None:
+    def _check_person(self, person: Volunteer, keys: Sequence[str], job: Document) -> None:
         """Reject a row whose ID belongs to someone else or that would duplicate a record."""
         self._load_holders(job)
         name, today = (person["name"],), self._context.today
@@ -165,7 +167,7 @@ class VolunteerImporter:
         if self._batch:
             self._holders, self._batch = self._store.lists.holders(keys), ()
 
-    def _namesakes(self, name: str, job: Document) -> list[Document]:
+    def _namesakes(self, name: str, job: Document) -> list[Volunteer]:
         if self._entered_by_name is None:
             self._entered_by_name = {}
             for person in self._store.lists.entered_by_name(job["organisation_id"]):
@@ -193,12 +195,12 @@ class VolunteerImporter:
                 raise PhoneOverused(field="phone", most=limit)
         pending.append(keys)
 
-    def _organisation(self, text: str, job: Document) -> Document:
+    def _organisation(self, text: str, job: Document) -> Organisation:
         if text not in self._organisations:
             self._organisations[text] = self._find_organisation(text, job)
         return self._organisations[text]
 
-    def _find_organisation(self, text: str, job: Document) -> Document:
+    def _find_organisation(self, text: str, job: Document) -> Organisation:
         """Return the active organisation named in a row, within the job's scope."""
         organisations, scope = self._store.organisations, job["organisation_path"]
         if not text:
@@ -210,7 +212,7 @@ class VolunteerImporter:
             raise OrganisationClosed(field="organisation")
         return matches[0]
 
-    def _teams(self, name: str | None, person: Document, job: Document) -> list[str]:
+    def _teams(self, name: str | None, person: Volunteer, job: Document) -> list[str]:
         if not name:
             return []
         matches = self._store.teams.find_by_name(name, job["organisation_path"])

@@ -9,14 +9,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.volunteers.context import Context
-from services.volunteers.domain import numbers
+from services.volunteers.domain import numbers, volunteers
+from services.volunteers.domain.records import Volunteer
 from services.volunteers.domain.unverified import build_external_key, placeholder_document
 from services.volunteers.operations.people.register_volunteer import (
     initial_fields,
     insert_volunteer,
 )
-from shared.contracts.volunteer_fields import FIELDS
-from shared.fields import said
 from shared.identity_numbers import redact
 
 _SOURCE = "on site"
@@ -25,18 +24,20 @@ _SOURCE = "on site"
 def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     """Create the volunteer from a person_entered event payload. Duplicates are ignored."""
     person_id, at = data["volunteer_id"], context.clock()
-    if context.store.people.collection.find_one({"_id": person_id}, {"_id": 1}):
+    if context.store.people.find(person_id):
         return
     organisation = context.store.organisations.get(data["organisation_id"])
     document = placeholder_document(build_external_key(organisation["_id"], _SOURCE, person_id))
-    person = {
+    person: Volunteer = {
         "_id": person_id,
         "number": numbers.new_number(secrets.randbelow),
         "name": redact(data["name"]),  # an event of an earlier release may still be queued
-        **{name: data[name] for name in ("sex", "birth_date", "phone")},
+        "sex": data["sex"],
+        "birth_date": data["birth_date"],
+        "phone": data["phone"],
         "identity": context.store.vault.seal(document, person_id),
         "residence_code": None,
-        **said(FIELDS, {}),
+        **volunteers.get_profile_fields({}),
         "consents": [
             {
                 "version": context.settings.consent_version,

@@ -12,6 +12,7 @@ from services.volunteers.domain import documents, names, numbers, volunteers
 from services.volunteers.domain.ages import AgeLimits, check_age
 from services.volunteers.domain.dates import parse_date
 from services.volunteers.domain.organisations import parse_residence_code
+from services.volunteers.domain.records import AccountState, Guardian, Organisation, Volunteer
 from services.volunteers.domain.unverified import UNVERIFIED
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
@@ -21,7 +22,6 @@ from services.volunteers.store.people import NumberTaken, SameCommand
 from services.volunteers.store.phones import parse_phone
 from shared.contracts.volunteer_fields import FIELDS
 from shared.ids import command_id
-from shared.storage.mongo import Document
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,7 +51,7 @@ class Registration:
 
 def register_volunteer(
     registration: Registration, *, context: Context, by: str | None = None
-) -> Document:
+) -> Volunteer:
     """Create and return a volunteer. ``by`` is the ID of a coordinator acting on their behalf.
 
     Raises field errors, and AlreadyRegistered for a duplicate ID document.
@@ -77,9 +77,9 @@ def register_volunteer(
     return insert_volunteer(person, at, context.store)
 
 
-def check_phone(phone: str, context: Context) -> None:
+def check_phone(phone: str | None, context: Context) -> None:
     """Raise PhoneOverused if the phone number already has the maximum number of accounts."""
-    if len(context.store.people.find_by_phone(phone)) >= context.settings.phone_accounts:
+    if phone and len(context.store.people.find_by_phone(phone)) >= context.settings.phone_accounts:
         raise volunteers.PhoneOverused(field="phone", most=context.settings.phone_accounts)
 
 
@@ -87,11 +87,11 @@ def build_person(
     registration: Registration,
     *,
     person_id: str,
-    organisation: Document,
+    organisation: Organisation,
     context: Context,
     at: datetime,
     by: str | None,
-) -> Document:
+) -> Volunteer:
     """Validate a registration and build the volunteer record, without database access.
 
     The password is checked but not hashed, and the store adds derived fields and the event later.
@@ -125,14 +125,16 @@ def build_person(
         "guardian": guardian,
         "organisation_id": organisation["_id"],
         "organisation_path": organisation["path"],
-        **{key: getattr(registration, key) for key in ("email", "wants_email", "language")},
+        "email": registration.email,
+        "wants_email": registration.wants_email,
+        "language": registration.language,
         **initial_fields(at, by),
     }
 
 
 def _validate_identity(
     registration: Registration, settings: VolunteerSettings, at: datetime
-) -> tuple[documents.IdentityDocument, date, dict[str, Any] | None]:
+) -> tuple[documents.IdentityDocument, date, Guardian | None]:
     """Parse and cross-check the ID document, birth date and guardian."""
     document = registration.document or documents.parse_document(
         registration.identity["kind"],
@@ -156,7 +158,7 @@ def _parse_residence(registration: Registration) -> str | None:
 
 def parse_guardian(
     details: Mapping[str, Any] | None, settings: VolunteerSettings, at: datetime
-) -> dict[str, Any] | None:
+) -> Guardian | None:
     """Validate a guardian's details and record their consent time."""
     if details is None:
         return None
@@ -169,7 +171,7 @@ def parse_guardian(
     }
 
 
-def initial_fields(at: datetime, by: str | None) -> dict[str, Any]:
+def initial_fields(at: datetime, by: str | None) -> AccountState:
     return {
         "status": "active",
         "standings": [],
@@ -186,7 +188,7 @@ def initial_fields(at: datetime, by: str | None) -> dict[str, Any]:
     }
 
 
-def insert_volunteer(person: Document, at: datetime, store: Store) -> Document:
+def insert_volunteer(person: Volunteer, at: datetime, store: Store) -> Volunteer:
     """Insert the volunteer, generating a new volunteer number on a collision."""
     while True:
         record = store.people.complete(person, at)
@@ -201,7 +203,7 @@ def insert_volunteer(person: Document, at: datetime, store: Store) -> Document:
             return record
 
 
-def _resolve_duplicate(person: Document, holders: set[str], store: Store) -> Document:
+def _resolve_duplicate(person: Volunteer, holders: set[str], store: Store) -> Volunteer:
     """Return the existing record on an idempotent retry, otherwise raise AlreadyRegistered."""
     if holders == {person["_id"]}:
         return store.people.get(person["_id"])

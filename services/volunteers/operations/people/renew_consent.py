@@ -9,12 +9,12 @@ from datetime import date
 from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
 from services.volunteers.domain.dates import age_on
+from services.volunteers.domain.records import Consent, Volunteer, VolunteerChanges
 from services.volunteers.store.records import again
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
-def renew_consent(version: str, *, actor: Identity, context: Context) -> Document:
+def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunteer:
     """Append the consent, unless already recorded, and return the volunteer.
 
     For a child, the guardian's consent time is updated too. Raises ConsentMissing if ``version`` is
@@ -22,15 +22,15 @@ def renew_consent(version: str, *, actor: Identity, context: Context) -> Documen
     """
     volunteers.check_consent(version, context.settings.consent_version)
 
-    def work() -> Document:
+    def work() -> Volunteer:
         person = context.store.people.get(actor.volunteer_id)
         if person["status"] == "left":
             raise volunteers.StandingUnfit()
         if volunteers.has_consented(person, version):
             return person
         at = context.clock()
-        entry = {"version": version, "at": at, "entered_by": None}
-        changes: Document = {"consents": [*person["consents"], entry]}
+        entry: Consent = {"version": version, "at": at, "entered_by": None}
+        changes: VolunteerChanges = {"consents": [*person["consents"], entry]}
         today = at.astimezone(context.zone).date()
         is_child = (
             age_on(date.fromisoformat(person["birth_date"]), today) < context.settings.guardian_age

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
+from services.volunteers.domain.records import Volunteer
 from shared.auth import Identity
-from shared.storage.mongo import Document
 
 
-def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Return a volunteer, logging access by others. Raises OutOfScope, UnknownVolunteer."""
     person = context.store.people.get(volunteer_id)
     if actor.volunteer_id != volunteer_id:
@@ -19,7 +19,7 @@ def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> D
     return person
 
 
-def authorise_access_audit(volunteer_id: str, *, actor: Identity, context: Context) -> Document:
+def authorise_access_audit(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
     """Return a role holder whose data access the actor may audit.
 
     The actor must be able to revoke their roles. Raises OutOfScope, RanksAbove, UnknownVolunteer.

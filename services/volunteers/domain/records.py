@@ -1,0 +1,226 @@
+"""Types of the stored volunteer, organisation and team records, and of updates to them."""
+
+from datetime import datetime
+from typing import NotRequired, TypedDict
+
+
+class EncryptedIdentity(TypedDict):
+    """An ID document with its number encrypted."""
+
+    kind: str  # one of documents.KINDS, or "unverified" for a placeholder
+    country: str
+    cipher: bytes  # nonce and ciphertext
+    key_version: int
+    indexes: list[str]  # a "version:digest" blind index per active key
+
+
+class Guardian(TypedDict):
+    name: str
+    relation: str  # one of volunteers.RELATIONS
+    phone: str
+    accompanies: bool  # an adult will attend activities with the child
+    consented_at: datetime
+
+
+class Consent(TypedDict):
+    version: str  # of the privacy notice
+    at: datetime
+    entered_by: str | None  # None if the volunteer accepted it themselves
+
+
+class StatusChange(TypedDict):
+    step: str  # "suspended", "left" or "returned"
+    by: str
+    reason: str | None
+    at: datetime
+
+
+class Role(TypedDict):
+    """A role and the root of the subtree where it applies."""
+
+    role: str  # one of roles.ROLES
+    organisation_id: str
+    organisation_path: str
+
+
+class RoleGrant(Role):
+    by: str | None  # None if granted during set-up
+    at: datetime
+
+
+class RoleChange(TypedDict):
+    step: str  # "given" or "taken"
+    role: str
+    organisation_id: str
+    by: str | None
+    at: datetime
+
+
+class SignInCode(TypedDict):
+    hash: str
+    expires_at: datetime
+    by: str  # the coordinator who issued it
+
+
+class EncryptedSecret(TypedDict):
+    sealed: bytes  # in the vault's file format
+    key_version: int
+
+
+class SecondFactor(EncryptedSecret):
+    """A TOTP secret."""
+
+    since: datetime | None  # None while set-up is pending
+    last: int  # the time step of the last accepted code, to prevent replay
+
+
+class ImportOrigin(TypedDict):
+    key: str  # derived from the source system and the volunteer's ID there
+    source: str
+    job_id: str
+
+
+class ProfileFields(TypedDict, total=False):
+    """Descriptive fields, which are defined in shared.contracts.volunteer_fields."""
+
+    skills: list[str]
+    service_kinds: list[str]
+
+
+class SearchFields(TypedDict, total=False):
+    """Fields that the store derives when it writes a volunteer."""
+
+    pinyin: list[str]
+    sort_name: str
+    name_pieces: list[str]  # suffixes of the name, so that a prefix search finds any part
+    phone_reversed: str | None
+    ancestors: list[str]  # the IDs in organisation_path
+
+
+class AccountState(TypedDict):
+    """The volunteer fields that do not come from registration input."""
+
+    status: str  # one of volunteers.STATUSES
+    standings: list[StatusChange]  # oldest first
+    team_ids: list[str]
+    qualifications: list[str]
+    grants: list[RoleGrant]
+    password_hash: str | None
+    sign_in_code: SignInCode | None
+    provisional_by: NotRequired[str | None]  # who issued the code, until identity is confirmed
+    reached_by: NotRequired[dict[str, str | None]]  # who entered the "sms" and "email" contact
+    revision: int
+    created_at: datetime
+    created_by: str | None  # None after self-registration
+
+
+class Volunteer(AccountState, ProfileFields, SearchFields):
+    """A document of the ``people`` collection, without its outbox."""
+
+    _id: str
+    number: str  # the 12-digit volunteer number
+    name: str
+    sex: str
+    birth_date: str  # ISO 8601
+    identity: EncryptedIdentity
+    residence_code: str | None
+    phone: str | None  # E.164
+    email: str | None
+    wants_email: bool
+    language: str
+    consents: list[Consent]  # oldest first
+    guardian: Guardian | None
+    organisation_id: str
+    organisation_path: str
+    role_history: NotRequired[list[RoleChange]]  # read it with roles.history
+    by_name_only: NotRequired[bool]  # entered on site and still without an ID document
+    imported: NotRequired[ImportOrigin]
+    second_factor: NotRequired[SecondFactor | None]
+    second_factor_offered: NotRequired[SecondFactor]
+    not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
+
+
+class VolunteerChanges(ProfileFields, SearchFields, total=False):
+    """A partial update of a Volunteer."""
+
+    name: str
+    sex: str
+    birth_date: str
+    identity: EncryptedIdentity
+    residence_code: str | None
+    phone: str | None
+    email: str | None
+    wants_email: bool
+    language: str
+    consents: list[Consent]
+    guardian: Guardian | None
+    organisation_id: str
+    organisation_path: str
+    status: str
+    standings: list[StatusChange]
+    team_ids: list[str]
+    qualifications: list[str]
+    grants: list[RoleGrant]
+    role_history: list[RoleChange]
+    password_hash: str | None
+    sign_in_code: SignInCode | None
+    provisional_by: str | None
+    reached_by: dict[str, str | None]
+    by_name_only: bool
+    second_factor: SecondFactor | None
+
+
+class Move(TypedDict):
+    path: str  # before the move
+    at: datetime
+
+
+class Organisation(TypedDict):
+    """A document of the ``organisations`` collection, without its outbox."""
+
+    _id: str
+    name: str
+    level: str  # one of organisations.LEVELS
+    code: str | None  # GB/T 2260 area code
+    parent_id: str | None  # None for the root
+    path: str  # "/id/id/…/", from the root to this organisation
+    status: str  # "active" or "closed"
+    revision: int
+    created_at: datetime
+    moved_from: NotRequired[list[Move]]  # kept until volunteers, teams and roles are updated
+    untold: NotRequired[bool]  # changed with an ancestor; the event is not yet published
+
+
+class OrganisationChanges(TypedDict, total=False):
+    """A partial update of an Organisation."""
+
+    name: str
+    code: str | None
+    parent_id: str | None
+    path: str
+    status: str
+    moved_from: list[Move]
+
+
+class Team(TypedDict):
+    """A document of the ``teams`` collection, without its outbox."""
+
+    _id: str
+    name: str
+    organisation_id: str
+    organisation_path: str
+    ancestors: NotRequired[list[str]]  # the IDs in organisation_path, added by the store
+    leader_ids: list[str]
+    status: str  # "active" or "dissolved"
+    revision: int
+    created_at: datetime
+
+
+class TeamChanges(TypedDict, total=False):
+    """A partial update of a Team."""
+
+    name: str
+    organisation_path: str
+    ancestors: list[str]
+    leader_ids: list[str]
+    status: str
