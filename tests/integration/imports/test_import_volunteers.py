@@ -215,6 +215,20 @@ def test_children_come_with_a_guardian(volunteers: Office) -> None:
     assert people(volunteers)[0]["guardian"]["relation"] == "father"
 
 
+@pytest.mark.parametrize(
+    ("cells", "missing"),
+    [
+        ({"监护人电话": "13900000000"}, "监护人姓名"),
+        ({"监护人姓名": " ", "监护人电话": "13900000000"}, "监护人姓名"),
+        ({"监护人姓名": "王大明"}, "监护人电话"),
+    ],
+)
+def test_an_incomplete_guardian_is_refused_rather_than_dropped(volunteers, cells, missing):
+    job = volunteers.bring(write_csv((*HEAD, *cells), [(*line(2), *cells.values())]))
+    assert (job["state"], job["problems"][0]["column"]) == ("refused", missing)
+    assert people(volunteers) == []
+
+
 def test_organisation_and_team_are_found_within_the_scope(volunteers: Office, clock: Any) -> None:
     boss = Identity("c" * 24, "V1", (Grant("coordinator", "/"),))
     create_team(
