@@ -4,12 +4,13 @@ survive the example's removal.
 
 from collections.abc import Collection, Iterator, Mapping
 from datetime import UTC, datetime
-from typing import Any
+from typing import Any, cast
 
 from deploy.example import county
 from deploy.example.saved_records import Records
 from deploy.verify.readers import JOURNALS_ONLY, Databases, Document
 from services.volunteers.domain.organisations import split_path
+from services.volunteers.domain.records import Organisation, Team, Volunteer
 from services.volunteers.store.organisations import Organisations
 from services.volunteers.store.people import People
 from services.volunteers.store.site import COLLECTION as SITE
@@ -72,12 +73,12 @@ def restore_user_records(databases: Databases, records: Records) -> None:
     """Insert the saved records into fresh databases; their events rebuild the replicas."""
     at, volunteers = datetime.now(UTC), databases.volunteers
     for node in records["organisations"]:
-        Organisations(volunteers).insert(node, at)
+        Organisations(volunteers).insert(cast(Organisation, node), at)
     for team in records["teams"]:
-        Teams(volunteers).insert(team, at)
+        Teams(volunteers).insert(cast(Team, team), at)
     people = People(volunteers)
     for person in records["people"]:
-        people.insert(people.complete(person, at))
+        people.insert(people.complete(cast(Volunteer, person), at))
     for site in records.get(SITE, ()):
         SiteSettings(volunteers).change(dict(DEFAULTS), site, at)
     for name in SETTINGS:

@@ -97,7 +97,7 @@ class SearchFields(TypedDict, total=False):
     ancestors: list[str]  # the IDs in organisation_path
 
 
-class AccountState(TypedDict):
+class AccountState(SearchFields):
     """The volunteer fields that do not come from registration input."""
 
     status: str  # one of volunteers.STATUSES
@@ -112,9 +112,15 @@ class AccountState(TypedDict):
     revision: int
     created_at: datetime
     created_by: str | None  # None after self-registration
+    role_history: NotRequired[list[RoleChange]]  # read it with roles.history
+    by_name_only: NotRequired[bool]  # entered on site and still without an ID document
+    imported: NotRequired[ImportOrigin]
+    second_factor: NotRequired[SecondFactor | None]
+    second_factor_offered: NotRequired[SecondFactor]
+    not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
 
 
-class Volunteer(AccountState, ProfileFields, SearchFields):
+class Volunteer(AccountState, ProfileFields):
     """A document of the ``people`` collection, without its outbox."""
 
     _id: str
@@ -132,12 +138,6 @@ class Volunteer(AccountState, ProfileFields, SearchFields):
     guardian: Guardian | None
     organisation_id: str
     organisation_path: str
-    role_history: NotRequired[list[RoleChange]]  # read it with roles.history
-    by_name_only: NotRequired[bool]  # entered on site and still without an ID document
-    imported: NotRequired[ImportOrigin]
-    second_factor: NotRequired[SecondFactor | None]
-    second_factor_offered: NotRequired[SecondFactor]
-    not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
 
 
 class VolunteerChanges(ProfileFields, SearchFields, total=False):

@@ -13,6 +13,7 @@ from services.volunteers.operations.organisations.grant_role import (
 from services.volunteers.operations.people.view_volunteer import authorise_access_audit
 from services.volunteers.views import accesses
 from services.volunteers.views import grants as views
+from services.volunteers.views.grants import RoleHolder, RoleHolderPage
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import CursorArgs
@@ -31,7 +32,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
     @routes.response(200, GrantsAnswer())
-    def grants(args: JsonDict) -> JsonDict:
+    def grants(args: JsonDict) -> RoleHolderPage:
         """List role holders in your scope or in one organisation."""
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
@@ -59,7 +60,7 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(GrantInput())
     @routes.response(201, RoleHolderAnswer())
-    def grant(fields: JsonDict) -> JsonDict:
+    def grant(fields: JsonDict) -> RoleHolder:
         """Grant a role. Coordinators can only appoint organisers."""
         person = grant_role(RoleAssignment(**fields), actor=current(), context=context)
         return views.serialise_role_holder(person, [""])

@@ -13,6 +13,7 @@ from services.volunteers.operations.people.renew_consent import renew_consent
 from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.views import people as views
 from services.volunteers.views.accesses import list_by_subject as list_accesses
+from services.volunteers.views.people import Profile
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network
@@ -68,7 +69,7 @@ def _add_consent_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(ConsentInput())
     @routes.response(200, VolunteerAnswer())
-    def agree(fields: JsonDict) -> JsonDict:
+    def agree(fields: JsonDict) -> Profile:
         """Accept the privacy notice version given by /volunteers/terms."""
         version = fields["consent_version"]
         person = renew_consent(version, actor=current(), context=context)

@@ -3,6 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Organisation
 from services.volunteers.http.inputs import (
     NewOrganisationInput,
     OrganisationInput,
@@ -16,6 +17,7 @@ from services.volunteers.operations.organisations.add_organisation import (
 from services.volunteers.operations.organisations.change_organisation import change_organisation
 from services.volunteers.store.organisations import OrganisationFilter
 from services.volunteers.views import organisations as views
+from services.volunteers.views.organisations import OrganisationPage, OrganisationView
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -29,11 +31,11 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public")
     @routes.arguments(OrganisationsArgs(), location="query")
     @routes.response(200, OrganisationsAnswer())
-    def organisations(args: JsonDict) -> JsonDict:
+    def organisations(args: JsonDict) -> OrganisationPage:
         """List organisations."""
         return views.list_organisations(OrganisationFilter(**args), context.store)
 
-    def load(organisation_id: str) -> JsonDict:
+    def load(organisation_id: str) -> Organisation:
         return context.store.organisations.get(organisation_id)
 
     @routes.get("/<string:organisation_id>")
@@ -48,7 +50,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("administrator")
     @routes.arguments(NewOrganisationInput())
     @routes.response(201, OrganisationAnswer())
-    def add(fields: JsonDict) -> JsonDict:
+    def add(fields: JsonDict) -> OrganisationView:
         """Create an organisation under a parent in your scope."""
         new_organisation = NewOrganisation(**fields)
         return views.serialise_organisation(

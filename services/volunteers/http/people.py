@@ -20,6 +20,7 @@ from services.volunteers.operations.people.view_volunteer import (
 )
 from services.volunteers.store.people import Search
 from services.volunteers.views import people as views
+from services.volunteers.views.people import Profile, SearchResults
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -39,7 +40,7 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(VolunteersArgs(), location="query")
     @routes.response(200, VolunteersAnswer())
-    def volunteers(args: JsonDict) -> JsonDict:
+    def volunteers(args: JsonDict) -> SearchResults:
         """List volunteers in your scope. Access is logged."""
         actor = current()
         organisation_id = args.pop("organisation_id")
@@ -83,14 +84,14 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/<string:volunteer_id>/vouch")
     @allow("coordinator")
     @routes.response(200, VolunteerAnswer())
-    def vouch(volunteer_id: str) -> JsonDict:
+    def vouch(volunteer_id: str) -> Profile:
         """Confirm in person that a password set by code is the volunteer's."""
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock())
 
 
 def _add_status_routes(routes: Blueprint, context: Context) -> None:
-    def step(volunteer_id: str, name: str, fields: JsonDict) -> JsonDict:
+    def step(volunteer_id: str, name: str, fields: JsonDict) -> Profile:
         person = change_status(
             volunteer_id, name, reason=fields["reason"], actor=current(), context=context
         )
@@ -100,7 +101,7 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(SuspensionInput())
     @routes.response(200, VolunteerAnswer())
-    def suspend(fields: JsonDict, volunteer_id: str) -> JsonDict:
+    def suspend(fields: JsonDict, volunteer_id: str) -> Profile:
         """Suspend a volunteer, giving a reason."""
         return step(volunteer_id, "suspended", fields)
 
@@ -108,7 +109,7 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
-    def leave(fields: JsonDict, volunteer_id: str) -> JsonDict:
+    def leave(fields: JsonDict, volunteer_id: str) -> Profile:
         """Mark yourself or a volunteer as having left. The record is retained."""
         return step(volunteer_id, "left", fields)
 
@@ -116,6 +117,6 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(StandingInput())
     @routes.response(200, VolunteerAnswer())
-    def return_(fields: JsonDict, volunteer_id: str) -> JsonDict:
+    def return_(fields: JsonDict, volunteer_id: str) -> Profile:
         """Reinstate a suspended or former volunteer."""
         return step(volunteer_id, "returned", fields)

@@ -12,6 +12,7 @@ from services.volunteers.operations.people.register_volunteer import (
     register_volunteer,
 )
 from services.volunteers.views import people as views
+from services.volunteers.views.people import Profile
 from shared.json_types import JsonDict
 from shared.web import allow, current
 
@@ -24,7 +25,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("public", secret=True)
     @routes.arguments(RegistrationInput())
     @routes.response(201, RegisteredAnswer())
-    def register(fields: JsonDict) -> JsonDict:
+    def register(fields: JsonDict) -> Profile:
         """Register as a volunteer. Duplicate ID documents are rejected."""
         registration = Registration(**fields)
         person = register_volunteer(registration, context=context)
@@ -34,7 +35,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator", secret=True)
     @routes.arguments(Entry())
     @routes.response(201, RegisteredAnswer())
-    def enter(fields: JsonDict) -> JsonDict:
+    def enter(fields: JsonDict) -> Profile:
         """Register a volunteer on their behalf, with their consent."""
         registration = Registration(**fields)
         person = enter_volunteer(registration, actor=current(), context=context)

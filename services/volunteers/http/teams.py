@@ -3,6 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
+from services.volunteers.domain.records import Team, TeamChanges
 from services.volunteers.http.inputs import NewTeamInput, TeamInput, TeamsArgs
 from services.volunteers.http.responses import TeamAnswer, TeamsAnswer
 from services.volunteers.operations.organisations.join_team import join_team, leave_team
@@ -12,6 +13,7 @@ from services.volunteers.operations.organisations.manage_team import (
     create_team,
 )
 from services.volunteers.views import teams as views
+from services.volunteers.views.teams import TeamPage, TeamView
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -30,11 +32,11 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @allow("volunteer")
     @routes.arguments(TeamsArgs(), location="query")
     @routes.response(200, TeamsAnswer())
-    def teams(args: JsonDict) -> JsonDict:
+    def teams(args: JsonDict) -> TeamPage:
         """List the teams of an organisation and its sub-organisations."""
         return views.teams(context.store, **args)
 
-    def load(team_id: str) -> JsonDict:
+    def load(team_id: str) -> Team:
         return context.store.teams.get(team_id)
 
     @routes.get("/<string:team_id>")
@@ -52,7 +54,7 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @allow("coordinator")
     @routes.arguments(NewTeamInput())
     @routes.response(201, TeamAnswer())
-    def found(fields: JsonDict) -> JsonDict:
+    def found(fields: JsonDict) -> TeamView:
         """Create a team. Its leaders become members."""
         new_team = NewTeam(**fields)
         return views.serialise_team(create_team(new_team, actor=current(), context=context))
@@ -62,7 +64,7 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @routes.arguments(TeamInput())
     @routes.response(200, TeamAnswer())
     @if_match(load)
-    def change(fields: JsonDict, team_id: str) -> Tagged:
+    def change(fields: TeamChanges, team_id: str) -> Tagged:
         """Rename a team, change its leaders, or dissolve it."""
         team = change_team(team_id, fields, actor=current(), context=context)
         return views.serialise_team(team), etag(team)

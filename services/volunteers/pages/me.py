@@ -18,6 +18,7 @@ from services.volunteers.views import accesses as looks
 from services.volunteers.views import organisations, people
 from services.volunteers.views.people import Profile
 from shared.contracts.volunteer_fields import FIELDS
+from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.cookies import LANGUAGE, put
 from shared.web import allow, current
@@ -196,7 +197,7 @@ def profile_context(person: Profile, store: Store) -> dict[str, Any]:
                 labels.ROLE_CHANGES[entry["step"]],
                 labels.ROLES[entry["role"]],
                 trails.get(entry["organisation_id"], ""),
-                grantor_names.get(entry["by"]),
+                grantor_names.get(entry["by"]) if entry["by"] else None,
                 entry["at"],
             )
             for entry in person["role_history"]
@@ -213,5 +214,5 @@ def profile_context(person: Profile, store: Store) -> dict[str, Any]:
 
 def to_form_values(person: Profile) -> dict[str, Any]:
     """Convert a profile to initial form values, joining each list into one line."""
-    lists = {name: value for name, value in person.items() if name in _LIST_FIELDS}
-    return {**person, **{name: "、".join(value) for name, value in lists.items()}}
+    values: JsonDict = dict(person)
+    return values | {name: "、".join(values[name]) for name in _LIST_FIELDS}

@@ -8,6 +8,7 @@ from flask import request
 
 from services.volunteers.store import Store
 from services.volunteers.views import organisations as views
+from services.volunteers.views.organisations import OrganisationView
 from shared.pages import Form
 
 MAX_OPTIONS = 300
@@ -55,7 +56,7 @@ def _is_search_request() -> bool:
     return "find" in request.form or bool(query and query_changed and not selected_id)
 
 
-def _indented_options(rows: Iterable[dict[str, str]]) -> list[tuple[str, str]]:
+def _indented_options(rows: Iterable[OrganisationView]) -> list[tuple[str, str]]:
     """Return options with labels indented by depth in the tree."""
     rows = list(rows)
     min_depth = min((row["path"].count("/") for row in rows), default=0)

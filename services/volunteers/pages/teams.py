@@ -111,7 +111,9 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
         lock_for_edit(team_id)
         team = get_managed_team(team_id, context.store)
         form = EditForm({"name": team["name"]}, record=team)
-        if form.sent and form.attempt(lambda: change(team_id, form.load(NamePage()))):
+        if form.sent and form.attempt(
+            lambda: change(team_id, {"name": form.load(NamePage())["name"]})
+        ):
             return done(
                 f"/office/teams/{team_id}", "服务队名称已修改。", "The team has been renamed."
             )

@@ -26,10 +26,10 @@ def find_volunteer_id(
 ) -> str:
     """Return the matching volunteer's ID, or fill ``candidates`` and raise a form error."""
     paths = current().paths("coordinator")
-    match = context.store.people.directory(paths, context.today).match_text(text, field)
-    if match.person:
-        return str(match.person["_id"])
-    candidates.extend(map(people.serialise_summary, match.candidates))
+    person, similar = context.store.people.match_text(text, paths, context.today, field=field)
+    if person:
+        return person["_id"]
+    candidates.extend(map(people.serialise_summary, similar))
     if not candidates:
         raise PersonNotFound(field=field, text=redact(text))
     raise SeveralFound(field=field) if len(candidates) > 1 else NoExactMatch(field=field)

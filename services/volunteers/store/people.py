@@ -179,9 +179,13 @@ class People:
             return self.collection.count_documents(query)
         return self.collection.count_documents(query, limit=limit)
 
-    def directory(self, paths: Sequence[str], today: date) -> Directory:
-        """Return a directory for matching names and numbers to the volunteers within ``paths``."""
-        return Directory(self.collection.database[COLLECTION], paths, today)
+    def match_text(
+        self, text: str, paths: Sequence[str], today: date, *, field: str
+    ) -> tuple[Volunteer | None, list[Volunteer]]:
+        """Return the volunteer that a name or number identifies, if any, and the near matches."""
+        directory = Directory(cast(Collection[Document], self.collection), paths, today)
+        match = directory.match_text(text, field)
+        return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
 
     def list_role_holders(
         self, paths: Sequence[str], cursor: str | None, limit: int

@@ -78,7 +78,8 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
 
 
 def recover_password(
-    raw_login: object, code: str, new: str, *, address: str, context: Context) -> str:  # fmt: skip
+    raw_login: object, code: str, new: str, *, address: str, context: Context
+) -> str:
     """Reset the password, end all sessions, notify the owner and return their volunteer number.
 
     The account becomes provisional if someone else entered the phone or email, or configured the
@@ -110,10 +111,8 @@ def recover_password(
     intermediary_id = context.store.accesses.contact_editors(person)[
         channel
     ] or _get_channel_editor(channel, context)
-    extra = (
-        {"provisional_by": intermediary_id} if intermediary_id not in (None, person["_id"]) else {}
-    )
-    replace_password(person["_id"], new, context, **extra)
+    provisional_by = None if intermediary_id == person["_id"] else intermediary_id
+    replace_password(person["_id"], new, context, provisional_by=provisional_by)
     context.store.throttles.reset("own code", login, address)
     return str(person["number"])
 

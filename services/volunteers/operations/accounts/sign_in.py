@@ -139,7 +139,8 @@ class _SignInAttempt:
 
 
 def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime | None]:
-    return person.get("not_before"), (person.get("second_factor") or {}).get("since")
+    factor = person.get("second_factor")
+    return person.get("not_before"), factor["since"] if factor else None
 
 
 def _check_second_factor(person: Volunteer, attempt: _SignInAttempt) -> None:
@@ -219,7 +220,7 @@ def _match_password(accounts: Sequence[Volunteer], password: str, store: Store) 
 
 def _rehash_if_outdated(person: Volunteer, password: str, store: Store) -> None:
     """Rehash the password if the hash parameters changed. On a write conflict, skip it."""
-    if store.passwords.needs_rehash(person["password_hash"]):
+    if person["password_hash"] and store.passwords.needs_rehash(person["password_hash"]):
         try:
             store.people.change_silently(person, {"password_hash": store.passwords.hash(password)})
         except Changed:

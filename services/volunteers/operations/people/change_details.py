@@ -107,10 +107,11 @@ def _check_actor(person: Volunteer, actor: Identity, store: Store) -> None:
 
 def _parse_patch(person: Volunteer, patch: Mapping[str, Any], context: Context) -> VolunteerChanges:
     """Normalise the submitted fields and validate them individually and in combination."""
-    updates: VolunteerChanges = {**volunteers.extract_profile_fields(patch)}
+    updates: VolunteerChanges = {}
     for key in _VERBATIM_FIELDS:
         if key in patch:
             updates[key] = patch[key]
+    updates = {**updates, **volunteers.extract_profile_fields(patch)}
     if "qualifications" in patch:
         updates["qualifications"] = volunteers.clean_tags(
             patch["qualifications"], field="qualifications"

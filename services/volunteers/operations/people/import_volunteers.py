@@ -111,7 +111,7 @@ class VolunteerImporter:
         if person["phone"]:
             self._check_phone(person["phone"], keys)
         person["team_ids"] = self._teams(values["team"], person, job)
-        return Entry(keys, person)
+        return Entry(keys, dict(person))
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ID document and external keys that are already registered."""
@@ -119,7 +119,7 @@ class VolunteerImporter:
             keys
         )
 
-    def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+    def write(self, records: Sequence[Volunteer], job: Document, session: ClientSession) -> None:
         """Insert the volunteers with unique numbers and their registration events."""
         people, at = self._store.people, self._context.clock()
         used_numbers = self._store.lists.numbers_taken([record["number"] for record in records])
@@ -141,11 +141,11 @@ class VolunteerImporter:
         self._load_holders(job)
         name, today = (person["name"],), self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
-        if any(differences(PersonDetails(name), holder, today) for holder in holders):
+        if any(differences(PersonDetails(name), dict(holder), today) for holder in holders):
             raise RegisteredToAnother(field="name")
         details = PersonDetails(name, sex=person["sex"], born=person["birth_date"])
         for namesake in [] if holders else self._namesakes(person["name"], job):
-            if not differences(details, namesake, today):
+            if not differences(details, dict(namesake), today):
                 raise AlreadyEnteredByName(field="name", number=namesake["number"])
 
     def _load_holders(self, job: Document) -> None:
