@@ -2,13 +2,23 @@
 
 # The first match wins: user agents of earlier entries also contain the later tokens.
 _BROWSERS = {
-    "MicroMessenger": "WeChat", "DingTalk": "DingTalk", "HuaweiBrowser": "Huawei", "Edg": "Edge",
-    "Firefox": "Firefox", "Chrome": "Chrome", "Safari": "Safari",
-}  # fmt: skip
+    "MicroMessenger": "WeChat",
+    "DingTalk": "DingTalk",
+    "HuaweiBrowser": "Huawei",
+    "Edg": "Edge",
+    "Firefox": "Firefox",
+    "Chrome": "Chrome",
+    "Safari": "Safari",
+}
 _SYSTEMS = {
-    "HarmonyOS": "HarmonyOS", "Android": "Android", "iPhone": "iPhone", "iPad": "iPad",
-    "Windows": "Windows", "Mac OS": "Mac", "Linux": "Linux",
-}  # fmt: skip
+    "HarmonyOS": "HarmonyOS",
+    "Android": "Android",
+    "iPhone": "iPhone",
+    "iPad": "iPad",
+    "Windows": "Windows",
+    "Mac OS": "Mac",
+    "Linux": "Linux",
+}
 
 
 def device_name(user_agent: str) -> str:

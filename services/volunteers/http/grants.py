@@ -22,12 +22,7 @@ from shared.web.schemas import CursorArgs
 def blueprint(context: Context) -> Blueprint:
     """Build the /grants blueprint."""
     routes = Blueprint("grants", __name__, url_prefix="/api/v1/grants")
-    _add_read_routes(routes, context)
-    _add_write_routes(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(GrantsArgs(), location="query")
@@ -54,8 +49,6 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
             volunteer_id, context.store, paths=actor.paths("coordinator"), **args
         )
 
-
-def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("coordinator")
     @routes.arguments(GrantInput())
@@ -74,3 +67,5 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
             volunteer_id=volunteer_id, role=role, organisation_id=organisation_id
         )
         revoke_role(assignment, actor=current(), context=context)
+
+    return routes

@@ -23,7 +23,7 @@ class Secret(fields.String):
         try:
             text.encode()
         except UnicodeEncodeError:
-            raise ValidationError("Not plain text.") from None
+            raise ValidationError("Contains characters that cannot be saved.") from None
         return text
 
 
@@ -181,3 +181,59 @@ class GrantInput(Input):
     volunteer_id = Id(required=True)
     role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
     organisation_id = Id(required=True)
+
+
+class OneTimeCode(Text):
+    """A one-time code. Spaces, as in "123 456", are removed."""
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
+        return "".join(super()._deserialize(value, attr, data, **kwargs).split())
+
+
+class SignInInput(Input):
+    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
+    password = Secret(required=True)
+    one_time_code = OneTimeCode(
+        max=12,
+        metadata={"description": ("Six-digit code, required if two-step verification is on.")},
+    )
+
+
+class RefreshInput(Input):
+    refresh_token = Secret(required=True)
+
+
+class AskForCodeInput(Input):
+    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
+
+
+class OwnCodeInput(AskForCodeInput):
+    code = OneTimeCode(required=True, max=12)
+    new_password = Secret(required=True)
+
+
+class CodeInput(Input):
+    number = Text(required=True, validate=validate.Regexp(r"\d{12}\Z"))
+    code = Text(required=True, max=40)
+    new_password = Secret(required=True)
+
+
+class ConsentInput(Input):
+    """The version of the privacy notice being accepted."""
+
+    consent_version = Text(required=True, max=20)
+
+
+class PasswordInput(Input):
+    old_password = Secret(required=True)
+    new_password = Secret(required=True)
+
+
+class PasswordAgainInput(Input):
+    """Password confirmation, required unless the caller signed in within the last few minutes."""
+
+    password = Secret()
+
+
+class OneTimeCodeInput(Input):
+    one_time_code = OneTimeCode(required=True, max=12)

@@ -3,10 +3,8 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.account_inputs import ConsentInput, PasswordInput
-from services.volunteers.http.inputs import OwnFields
+from services.volunteers.http.inputs import CodeInput, ConsentInput, OwnFields, PasswordInput
 from services.volunteers.http.responses import AccessesAnswer, VolunteerAnswer
-from services.volunteers.http.session_inputs import CodeInput
 from services.volunteers.operations.accounts.set_password import change_password, use_sign_in_code
 from services.volunteers.operations.people.change_details import change_details
 from services.volunteers.operations.people.renew_consent import renew_consent
@@ -24,13 +22,7 @@ from shared.web.schemas import CursorArgs
 def blueprint(context: Context) -> Blueprint:
     """Build the blueprint for /volunteers/me and /volunteers/password."""
     routes = Blueprint("me", __name__, url_prefix="/api/v1/volunteers")
-    _add_profile_routes(routes, context)
-    _add_consent_routes(routes, context)
-    _add_password_routes(routes, context)
-    return routes
 
-
-def _add_profile_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/me")
     @allow("volunteer")
     @routes.response(200, VolunteerAnswer())
@@ -63,8 +55,6 @@ def _add_profile_routes(routes: Blueprint, context: Context) -> None:
         """List who accessed your data, newest first."""
         return list_accesses(current().volunteer_id, context.store, **args)
 
-
-def _add_consent_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("/me/consents")
     @allow("volunteer")
     @routes.arguments(ConsentInput())
@@ -75,8 +65,6 @@ def _add_consent_routes(routes: Blueprint, context: Context) -> None:
         person = renew_consent(version, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock())
 
-
-def _add_password_routes(routes: Blueprint, context: Context) -> None:
     @routes.put("/me/password")
     @allow("volunteer", secret=True, provisional=True)
     @routes.arguments(PasswordInput())
@@ -99,3 +87,5 @@ def _add_password_routes(routes: Blueprint, context: Context) -> None:
             address=client_network(),
             context=context,
         )
+
+    return routes

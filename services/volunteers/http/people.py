@@ -29,13 +29,7 @@ from shared.web.revisions import Tagged, etag, if_match
 def blueprint(context: Context) -> Blueprint:
     """Build the blueprint for /volunteers and /volunteers/{id}."""
     routes = Blueprint("people", __name__, url_prefix="/api/v1/volunteers")
-    _add_read_routes(routes, context)
-    _add_write_routes(routes, context)
-    _add_status_routes(routes, context)
-    return routes
 
-
-def _add_read_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("coordinator")
     @routes.arguments(VolunteersArgs(), location="query")
@@ -59,8 +53,6 @@ def _add_read_routes(routes: Blueprint, context: Context) -> None:
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock()), etag(person)
 
-
-def _add_write_routes(routes: Blueprint, context: Context) -> None:
     @routes.patch("/<string:volunteer_id>")
     @allow("coordinator", secret=True)
     @routes.arguments(AllFields())
@@ -89,8 +81,6 @@ def _add_write_routes(routes: Blueprint, context: Context) -> None:
         person = vouch_for_password(volunteer_id, actor=current(), context=context)
         return views.serialise_profile(person, context.settings, context.clock())
 
-
-def _add_status_routes(routes: Blueprint, context: Context) -> None:
     def step(volunteer_id: str, name: str, fields: JsonDict) -> Profile:
         person = change_status(
             volunteer_id, name, reason=fields["reason"], actor=current(), context=context
@@ -120,3 +110,5 @@ def _add_status_routes(routes: Blueprint, context: Context) -> None:
     def return_(fields: JsonDict, volunteer_id: str) -> Profile:
         """Reinstate a suspended or former volunteer."""
         return step(volunteer_id, "returned", fields)
+
+    return routes

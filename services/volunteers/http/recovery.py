@@ -3,7 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.session_inputs import AskForCodeInput, OwnCodeInput
+from services.volunteers.http.inputs import AskForCodeInput, OwnCodeInput
 from services.volunteers.operations.accounts.recover_password import (
     recover_password,
     request_reset_code,

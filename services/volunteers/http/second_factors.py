@@ -3,8 +3,8 @@
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.account_inputs import OneTimeCodeInput, PasswordAgainInput
-from services.volunteers.http.session_responses import SecondFactorAnswer
+from services.volunteers.http.inputs import OneTimeCodeInput, PasswordAgainInput
+from services.volunteers.http.responses import SecondFactorAnswer
 from services.volunteers.operations.accounts.set_second_factor import (
     reset_second_factor,
     set_second_factor,

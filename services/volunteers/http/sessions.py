@@ -5,8 +5,8 @@ from dataclasses import asdict
 from flask_smorest import Blueprint
 
 from services.volunteers.context import Context
-from services.volunteers.http.session_inputs import RefreshInput, SignInInput
-from services.volunteers.http.session_responses import SessionsAnswer, SignedAnswer
+from services.volunteers.http.inputs import RefreshInput, SignInInput
+from services.volunteers.http.responses import SessionsAnswer, SignedAnswer
 from services.volunteers.operations.accounts.refresh_session import refresh_session
 from services.volunteers.operations.accounts.sign_in import SignInRequest, sign_in
 from services.volunteers.operations.accounts.sign_out import (
@@ -23,12 +23,7 @@ from shared.web.caller import client_network, device
 def blueprint(context: Context) -> Blueprint:
     """Build the /sessions blueprint."""
     routes = Blueprint("sessions", __name__, url_prefix="/api/v1/sessions")
-    _add_token_routes(routes, context)
-    _add_device_routes(routes, context)
-    return routes
 
-
-def _add_token_routes(routes: Blueprint, context: Context) -> None:
     @routes.post("")
     @allow("public", secret=True)
     @routes.arguments(SignInInput())
@@ -55,8 +50,6 @@ def _add_token_routes(routes: Blueprint, context: Context) -> None:
         """Sign out of the session that this refresh token belongs to."""
         sign_out(fields["refresh_token"], context=context)
 
-
-def _add_device_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.response(200, SessionsAnswer())
@@ -77,3 +70,5 @@ def _add_device_routes(routes: Blueprint, context: Context) -> None:
     def end_all() -> None:
         """Sign out of all sessions."""
         sign_out_everywhere(actor=current(), context=context)
+
+    return routes

@@ -22,12 +22,7 @@ from shared.web.revisions import Tagged, etag, if_match
 def blueprint(context: Context) -> Blueprint:
     """Build the /teams blueprint."""
     routes = Blueprint("teams", __name__, url_prefix="/api/v1/teams")
-    _add_team_routes(routes, context)
-    _add_member_routes(routes, context)
-    return routes
 
-
-def _add_team_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     @routes.arguments(TeamsArgs(), location="query")
@@ -69,8 +64,6 @@ def _add_team_routes(routes: Blueprint, context: Context) -> None:
         team = change_team(team_id, fields, actor=current(), context=context)
         return views.serialise_team(team), etag(team)
 
-
-def _add_member_routes(routes: Blueprint, context: Context) -> None:
     @routes.put("/<string:team_id>/members/<string:volunteer_id>")
     @allow("volunteer")
     @routes.response(204)
@@ -84,3 +77,5 @@ def _add_member_routes(routes: Blueprint, context: Context) -> None:
     def leave(team_id: str, volunteer_id: str) -> None:
         """Remove a member, or leave the team yourself."""
         leave_team(team_id, volunteer_id, actor=current(), context=context)
+
+    return routes

@@ -21,7 +21,6 @@ from services.volunteers.operations.people.view_volunteer import (
 from services.volunteers.pages import labels, organisation_picker
 from services.volunteers.pages.queries import parse_query
 from services.volunteers.pages.volunteer_lookup import find_volunteer_id
-from services.volunteers.store import Store
 from services.volunteers.views import accesses, organisations
 from services.volunteers.views import grants as views
 from services.volunteers.views.people import VolunteerSummary
@@ -42,14 +41,7 @@ class GivingPage(Input):
 def pages(context: Context) -> Pages:
     """Build the /office/grants blueprint."""
     routes = Pages("grants", __name__, url_prefix="/office/grants")
-    _add_list_route(routes, context.store)
-    _add_audit_route(routes, context)
-    _add_grant_route(routes, context)
-    _add_revoke_route(routes, context)
-    return routes
 
-
-def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("coordinator")
     def every() -> Response:
@@ -58,10 +50,10 @@ def _add_list_route(routes: Pages, store: Store) -> None:
         organisation_id = args.pop("organisation_id")
         paths = current().paths("coordinator")
         if organisation_id:
-            path = store.organisations.get(organisation_id)["path"]
+            path = context.store.organisations.get(organisation_id)["path"]
             current().must_reach("coordinator", path)
             paths = [path]
-        results = views.list_role_holders(store, paths=paths, **args)
+        results = views.list_role_holders(context.store, paths=paths, **args)
         organisation_ids = [
             grant["organisation_id"] for item in results["items"] for grant in item["roles"]
         ]
@@ -73,15 +65,15 @@ def _add_list_route(routes: Pages, store: Store) -> None:
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
             found=results,
-            places=organisations.get_by_ids(store, organisation_ids),
+            places=organisations.get_by_ids(context.store, organisation_ids),
             names=labels.ROLES,
             may_take=_grantable_roles(current()),
-            choice=organisation_picker.build_picker(store, form, current().paths("coordinator")),
+            choice=organisation_picker.build_picker(
+                context.store, form, current().paths("coordinator")
+            ),
             following="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
-
-def _add_audit_route(routes: Pages, context: Context) -> None:
     @routes.get("/<string:volunteer_id>/uses")
     @allow("coordinator")
     def uses(volunteer_id: str) -> Response:
@@ -99,8 +91,6 @@ def _add_audit_route(routes: Pages, context: Context) -> None:
             uses=labels.AUDIT_ACTIONS,
         )
 
-
-def _add_grant_route(routes: Pages, context: Context) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def new() -> Response:
@@ -135,8 +125,6 @@ def _add_grant_route(routes: Pages, context: Context) -> None:
         assignment = RoleAssignment(volunteer_id=volunteer_id, **values)
         return grant_role(assignment, actor=current(), context=context)
 
-
-def _add_revoke_route(routes: Pages, context: Context) -> None:
     @routes.post("/withdraw")
     @allow("organiser")
     def withdraw() -> Response:
@@ -157,6 +145,8 @@ def _add_revoke_route(routes: Pages, context: Context) -> None:
     def _revoke(form: Form) -> Volunteer:
         assignment = RoleAssignment(**form.load(GrantInput()))
         return revoke_role(assignment, actor=current(), context=context)
+
+    return routes
 
 
 def _grantable_roles(actor: Identity) -> list[str]:

@@ -3,8 +3,7 @@
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.http.account_inputs import PasswordInput
-from services.volunteers.http.inputs import Secret
+from services.volunteers.http.inputs import PasswordInput, Secret
 from services.volunteers.operations.accounts.set_password import change_password
 from services.volunteers.operations.accounts.sign_in import SessionTokens
 from services.volunteers.operations.accounts.sign_out import end_session, sign_out_everywhere
@@ -24,13 +23,7 @@ class PasswordPage(PasswordInput):
 def pages(context: Context) -> Pages:
     """Build the blueprint for /me/password, /me/sessions and /me/sign-out."""
     routes = Pages("my_account", __name__, url_prefix="/me")
-    _add_password_route(routes, context)
-    _add_session_routes(routes, context)
-    _add_sign_out_route(routes, context)
-    return routes
 
-
-def _add_password_route(routes: Pages, context: Context) -> None:
     @routes.route("/password", methods=["GET", "POST"])
     @allow("volunteer", secret=True, provisional=True)
     def password() -> Response:
@@ -58,8 +51,6 @@ def _add_password_route(routes: Pages, context: Context) -> None:
         change_password(old, new, actor=current(), context=context)
         return sign_in_with_password(current().number, new, context, known=True)
 
-
-def _add_session_routes(routes: Pages, context: Context) -> None:
     @routes.get("/sessions")
     @allow("volunteer")
     def where() -> Response:
@@ -83,8 +74,6 @@ def _add_session_routes(routes: Pages, context: Context) -> None:
             return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))
         return done("/me/sessions", "该设备已退出登录。", "The device has been signed out.")
 
-
-def _add_sign_out_route(routes: Pages, context: Context) -> None:
     @routes.post("/sign-out")
     @allow("volunteer", secret=True, provisional=True)
     def everywhere() -> Response:
@@ -93,3 +82,5 @@ def _add_sign_out_route(routes: Pages, context: Context) -> None:
         return cookies.clear_session(
             done("/sign-in", "所有设备均已退出登录。", "You are signed out on all devices.")
         )
+
+    return routes

@@ -28,12 +28,7 @@ class ListPage(Input):
 def pages(context: Context) -> Pages:
     """Build the blueprint for adding sub-organisations."""
     routes = Pages("organisations_new", __name__, url_prefix="/office/organisations")
-    _add_single_route(routes, context)
-    _add_bulk_route(routes, context)
-    return routes
 
-
-def _add_single_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/add", methods=["GET", "POST"])
     @allow("administrator")
     def add(organisation_id: str) -> Response:
@@ -60,8 +55,6 @@ def _add_single_route(routes: Pages, context: Context) -> None:
             levels=labels.options(labels.LEVELS, allowed_levels),
         )
 
-
-def _add_bulk_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:organisation_id>/list", methods=["GET", "POST"])
     @allow("administrator")
     def several(organisation_id: str) -> Response:
@@ -87,6 +80,8 @@ def _add_bulk_route(routes: Pages, context: Context) -> None:
             form=form,
             parent=parent,
         )
+
+    return routes
 
 
 def _is_level_allowed(level: str, parent: Organisation) -> bool:

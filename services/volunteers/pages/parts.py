@@ -54,11 +54,6 @@ def pages(context: Context) -> Pages:
         alone = context.store.people.count(Search(paths=["/"]), limit=2) < 2
         return fragment("volunteers/parts_first_day.html", done=holders > 1, alone=alone)
 
-    _add_search_route(routes, context)
-    return routes
-
-
-def _add_search_route(routes: Pages, context: Context) -> None:
     @routes.get("/search")
     @allow("coordinator")
     def search() -> Response:
@@ -83,3 +78,5 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             teams=teams.search_teams(context.store, term, paths, most=_MAX_RESULTS),
             units=organisations.search_organisations(context.store, term, paths, most=_MAX_RESULTS),
         )
+
+    return routes

@@ -3,8 +3,7 @@
 from flask import Response
 
 from services.volunteers.context import Context
-from services.volunteers.http.inputs import Secret
-from services.volunteers.http.session_inputs import AskForCodeInput, OwnCodeInput
+from services.volunteers.http.inputs import AskForCodeInput, OwnCodeInput, Secret
 from services.volunteers.operations.accounts.recover_password import (
     recover_password,
     request_reset_code,

@@ -33,12 +33,7 @@ class PersonPage(AllFields):
 def pages(context: Context) -> Pages:
     """Build the blueprint for /office/people/{id}/change and …/document."""
     routes = Pages("person_change", __name__, url_prefix="/office/people")
-    _add_details_route(routes, context)
-    _add_document_route(routes, context)
-    return routes
 
-
-def _add_details_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/change", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def details(volunteer_id: str) -> Response:
@@ -70,8 +65,6 @@ def _add_details_route(routes: Pages, context: Context) -> None:
             relations=labels.options(labels.RELATIONS),
         )
 
-
-def _add_document_route(routes: Pages, context: Context) -> None:
     @routes.route("/<string:volunteer_id>/document", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def document(volunteer_id: str) -> Response:
@@ -93,6 +86,8 @@ def _add_document_route(routes: Pages, context: Context) -> None:
             kinds=labels.options(labels.DOCUMENTS),
             kept=labels.document_label(person["identity_kind"]),
         )
+
+    return routes
 
 
 def _load_profile(volunteer_id: str, context: Context) -> Profile:

@@ -5,9 +5,6 @@ from typing import Any
 from flask import request
 from marshmallow import Schema, ValidationError
 
-from services.volunteers.domain.records import Volunteer
-from services.volunteers.store import Store
-from services.volunteers.store.people import UnknownVolunteer
 from shared.refusal import Invalid
 
 
@@ -31,11 +28,3 @@ def parse_query(schema: Schema, *names: str, **extra: Any) -> dict[str, Any]:
     except ValidationError:
         raise AddressUnreadable() from None
     return parsed
-
-
-def find_volunteer(volunteer_id: str, store: Store) -> Volunteer | None:
-    """Return the volunteer, or None if the ID is unknown."""
-    try:
-        return store.people.get(volunteer_id)
-    except UnknownVolunteer:
-        return None

@@ -3,10 +3,12 @@
 from typing import Any
 
 from flask import Response, request
+from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.domain import documents, volunteers
 from services.volunteers.domain.records import Volunteer
+from services.volunteers.http.inputs import Entry, RegistrationInput, Secret
 from services.volunteers.operations.people.complete_registration import complete_registration
 from services.volunteers.operations.people.enter_volunteer import enter_volunteer
 from services.volunteers.operations.people.register_volunteer import (
@@ -14,26 +16,38 @@ from services.volunteers.operations.people.register_volunteer import (
     register_volunteer,
 )
 from services.volunteers.pages import cookies, labels, organisation_picker
-from services.volunteers.pages.registration_forms import EntryPage, RegistrationPage
 from services.volunteers.pages.sign_in import check_password_confirmation, sign_in_with_password
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import safe_local_url
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
+from shared.web.schemas import Text
 
 _DEFAULTS = {"identity": {"kind": documents.RESIDENT_CARD}}
+
+
+class EntryPage(Entry):
+    """The form with which a coordinator registers a volunteer."""
+
+    sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
+    birth_date = Text(load_default=None, max=20)
+    residence_code = Text(load_default=None, max=20)
+
+
+class RegistrationPage(RegistrationInput):
+    """The self-registration form, with password confirmation."""
+
+    sex = fields.String(load_default=None, validate=validate.OneOf(volunteers.SEXES))
+    birth_date = Text(load_default=None, max=20)
+    residence_code = Text(load_default=None, max=20)
+    password_again = Secret(required=True)
 
 
 def pages(context: Context) -> Pages:
     """Build the blueprint for /register and /office/people/enter."""
     routes = Pages("register", __name__)
-    _add_self_registration_route(routes, context)
-    _add_staff_registration_route(routes, context)
-    return routes
 
-
-def _add_self_registration_route(routes: Pages, context: Context) -> None:
     @routes.route("/register", methods=["GET", "POST"])
     @allow("public", secret=True)
     def register() -> Response:
@@ -61,8 +75,6 @@ def _add_self_registration_route(routes: Pages, context: Context) -> None:
         values = complete_registration({**fields, "language": language()}, store=context.store)
         return register_volunteer(Registration(**values), context=context), fields["password"]
 
-
-def _add_staff_registration_route(routes: Pages, context: Context) -> None:
     @routes.route("/office/people/enter", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def enter() -> Response:
@@ -82,6 +94,8 @@ def _add_staff_registration_route(routes: Pages, context: Context) -> None:
             **complete_registration(form.load(EntryPage()), store=context.store)
         )
         return enter_volunteer(registration, actor=current(), context=context)
+
+    return routes
 
 
 def _build_form() -> Form:

@@ -8,7 +8,7 @@ from flask import Response
 from markupsafe import Markup
 
 from services.volunteers.context import Context
-from services.volunteers.http.account_inputs import OneTimeCodeInput, PasswordAgainInput
+from services.volunteers.http.inputs import OneTimeCodeInput, PasswordAgainInput
 from services.volunteers.operations.accounts.set_second_factor import (
     reset_second_factor,
     set_second_factor,

@@ -29,8 +29,33 @@ class SitePage(Input):
 def pages(context: Context) -> Pages:
     """Build the blueprint. Only top-level administrators can edit the settings."""
     routes = Pages("settings", __name__)
-    _add_about_route(routes, context)
-    _add_style_guide_route(routes)
+
+    @routes.get("/about")
+    @allow("public")
+    def about() -> Response:
+        """Show the site operator's contact details and privacy notice."""
+        return show(
+            "volunteers/about.html",
+            title=t("联系与隐私", "Contact and privacy"),
+            own=context.settings,
+            privacy=context.store.site.get()["privacy"],
+        )
+
+    @routes.get("/office/settings/looks")
+    @allow("coordinator")
+    def looks() -> Response:
+        """Show the style guide with every UI component."""
+        return show(
+            "looks.html",
+            title=t("界面样式", "Style guide"),
+            form=Form(),
+            colours=labels.options(labels.COLOURS),
+            pictures=[
+                ("elderly", t("助老", "Older people")),
+                ("children", t("关爱儿童", "Children")),
+                ("green", t("环境保护", "Environment")),
+            ],
+        )
 
     @routes.route("/office/settings", methods=["GET", "POST"])
     @allow("administrator")
@@ -61,34 +86,3 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
-
-
-def _add_style_guide_route(routes: Pages) -> None:
-    @routes.get("/office/settings/looks")
-    @allow("coordinator")
-    def looks() -> Response:
-        """Show the style guide with every UI component."""
-        return show(
-            "looks.html",
-            title=t("界面样式", "Style guide"),
-            form=Form(),
-            colours=labels.options(labels.COLOURS),
-            pictures=[
-                ("elderly", t("助老", "Older people")),
-                ("children", t("关爱儿童", "Children")),
-                ("green", t("环境保护", "Environment")),
-            ],
-        )
-
-
-def _add_about_route(routes: Pages, context: Context) -> None:
-    @routes.get("/about")
-    @allow("public")
-    def about() -> Response:
-        """Show the site operator's contact details and privacy notice."""
-        return show(
-            "volunteers/about.html",
-            title=t("联系与隐私", "Contact and privacy"),
-            own=context.settings,
-            privacy=context.store.site.get()["privacy"],
-        )

@@ -5,8 +5,7 @@ from typing import Any
 from flask import Response, make_response, redirect, request
 
 from services.volunteers.context import Context
-from services.volunteers.http.inputs import Secret
-from services.volunteers.http.session_inputs import CodeInput, SignInInput
+from services.volunteers.http.inputs import CodeInput, Secret, SignInInput
 from services.volunteers.operations.accounts.recover_password import available_channels
 from services.volunteers.operations.accounts.set_password import use_sign_in_code
 from services.volunteers.operations.accounts.set_second_factor import OneTimeCodeNeeded
@@ -103,10 +102,6 @@ def _authenticate(fields: dict[str, Any], context: Context) -> SessionTokens:
         return sign_in(credentials, context=context)
     except SignInFailed:
         raise NotThisPair() from None
-
-
-def _sign_in(form: Form, context: Context) -> SessionTokens:
-    return _authenticate(form.load(SignInInput()), context)
 
 
 def _use_code(form: Form, context: Context) -> SessionTokens | None:
