@@ -88,7 +88,8 @@ def pages(context: Context) -> Pages:
             title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
             back=(f"/office/people/{volunteer_id}", person["name"]),
             found=results,
-            uses=labels.AUDIT_ACTIONS,
+            actions=labels.AUDIT_ACTIONS,
+            retention_days=context.settings.accesses_days,
         )
 
     @routes.route("/new", methods=["GET", "POST"])
