@@ -78,7 +78,7 @@ def restore_user_records(databases: Databases, records: Records) -> None:
         Teams(volunteers).insert(cast(Team, team), at)
     people = People(volunteers)
     for person in records["people"]:
-        people.insert(people.complete(cast(Volunteer, person), at))
+        people.insert(people.prepare_insert(cast(Volunteer, person), at))
     for site in records.get(SITE, ()):
         SiteSettings(volunteers).change(dict(DEFAULTS), site, at)
     for name in SETTINGS:

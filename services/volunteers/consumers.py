@@ -22,5 +22,5 @@ def handlers(context: Context) -> dict[str, Handler]:
         "volunteers.log_hours_read": Handler(
             lambda batch: log_hours_read(batch.events, context=context)
         ),
-        "volunteers.keep_sending": keeps(context.store.sending.keep),
+        "volunteers.keep_sending": keeps(context.store.channels.keep),
     }

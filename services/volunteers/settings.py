@@ -23,7 +23,7 @@ class VolunteerSettings:
     office_idle_hours: int = 12
     """Idle timeout for coordinator and administrator sessions; 0 disables it."""
     sign_in_code_days: int = 7
-    codes_by: Mapping[str, bool] = field(default_factory=dict)
+    code_channels: Mapping[str, bool] = field(default_factory=dict)
     """Whether "sms" and "email" can deliver reset codes, according to the environment. For other
     channels, the configuration published by the notifications service applies.
     """
@@ -60,7 +60,7 @@ def read() -> VolunteerSettings:
         session_days=env.int("SESSION_DAYS", 30),
         office_idle_hours=env.int("OFFICE_IDLE_HOURS", 12, validate=validate.Range(min=0)),
         sign_in_code_days=env.int("SIGN_IN_CODE_DAYS", 7),
-        codes_by=_read_code_channels(env),
+        code_channels=_read_code_channels(env),
         consent_version=env.str("CONSENT_VERSION", "1"),
         consent_changes={
             "zh": env.str("CONSENT_CHANGES_ZH", ""),

@@ -21,8 +21,10 @@ FREE_CODES_PER_IP = 30
 MAX_CODE_DELAY_SECONDS = 3600
 
 
-def delay_after(tries: int, free: int = FREE_ATTEMPTS, longest: int = MAX_DELAY_SECONDS) -> int:
+def delay_after(
+    tries: int, free_attempts: int = FREE_ATTEMPTS, max_delay: int = MAX_DELAY_SECONDS
+) -> int:
     """Return the delay in seconds after ``tries`` failed attempts."""
-    if tries < free:
+    if tries < free_attempts:
         return 0
-    return int(min(2 ** min(tries - free, 30), longest))
+    return int(min(2 ** min(tries - free_attempts, 30), max_delay))

@@ -87,7 +87,7 @@ def check_rank(actor: Volunteer, other: Volunteer) -> None:
             raise RanksAbove()
 
 
-def step(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> RoleChange:
+def history_entry(name: str, role: RoleGrant, *, by: str | None, at: datetime) -> RoleChange:
     """Build a role history entry. ``name`` is "given" or "taken"."""
     return {
         "step": name,
@@ -106,7 +106,7 @@ def history(person: Volunteer) -> list[RoleChange]:
     entries = person.get("role_history", [])
     recorded = {(entry["role"], entry["organisation_id"]) for entry in entries}
     older = [
-        step("given", grant, by=grant["by"], at=grant["at"])
+        history_entry("given", grant, by=grant["by"], at=grant["at"])
         for grant in person["grants"]
         if (grant["role"], grant["organisation_id"]) not in recorded
     ]
@@ -118,7 +118,9 @@ def revocation_changes(
 ) -> VolunteerChanges:
     """Return the field updates that revoke all roles except ``remaining``."""
     revoked = [
-        step("taken", grant, by=by, at=at) for grant in person["grants"] if grant not in remaining
+        history_entry("taken", grant, by=by, at=at)
+        for grant in person["grants"]
+        if grant not in remaining
     ]
     return {"grants": remaining, "role_history": [*history(person), *revoked]}
 

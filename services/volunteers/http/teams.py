@@ -29,7 +29,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, TeamsAnswer())
     def teams(args: JsonDict) -> TeamPage:
         """List the teams of an organisation and its sub-organisations."""
-        return views.teams(context.store, **args)
+        return views.list_teams(context.store, **args)
 
     def load(team_id: str) -> Team:
         return context.store.teams.get(team_id)

@@ -5,7 +5,7 @@ import hashlib
 from typing import Any
 
 from services.volunteers.context import Context
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.pictures import resize_logo
 
@@ -37,4 +37,4 @@ def change_site(
         if any(before[name] != value for name, value in changes.items()):
             context.store.site.change(before, changes, context.clock())
 
-    again(write)
+    retry_on_conflict(write)

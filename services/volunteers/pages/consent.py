@@ -22,7 +22,7 @@ from shared.web import allow, current
 _EXEMPT_PATHS = ("/c", "/my/code", "/onsite", "/me/consent", "/me/leave", "/sign-out")
 
 
-def way(next_url: str, volunteer_id: str, context: Context) -> str:
+def with_consent_prompt(next_url: str, volunteer_id: str, context: Context) -> str:
     """Return ``next_url``, routed through the consent page if consent is outstanding."""
     path = next_url.partition("?")[0]
     if any(path == prefix or path.startswith(f"{prefix}/") for prefix in _EXEMPT_PATHS):
@@ -55,7 +55,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/me#consents", t("我的资料", "My profile")),
             form=form,
-            own=context.settings,
+            settings=context.settings,
             last=person["consents"][-1] if person["consents"] else None,
             agreed=has_consented(person, context.settings.consent_version),
             guardian=_guardian_name(person, context),

@@ -12,7 +12,9 @@ RENEWAL_PATH = "/session"
 """The only path to which the browser sends the refresh token."""
 
 
-def keep(response: Response, tokens: SessionTokens, settings: VolunteerSettings) -> Response:
+def start_session(
+    response: Response, tokens: SessionTokens, settings: VolunteerSettings
+) -> Response:
     """Set the session cookies and keep the current page language instead of the account's."""
     cookies.remember_language(response, language())
     return set_tokens(response, tokens, settings)

@@ -64,14 +64,14 @@ def pages(context: Context) -> Pages:
             title=t("权限管理", "Roles and permissions"),
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
-            found=results,
+            results=results,
             places=organisations.get_by_ids(context.store, organisation_ids),
             names=labels.ROLES,
-            may_take=_grantable_roles(current()),
+            revocable_roles=_grantable_roles(current()),
             choice=organisation_picker.build_picker(
                 context.store, form, current().paths("coordinator")
             ),
-            following="?" + urlencode(next_params) if results["next_cursor"] else "",
+            next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
     @routes.get("/<string:volunteer_id>/uses")
@@ -87,7 +87,7 @@ def pages(context: Context) -> Pages:
             "volunteers/uses.html",
             title=t(f"{person['name']}的访问记录", f"Data accessed by {person['name']}"),
             back=(f"/office/people/{volunteer_id}", person["name"]),
-            found=results,
+            results=results,
             actions=labels.AUDIT_ACTIONS,
             retention_days=context.settings.accesses_days,
         )
@@ -113,7 +113,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=("/office/grants", t("权限管理", "Roles and permissions")),
             form=form,
-            several=candidates,
+            candidates=candidates,
             roles=labels.options(labels.ROLES, _grantable_roles(current())),
             choice=organisation_picker.build_picker(
                 context.store, form, current().paths("coordinator")

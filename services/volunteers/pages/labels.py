@@ -10,7 +10,7 @@ STATUSES = {
     "suspended": Both("已停用", "Suspended"),
     "left": Both("已退出", "Left"),
 }
-STEPS = {
+STATUS_CHANGES = {
     "suspended": Both("停用", "Suspended"),
     "left": Both("退出", "Left"),
     "returned": Both("恢复", "Reinstated"),

@@ -14,7 +14,7 @@ from services.volunteers.operations.people.change_status import change_status
 from services.volunteers.operations.people.view_volunteer import view_volunteer
 from services.volunteers.pages import cookies, labels, organisation_picker
 from services.volunteers.store import Store
-from services.volunteers.views import accesses as looks
+from services.volunteers.views import accesses as access_log
 from services.volunteers.views import organisations, people
 from services.volunteers.views.people import Profile
 from shared.contracts.volunteer_fields import FIELDS
@@ -64,7 +64,7 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
     def record() -> Response:
         """Show the caller's profile, without the ID number."""
         person = load_profile()
-        codes = looks.codes(
+        codes = access_log.list_code_events(
             person["volunteer_id"], context.store, after=context.clock() - _CODE_NOTICE_PERIOD
         )
         return show(
@@ -72,7 +72,7 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
             title=t("我的资料", "My profile"),
             person=person,
             codes=codes,
-            own=context.settings,
+            settings=context.settings,
             **profile_context(person, context.store),
         )
 
@@ -81,15 +81,15 @@ def _add_read_routes(routes: Pages, load_profile: Callable[[], Profile], context
     def accesses() -> Response:
         """List who accessed the caller's data, newest first."""
         args = CursorArgs().load({"cursor": request.args.get("cursor")})
-        entries = looks.list_by_subject(
+        entries = access_log.list_by_subject(
             current().volunteer_id, context.store, cursor=args["cursor"], limit=50
         )
         return show(
             "volunteers/accesses.html",
             title=t("访问记录", "Access log"),
             back=("/me", t("我的资料", "My profile")),
-            found=entries,
-            looks=labels.ACCESS_LOG_ACTIONS,
+            results=entries,
+            actions=labels.ACCESS_LOG_ACTIONS,
         )
 
 
@@ -115,7 +115,7 @@ def _add_contact_route(
             status=form.status,
             back=("/me", t("我的资料", "My profile")),
             form=form,
-            said=FIELDS,
+            profile_fields=FIELDS,
             languages=labels.options(labels.LANGUAGES),
         )
 
@@ -203,10 +203,10 @@ def profile_context(person: Profile, store: Store) -> dict[str, Any]:
             for entry in person["role_history"]
         ],
         "document": labels.document_label(person["identity_kind"]),
-        "said": FIELDS,
+        "profile_fields": FIELDS,
         "sexes": labels.SEXES,
         "statuses": labels.STATUSES,
-        "steps": labels.STEPS,
+        "steps": labels.STATUS_CHANGES,
         "relations": labels.RELATIONS,
         "languages_of": labels.LANGUAGES,
     }

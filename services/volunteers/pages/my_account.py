@@ -35,7 +35,7 @@ def pages(context: Context) -> Pages:
                 "密码已修改，其他设备已退出登录。",
                 "Your password has been changed. Your other devices have been signed out.",
             )
-            return cookies.keep(response, form.result, context.settings)
+            return cookies.start_session(response, form.result, context.settings)
         return show(
             "volunteers/password.html",
             title=t("修改密码", "Change password"),
@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
         check_password_confirmation(fields, "new_password")
         old, new = fields["old_password"], fields["new_password"]
         change_password(old, new, actor=current(), context=context)
-        return sign_in_with_password(current().number, new, context, known=True)
+        return sign_in_with_password(current().number, new, context, skip_second_factor=True)
 
     @routes.get("/sessions")
     @allow("volunteer")

@@ -23,7 +23,7 @@ class OrganisationPicker:
 
     options: list[tuple[str, str]]
     searched: bool = False
-    typed: str = ""
+    query: str = ""
 
 
 def build_picker(
@@ -31,16 +31,16 @@ def build_picker(
 ) -> OrganisationPicker:
     """Build a picker of the active organisations within ``paths`` (None for all)."""
     ids = None if paths is None or "/" in paths else [path.rsplit("/", 2)[1] for path in paths]
-    tree = views.list_subtrees(store, ids, most=MAX_OPTIONS)
+    tree = views.list_subtrees(store, ids, limit=MAX_OPTIONS)
     if len(tree) < MAX_OPTIONS:
         return OrganisationPicker(_indented_options(tree))
     query = request.values.get("organisation_q", "").strip()[:100]
-    matches = views.search_organisations(store, query, paths, most=_MAX_RESULTS) if query else []
+    matches = views.search_organisations(store, query, paths, limit=_MAX_RESULTS) if query else []
     selected_id = form.value("organisation_id")
     if selected_id and all(row["organisation_id"] != selected_id for row in matches):
         matches = [*views.get_by_ids(store, [selected_id]).values(), *matches]
     names = views.build_breadcrumbs(store, matches)
-    return OrganisationPicker([(key, names[key]) for key in names], searched=True, typed=query)
+    return OrganisationPicker([(key, names[key]) for key in names], searched=True, query=query)
 
 
 def submit_unless_search(form: Form, action: Callable[[], Any]) -> bool:

@@ -55,7 +55,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
         query = request.args.get("q", "").strip()[:100]
         paths = current().paths("coordinator")
         rows = (
-            views.search_organisations(store, query, paths, most=100)
+            views.search_organisations(store, query, paths, limit=100)
             if query
             else _tree_rows(store, paths)
         )
@@ -63,7 +63,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
             "volunteers/organisations.html",
             title=t("组织机构", "Organisations"),
             back=("/office/people", t("志愿者", "Volunteers")),
-            typed=query,
+            query=query,
             rows=rows,
             trails=views.build_breadcrumbs(store, rows) if query else {},
             top=min((row["path"].count("/") for row in rows), default=0),
@@ -88,7 +88,7 @@ def _add_read_routes(routes: Pages, store: Store) -> None:
             below=children,
             trail=views.list_ancestors(store, node),
             levels=labels.LEVELS,
-            mine=current().reaches("administrator", node["path"]),
+            can_edit=current().reaches("administrator", node["path"]),
         )
 
 
@@ -96,7 +96,7 @@ def _tree_rows(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
     """Return the subtrees at ``paths``, parents first, or only their roots if they are large."""
     roots = views.list_roots(store, paths)
     nodes = views.list_subtrees(
-        store, [root["organisation_id"] for root in roots], most=_MAX_TREE_ROWS + 1
+        store, [root["organisation_id"] for root in roots], limit=_MAX_TREE_ROWS + 1
     )
     return nodes if len(nodes) <= _MAX_TREE_ROWS else roots
 

@@ -71,12 +71,14 @@ def pages(context: Context) -> Pages:
         )
         return fragment(
             "volunteers/parts_search.html",
-            typed=term,
+            query=term,
             people=results["items"],
             more=results["total"] if results["total"] > len(volunteer_ids) else 0,
             offices={key: node["name"] for key, node in nodes.items()},
-            teams=teams.search_teams(context.store, term, paths, most=_MAX_RESULTS),
-            units=organisations.search_organisations(context.store, term, paths, most=_MAX_RESULTS),
+            teams=teams.search_teams(context.store, term, paths, limit=_MAX_RESULTS),
+            units=organisations.search_organisations(
+                context.store, term, paths, limit=_MAX_RESULTS
+            ),
         )
 
     return routes

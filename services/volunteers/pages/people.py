@@ -46,15 +46,15 @@ def pages(context: Context) -> Pages:
             "volunteers/people.html",
             title=t("志愿者", "Volunteers"),
             form=form,
-            asked=has_query,
+            has_query=has_query,
             units=[]
             if has_query
             else organisations.list_with_volunteer_counts(
                 context.store, actor.paths("coordinator")
             ),
             month=_last_month_query(context.today),
-            found=results,
-            following=_page_url(cursor=results["next_cursor"]) if results["next_cursor"] else "",
+            results=results,
+            next_url=_page_url(cursor=results["next_cursor"]) if results["next_cursor"] else "",
             first=_page_url() if request.args.get("cursor") else "",
             choice=organisation_picker.build_picker(
                 context.store, form, actor.paths("coordinator")

@@ -54,8 +54,8 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
-            said=FIELDS,
-            own=context.settings,
+            profile_fields=FIELDS,
+            settings=context.settings,
             myself=volunteer_id == current().volunteer_id,
             choice=organisation_picker.build_picker(
                 context.store, form, current().paths("coordinator")
@@ -84,7 +84,7 @@ def pages(context: Context) -> Pages:
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
             kinds=labels.options(labels.DOCUMENTS),
-            kept=labels.document_label(person["identity_kind"]),
+            current_document=labels.document_label(person["identity_kind"]),
         )
 
     return routes

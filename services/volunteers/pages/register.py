@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
                 f"注册成功，{person['name']}！您的志愿者编号是 {person['number']}。",
                 f"Welcome, {person['name']}! Your volunteer number is {person['number']}.",
             )
-            return cookies.keep(
+            return cookies.start_session(
                 response,
                 sign_in_with_password(person["number"], password, context=context),
                 context.settings,
@@ -114,9 +114,9 @@ def _render_page(
         status=form.status,
         back=("/office/people", t("志愿者", "Volunteers")) if paths is not None else None,
         form=form,
-        said=FIELDS,
+        profile_fields=FIELDS,
         choice=organisation_picker.build_picker(context.store, form, paths),
-        own=context.settings,
+        settings=context.settings,
         signed_in=current_or_none() is not None,
         **_select_options(),
     )

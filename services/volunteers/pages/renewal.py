@@ -34,7 +34,7 @@ def pages(context: Context) -> Pages:
             sign_in_url = f"/sign-in?next={quote_local_url(_return_url(next_url))}"
             return cookies.clear_session(make_response(redirect(sign_in_url, 303)))
         if request.method == "GET" and request.accept_mimetypes.best == "text/html":
-            next_url = consent.way(next_url, tokens.volunteer_id, context)
+            next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
         return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)
 
     @routes.route("/sign-out", methods=["GET", "POST"])

@@ -37,7 +37,7 @@ def pages(context: Context) -> Pages:
         return show(
             "volunteers/about.html",
             title=t("联系与隐私", "Contact and privacy"),
-            own=context.settings,
+            settings=context.settings,
             privacy=context.store.site.get()["privacy"],
         )
 

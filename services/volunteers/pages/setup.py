@@ -65,7 +65,7 @@ def pages(context: Context) -> Pages:
             response = done(
                 "/setup", "单位和管理员账号已创建。", "Organisation and account created."
             )
-            return cookies.keep(response, form.result, context.settings)
+            return cookies.start_session(response, form.result, context.settings)
         title = t("初始设置", "Set up Kindhours")
         caller = current_or_none()
         if caller and not form.sent and caller.volunteer_id == context.store.setup.completed_by():
@@ -89,7 +89,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             form=form,
             root=root,
-            own=context.settings,
+            settings=context.settings,
             levels=labels.options(labels.LEVELS, _LEVELS),
             sexes=labels.options(labels.SEXES),
         )

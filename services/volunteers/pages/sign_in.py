@@ -119,8 +119,10 @@ def _use_code(form: Form, context: Context) -> SessionTokens | None:
 def redirect_after_sign_in(next_url: str, tokens: SessionTokens, context: Context) -> Response:
     """Set the session cookies and redirect, via the consent page if required."""
     identity = build_identity(context.store.people.get(tokens.volunteer_id))
-    next_url = consent.way(_landing_page(next_url, identity), tokens.volunteer_id, context)
-    return cookies.keep(make_response(redirect(next_url, 303)), tokens, context.settings)
+    next_url = consent.with_consent_prompt(
+        _landing_page(next_url, identity), tokens.volunteer_id, context
+    )
+    return cookies.start_session(make_response(redirect(next_url, 303)), tokens, context.settings)
 
 
 def _landing_page(requested: str, identity: Identity) -> str:

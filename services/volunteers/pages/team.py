@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
             members=members,
             candidates=candidates,
             organisation=organisations.build_breadcrumbs(context.store, list(nodes.values())),
-            following=f"?cursor={members['next_cursor']}" if members["next_cursor"] else "",
+            next_url=f"?cursor={members['next_cursor']}" if members["next_cursor"] else "",
         )
 
     @routes.get("/<string:team_id>")

@@ -49,7 +49,7 @@ def _add_list_route(routes: Pages, store: Store) -> None:
         if args["organisation_id"]:
             path = store.organisations.get(args["organisation_id"])["path"]
             current().must_reach("coordinator", path)
-        results = views.teams(store, paths=paths, **args)
+        results = views.list_teams(store, paths=paths, **args)
         form = Form(request.args.to_dict())
         names = organisations.get_by_ids(
             store, [team["organisation_id"] for team in results["items"]]
@@ -64,11 +64,11 @@ def _add_list_route(routes: Pages, store: Store) -> None:
             title=t("服务队", "Teams"),
             back=("/office/people", t("志愿者", "Volunteers")),
             form=form,
-            found=results,
+            results=results,
             names=names,
             dissolved=args["status"] == "dissolved",
             choice=organisation_picker.build_picker(store, form, paths),
-            following="?" + urlencode(next_params) if results["next_cursor"] else "",
+            next_url="?" + urlencode(next_params) if results["next_cursor"] else "",
         )
 
 

@@ -5,7 +5,7 @@ from flask import Response, abort, make_response, redirect, request
 from services.volunteers.context import Context
 from services.volunteers.operations.accounts.set_second_factor import OneTimeCodeNeeded
 from services.volunteers.operations.accounts.sign_out import sign_out
-from services.volunteers.pages.cookies import keep
+from services.volunteers.pages.cookies import start_session
 from services.volunteers.pages.sign_in import NotThisPair, sign_in_with_password
 from shared.pages import Pages, cookies
 from shared.pages.return_urls import safe_local_url
@@ -39,7 +39,7 @@ def pages(context: Context) -> Pages:
         response = make_response(redirect(safe_local_url(request.form.get("next") or home), 303))
         if "start" in request.form:
             cookies.put(response, STARTED_COOKIE, str(int(context.clock().timestamp())))
-        return keep(response, session, context.settings)
+        return start_session(response, session, context.settings)
 
     @routes.post("/session/tour/end")
     @allow("public", secret=True)

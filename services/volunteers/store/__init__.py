@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import organisations, people, site, teams
 from services.volunteers.store.accesses import AccessLog
-from services.volunteers.store.channels import Sending
+from services.volunteers.store.channels import ChannelReplica
 from services.volunteers.store.encryption import Vault
 from services.volunteers.store.format import build_format
 from services.volunteers.store.import_lookups import ImportLookups
@@ -40,20 +40,22 @@ class Store:
         self.vault = Vault(settings.identity_keys, settings.blind_index_keys)
         self.passwords = Passwords(settings.password_profile, settings.password_workers)
         self.people = People(database)
-        self.lists = ImportLookups(database)
+        self.import_lookups = ImportLookups(database)
         self.organisations = Organisations(database)
         self.teams = Teams(database)
         self.site = SiteSettings(database)
         self.setup = Setup(database)
-        self.sending = Sending(database)
+        self.channels = ChannelReplica(database)
         self.second_factors = SecondFactors(self.people, self.vault)
-        self.endings = TokenRevocations(database, self.people, settings.access_token_minutes)
+        self.token_revocations = TokenRevocations(
+            database, self.people, settings.access_token_minutes
+        )
         self.sessions = Sessions(
-            database, settings.session_days, settings.token_private_key, self.endings
+            database, settings.session_days, settings.token_private_key, self.token_revocations
         )
         self.sign_ins = SignIns(database)
         self.throttles = Throttles(database)
-        self.own_codes = ResetCodes(database)
+        self.reset_codes = ResetCodes(database)
         self.accesses = AccessLog(database)
         self._accesses_days = settings.accesses_days
 

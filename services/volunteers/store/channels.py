@@ -8,7 +8,7 @@ from shared.copies import Replica
 from shared.storage.mongo import Db
 
 
-class Sending(Replica):
+class ChannelReplica(Replica):
     """The replica of notification channel settings."""
 
     def __init__(self, database: Db) -> None:

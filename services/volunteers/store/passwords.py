@@ -65,7 +65,7 @@ class Passwords:
         with self._acquire_slot():
             return self._hasher.hash(password)
 
-    def fits(self, password: str, stored: str | None) -> bool:
+    def verify(self, password: str, stored: str | None) -> bool:
         """Return whether the password matches the stored hash. Raises TooMany.
 
         For None, a dummy hash is checked so that timing does not reveal which accounts exist.

@@ -55,11 +55,11 @@ class PastStates:
                 if _revision(event) > _revision(latest.get(event["subject"])):
                     latest[event["subject"]] = event
         if expired_ids:
-            self._keep(latest.values())
+            self._save_snapshots(latest.values())
             self._messages.delete_many({"_id": {"$in": expired_ids}})
         return len(expired_ids)
 
-    def _keep(self, states: Iterable[Event]) -> None:
+    def _save_snapshots(self, states: Iterable[Event]) -> None:
         writes = [
             UpdateOne(
                 {"_id": _SNAPSHOT_PREFIX + state["subject"], "revision": {"$lt": _revision(state)}},

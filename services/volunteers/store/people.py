@@ -267,7 +267,7 @@ class People:
         )
         return bool(result.matched_count)
 
-    def complete(self, person: Volunteer, at: datetime) -> Volunteer:
+    def prepare_insert(self, person: Volunteer, at: datetime) -> Volunteer:
         """Add the search fields and the registration event to a new record."""
         record: Volunteer = {**person, **_derive_search_fields(person)}
         event = fact(VolunteerRegistered, record["_id"], event_payload(record), at=at)
@@ -292,7 +292,7 @@ class People:
         person: Volunteer,
         changes: VolunteerChanges,
         *,
-        told: str,
+        change_type: str,
         at: datetime,
         session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
@@ -300,7 +300,7 @@ class People:
         """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
-        state |= {"change": told, **status_reason(changes)}
+        state |= {"change": change_type, **status_reason(changes)}
         event = fact(VolunteerChanged, person["_id"], state, at=at)
         return save(self.collection, person, updates, [*events, event], session)
 

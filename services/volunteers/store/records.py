@@ -72,7 +72,7 @@ def starts_with(text: str) -> dict[str, str]:
     return {"$regex": "^" + re.escape(text)}
 
 
-def again(work: Callable[[], Result]) -> Result:
+def retry_on_conflict(work: Callable[[], Result]) -> Result:
     """Retry ``work`` with backoff on write conflicts. Raises Changed after the last attempt."""
     for attempt in range(_MAX_RETRIES):
         try:

@@ -34,7 +34,11 @@ class Throttles:
         self.collection = database[COLLECTION]
 
     def count(
-        self, *key: str, at: datetime, free: int = FREE_ATTEMPTS, longest: int = MAX_DELAY_SECONDS
+        self,
+        *key: str,
+        at: datetime,
+        free_attempts: int = FREE_ATTEMPTS,
+        max_delay: int = MAX_DELAY_SECONDS,
     ) -> None:
         """Count an attempt before the password is verified, so that parallel guesses count too.
 
@@ -43,7 +47,9 @@ class Throttles:
         key_hash = _hash_key(key)
         for _ in range(_MAX_CONFLICT_RETRIES):
             tries = self._check_and_get_count(key_hash, at)
-            if self._increment(key_hash, tries, _deadlines(tries + 1, at, free, longest)):
+            if self._increment(
+                key_hash, tries, _deadlines(tries + 1, at, free_attempts, max_delay)
+            ):
                 return
         raise TooManyTries(seconds=1)
 
@@ -51,7 +57,7 @@ class Throttles:
         """Raise TooManyTries during the backoff delay, without counting an attempt."""
         self._check_and_get_count(_hash_key(key), at)
 
-    def count_failure(self, *key: str, at: datetime, free: int) -> None:
+    def count_failure(self, *key: str, at: datetime, free_attempts: int) -> None:
         """Count a failure after the fact, for shared keys where parallel attempts are normal."""
         key_hash = _hash_key(key)
         counter = self.collection.find_one_and_update(
@@ -61,7 +67,9 @@ class Throttles:
             return_document=ReturnDocument.AFTER,
         )
         tries = int(counter["tries"]) if counter else 1
-        self.collection.update_one({"_id": key_hash}, {"$set": _deadlines(tries, at, free)})
+        self.collection.update_one(
+            {"_id": key_hash}, {"$set": _deadlines(tries, at, free_attempts)}
+        )
 
     def reset(self, *key: str) -> None:
         """Reset the counter after a successful attempt."""
@@ -97,10 +105,10 @@ class Throttles:
 
 
 def _deadlines(
-    tries: int, at: datetime, free: int, longest: int = MAX_DELAY_SECONDS
+    tries: int, at: datetime, free_attempts: int, max_delay: int = MAX_DELAY_SECONDS
 ) -> dict[str, datetime]:
     return {
-        "next_at": at + timedelta(seconds=delay_after(tries, free, longest)),
+        "next_at": at + timedelta(seconds=delay_after(tries, free_attempts, max_delay)),
         "expires_at": at + timedelta(seconds=COUNTER_TTL_SECONDS),
     }
 

@@ -40,7 +40,7 @@ def list_by_actor(
     return {"items": items, "next_cursor": next_cursor}
 
 
-def codes(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str, Any]]:
+def list_code_events(volunteer_id: str, store: Store, *, after: datetime) -> list[dict[str, Any]]:
     """Return the latest five sign-in code events (issued, used, confirmed) since ``after``.
 
     They are shown on the volunteer's profile because a code gives its issuer account access.

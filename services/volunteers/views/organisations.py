@@ -51,11 +51,11 @@ def list_organisations(filters: OrganisationFilter, store: Store) -> Organisatio
     return {"items": [serialise_organisation(row) for row in rows], "next_cursor": next_cursor}
 
 
-def list_subtrees(store: Store, ids: Sequence[str] | None, *, most: int) -> list[OrganisationView]:
+def list_subtrees(store: Store, ids: Sequence[str] | None, *, limit: int) -> list[OrganisationView]:
     """Return the active organisations in these subtrees (None for all), in tree order."""
     rows: list[OrganisationView] = []
     for root_id in [None] if ids is None else ids:
-        remaining = most - len(rows)
+        remaining = limit - len(rows)
         if remaining > 0:
             filters = OrganisationFilter(under=root_id, limit=remaining)
             rows += list_organisations(filters, store)["items"]
@@ -64,10 +64,10 @@ def list_subtrees(store: Store, ids: Sequence[str] | None, *, most: int) -> list
 
 
 def search_organisations(
-    store: Store, term: str, paths: Sequence[str] | None, *, most: int
+    store: Store, term: str, paths: Sequence[str] | None, *, limit: int
 ) -> list[OrganisationView]:
     """Search active organisations by name prefix or area code, within ``paths`` if given."""
-    return [serialise_organisation(row) for row in store.organisations.search(term, paths, most)]
+    return [serialise_organisation(row) for row in store.organisations.search(term, paths, limit)]
 
 
 def get_by_ids(store: Store, ids: Iterable[str]) -> dict[str, OrganisationView]:
@@ -96,10 +96,10 @@ def list_roots(store: Store, paths: Sequence[str]) -> list[OrganisationView]:
 
 
 def list_children(
-    store: Store, parent_id: str, status: str, most: int = 500
+    store: Store, parent_id: str, status: str, limit: int = 500
 ) -> list[OrganisationView]:
     """Return an organisation's direct children with this status."""
-    filters = OrganisationFilter(parent_id=parent_id, status=status, limit=most)
+    filters = OrganisationFilter(parent_id=parent_id, status=status, limit=limit)
     return list_organisations(filters, store)["items"]
 
 
@@ -107,7 +107,7 @@ def list_with_volunteer_counts(store: Store, paths: Sequence[str]) -> list[Organ
     """Return the subtree roots, plus the children of a single root, with volunteer counts."""
     nodes = list_roots(store, paths)
     if len(nodes) == 1:
-        nodes += list_children(store, nodes[0]["organisation_id"], "active", most=100)
+        nodes += list_children(store, nodes[0]["organisation_id"], "active", limit=100)
     return [
         {**node, "people": store.people.count(Search(paths=[node["path"]], status="active"))}
         for node in nodes

@@ -36,7 +36,7 @@ def serialise_team(team: Team) -> TeamView:
     }
 
 
-def teams(
+def list_teams(
     store: Store,
     *,
     organisation_id: str | None,
@@ -56,6 +56,6 @@ def teams(
     return {"items": [serialise_team(row) for row in rows], "next_cursor": next_cursor}
 
 
-def search_teams(store: Store, term: str, paths: Sequence[str], *, most: int) -> list[TeamView]:
+def search_teams(store: Store, term: str, paths: Sequence[str], *, limit: int) -> list[TeamView]:
     """Search the active teams within ``paths`` by name prefix."""
-    return [serialise_team(team) for team in store.teams.search(term, paths, most)]
+    return [serialise_team(team) for team in store.teams.search(term, paths, limit)]

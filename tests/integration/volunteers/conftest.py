@@ -142,7 +142,7 @@ def _surroundings(
         identity_keys={1: b"a" * 32},
         blind_index_keys={1: b"b" * 32},
         password_profile="quick",
-        codes_by={"sms": True, "email": True},
+        code_channels={"sms": True, "email": True},
     )
     settings = Settings(
         service="volunteers",

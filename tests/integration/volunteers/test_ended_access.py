@@ -78,15 +78,15 @@ def test_a_sign_in_beside_a_change_of_password_is_none(
 ) -> None:
     """Whoever has the old password signs in while the owner changes it."""
     headers, refresh = session(house, "organiser")
-    compare = Passwords.fits
+    compare = Passwords.verify
 
     def slowly(self: Passwords, password: str, stored: str | None) -> bool:
-        monkeypatch.setattr(Passwords, "fits", compare)
+        monkeypatch.setattr(Passwords, "verify", compare)
         found = compare(self, password, stored)
         assert end(house, "password", headers, refresh).status_code == 204
         return found
 
-    monkeypatch.setattr(Passwords, "fits", slowly)
+    monkeypatch.setattr(Passwords, "verify", slowly)
     sent = {"phone": house.who("organiser")["phone"], "password": PASSWORD}
     assert house.call("POST", "/sessions", json=sent).status_code == 401
     assert house.store.sessions.collection.count_documents({}) == 0

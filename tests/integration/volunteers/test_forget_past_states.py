@@ -109,7 +109,7 @@ def test_other_facts_stay(moved: House) -> None:
 @pytest.mark.parametrize("written", [False, True])
 def test_cut_off_it_goes_on(moved: House, monkeypatch: pytest.MonkeyPatch, written: bool) -> None:
     moved.clock.advance(days=100)
-    whole = PastStates._keep
+    whole = PastStates._save_snapshots
 
     def dying(self: PastStates, states: Any) -> None:
         if written:
@@ -117,7 +117,7 @@ def test_cut_off_it_goes_on(moved: House, monkeypatch: pytest.MonkeyPatch, writt
         raise Killed
 
     with monkeypatch.context() as patch:
-        patch.setattr(PastStates, "_keep", dying)
+        patch.setattr(PastStates, "_save_snapshots", dying)
         with pytest.raises(Killed):
             forget(moved)
     assert everybody(told(moved)) == true_people(moved)

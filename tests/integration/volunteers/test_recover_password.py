@@ -108,13 +108,13 @@ def test_who_shares_a_phone_says_whose_it_is_by_her_number(house: House) -> None
     (sent,) = codes(house)
     assert recover(house, sent["code"]).get_json()["type"] == "/problems/several-accounts"
     assert recover(house, sent["code"], other["number"]).status_code == 204
-    assert house.store.passwords.fits(PASSWORD, house.who("volunteer")["password_hash"])
+    assert house.store.passwords.verify(PASSWORD, house.who("volunteer")["password_hash"])
     assert recover(house, sent["code"], house.who("volunteer")["number"]).status_code == 422
 
 
 def test_by_e_mail_each_gets_a_code_of_her_own(house: House) -> None:
     other = house.register(phone=PHONE, email="other@example.org").get_json()
-    own = replace(house.own, codes_by={"email": True})
+    own = replace(house.own, code_channels={"email": True})
     person = house.who("volunteer")
     house.store.people.change_silently(person, {"email": "xiaofang@example.org"})
     request_reset_code(
@@ -177,7 +177,7 @@ def test_a_code_does_not_pass_the_second_factor_by(house: House) -> None:
 
 
 def test_where_nothing_is_set_up_nothing_is_promised(house: House) -> None:
-    own = replace(house.own, codes_by={})
+    own = replace(house.own, code_channels={})
     with pytest.raises(NoCodesHere):
         request_reset_code(
             PHONE,
@@ -205,7 +205,7 @@ def test_by_the_pages(house: House) -> None:
 
 def test_what_the_office_sets_up_later_sends_codes(house: House) -> None:
     def context(**outside: bool) -> Any:
-        own = replace(house.own, codes_by=outside)
+        own = replace(house.own, code_channels=outside)
         return context_of(store=house.store, settings=own, clock=house.clock)
 
     heard = event(SendingChanged, channel="sms", codes=True, by="v2", revision=2)

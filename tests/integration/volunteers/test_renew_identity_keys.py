@@ -47,7 +47,7 @@ def test_keys_change_while_people_register(house: House) -> None:
     use(house, between)
     assert house.register(number=early).status_code == 409, "found under the old key"
     assert house.register(number=later).status_code == 201
-    assert renew_identity_keys(store=between, most=3) == 3
+    assert renew_identity_keys(store=between, limit=3) == 3
     assert renew_identity_keys(store=between) == 4
     assert renew_identity_keys(store=between) == 0
 

@@ -89,7 +89,9 @@ def test_parallel_guesses_count_each(house: House) -> None:
 
 
 def test_guessing_many_phones_from_one_address_ends_too(house: House) -> None:
-    house.store.throttles.count_failure("address", "203.0.113.9", at=house.clock.now, free=300)
+    house.store.throttles.count_failure(
+        "address", "203.0.113.9", at=house.clock.now, free_attempts=300
+    )
     house.store.throttles.collection.update_many({}, {"$set": {"tries": 299}})
     assert sign_in(house, "wrong wrong", address="203.0.113.9").status_code == 401
     phone = "13900000005"

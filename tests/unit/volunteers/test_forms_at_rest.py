@@ -141,10 +141,10 @@ def test_keys_as_they_are_set() -> None:
 def test_passwords_at_rest() -> None:
     quick = Passwords("quick", workers=2)
     stored = quick.hash("八个字的好密码呀")
-    assert quick.fits("八个字的好密码呀", stored)
-    assert not quick.fits("else", stored)
-    assert not quick.fits("nobody has this password", None)
-    assert not quick.fits("x", "no hash")
+    assert quick.verify("八个字的好密码呀", stored)
+    assert not quick.verify("else", stored)
+    assert not quick.verify("nobody has this password", None)
+    assert not quick.verify("x", "no hash")
     assert not quick.needs_rehash(stored)
     assert Passwords("standard", 1).needs_rehash(stored)
 

@@ -31,7 +31,7 @@ def confirm_password(
     if not password:
         raise PasswordNeeded(field="password")
     context.store.throttles.count("password", actor.volunteer_id, at=at)
-    if not context.store.passwords.fits(
+    if not context.store.passwords.verify(
         password, context.store.people.get(actor.volunteer_id)["password_hash"]
     ):
         raise PasswordDiffers(field="password")

@@ -47,7 +47,7 @@ class OwnCodeWrong(Invalid):
 
 def available_channels(context: Context) -> set[str]:
     """Return the usable channels ("sms", "email"). Environment variables take precedence."""
-    configured = {**context.store.sending.codes(), **context.settings.codes_by}
+    configured = {**context.store.channels.codes(), **context.settings.code_channels}
     return {channel for channel, enabled in configured.items() if enabled}
 
 
@@ -65,8 +65,10 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     accounts = _find_accounts(login, context.store)
     if any(is_repeat(account) for account in accounts):
         return
-    throttles.count("ask for a code", address, at=at, free=FREE_CODES_PER_IP)
-    throttles.count("ask for a code to", login, at=at, free=FREE_CODES, longest=max_delay)
+    throttles.count("ask for a code", address, at=at, free_attempts=FREE_CODES_PER_IP)
+    throttles.count(
+        "ask for a code to", login, at=at, free_attempts=FREE_CODES, max_delay=max_delay
+    )
     by_phone = [
         account for account in accounts if "sms" in channels and can_receive_sms(account["phone"])
     ]
@@ -92,10 +94,10 @@ def recover_password(
     for account in accounts.values():
         if is_password_retry(account, new, context.store):
             return str(account["number"])
-    stored_codes = context.store.own_codes.consume_attempts(list(accounts), at)
+    stored_codes = context.store.reset_codes.consume_attempts(list(accounts), at)
     if not stored_codes:
-        context.store.passwords.fits(code, None)
-    matches = [row for row in stored_codes if context.store.passwords.fits(code, row["hash"])]
+        context.store.passwords.verify(code, None)
+    matches = [row for row in stored_codes if context.store.passwords.verify(code, row["hash"])]
     if not matches:
         raise OwnCodeWrong(field="code")
     owner_ids = [
@@ -119,7 +121,9 @@ def recover_password(
 
 def _get_channel_editor(channel: str, context: Context) -> str | None:
     """Return the ID of the user who configured the channel, or None if the environment did."""
-    config = None if channel in context.settings.codes_by else context.store.sending.get(channel)
+    config = (
+        None if channel in context.settings.code_channels else context.store.channels.get(channel)
+    )
     return config["by"] if config else None
 
 
@@ -150,7 +154,7 @@ def _issue_code(people: Sequence[Volunteer], by: str, store: Store, at: datetime
     event = fact(PasswordCodeRequested, ids[0], payload, at=at)
 
     def work(session: ClientSession) -> None:
-        store.own_codes.put(ids, by, hashed, MAX_RESET_CODE_ATTEMPTS, until, session)
+        store.reset_codes.put(ids, by, hashed, MAX_RESET_CODE_ATTEMPTS, until, session)
         store.people.append_event(ids[0], event, session)
 
     store.transaction(work)

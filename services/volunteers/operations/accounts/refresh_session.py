@@ -4,10 +4,10 @@ from datetime import datetime, timedelta
 
 from services.volunteers.context import Context
 from services.volunteers.domain.records import Volunteer
-from services.volunteers.operations.accounts.sign_in import SessionTokens, signed
+from services.volunteers.operations.accounts.sign_in import SessionTokens, issue_tokens
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.contracts.volunteers import RenewalReused
 from shared.logs import logger
 from shared.storage.mongo import Document
@@ -44,7 +44,7 @@ def refresh_session(token: str, *, context: Context) -> SessionTokens:
             lambda db_session: context.store.sessions.end(session, at, db_session)
         )
         raise SessionOver()
-    return signed(person, next_token, context.settings, at)
+    return issue_tokens(person, next_token, context.settings, at)
 
 
 def _is_idle(
@@ -60,5 +60,7 @@ def _end_stolen_session(session: Document, store: Store, at: datetime) -> None:
     volunteer_id = session["volunteer_id"]
     logger().warning("refresh token used twice", volunteer_id=volunteer_id)
     event = fact(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)
-    again(lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event]))
+    retry_on_conflict(
+        lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event])
+    )
     store.transaction(lambda db_session: store.sessions.end(session, at, db_session))

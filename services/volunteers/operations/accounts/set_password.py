@@ -19,7 +19,7 @@ from services.volunteers.domain.volunteers import StandingUnfit
 from services.volunteers.store import Store
 from services.volunteers.store.encryption import KeyRetired
 from services.volunteers.store.passwords import personal_data
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
 from shared.refusal import Invalid
@@ -57,7 +57,7 @@ def change_password(old: str, new: str, *, actor: Identity, context: Context) ->
     person = context.store.people.get(actor.volunteer_id)
     if is_password_retry(person, new, context.store):
         return
-    if not context.store.passwords.fits(old, person["password_hash"]):
+    if not context.store.passwords.verify(old, person["password_hash"]):
         raise PasswordDiffers(field="old_password")
     replace_password(person["_id"], new, context)
 
@@ -94,7 +94,7 @@ def issue_sign_in_code(
             person, {"sign_in_code": stored_code}, events=[event]
         )
 
-    again(work)
+    retry_on_conflict(work)
     context.store.accesses.record(actor.volunteer_id, [volunteer_id], "sign_in_code", at)
     return code, expires_at
 
@@ -111,7 +111,7 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
     if accounts and is_password_retry(accounts[0], new, context.store):
         return
     stored_code = accounts[0]["sign_in_code"] if accounts else None
-    if not context.store.passwords.fits(
+    if not context.store.passwords.verify(
         code.strip().upper(), stored_code["hash"] if stored_code else None
     ):
         raise CodeWrong(field="code")
@@ -134,7 +134,7 @@ def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
 
     Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
     """
-    return is_repeat(person) and store.passwords.fits(new, person["password_hash"])
+    return is_repeat(person) and store.passwords.verify(new, person["password_hash"])
 
 
 def replace_password(
@@ -161,7 +161,7 @@ def replace_password(
         at = context.clock()
         events = [credential_changed_event(latest, "password", at)]
         context.store.people.change_silently(latest, changes, session, events)
-        context.store.own_codes.invalidate(volunteer_id, session)
+        context.store.reset_codes.invalidate(volunteer_id, session)
         context.store.sessions.end_all(volunteer_id, at, session)
 
     context.store.transaction(work)

@@ -52,8 +52,8 @@ def check_one_time_code(
         raise OneTimeCodeNeeded(field="one_time_code")
     throttles, account = store.throttles, ("second factor", person["_id"])
     throttles.count(*account, address, at=at)
-    free, longest = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
-    throttles.count(*account, at=at, free=free, longest=longest)
+    free_attempts, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
+    throttles.count(*account, at=at, free_attempts=free_attempts, max_delay=max_delay)
     if not store.second_factors.consume_code(person, code, at):
         raise OneTimeCodeWrong(field="one_time_code")
     throttles.reset(*account, address)

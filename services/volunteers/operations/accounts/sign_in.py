@@ -49,7 +49,7 @@ class SignInRequest:
     device: str = ""
     """The client's User-Agent header."""
     one_time_code: str | None = field(default=None, repr=False)
-    known: bool = False
+    skip_second_factor: bool = False
     """Whether to skip the one-time code, for a signed-in user who just changed their password."""
 
 
@@ -84,7 +84,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     matches = _match_password(accounts, credentials.password, context.store)
     if not matches:
         context.store.throttles.count_failure(
-            "address", credentials.address, at=at, free=FREE_ATTEMPTS_PER_IP
+            "address", credentials.address, at=at, free_attempts=FREE_ATTEMPTS_PER_IP
         )
         attempt.record("failed")
         raise SignInFailed()
@@ -98,7 +98,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
         raise SeveralAccounts(field="phone")
     person = matches[0]
     attempt = replace(attempt, volunteer_ids=[person["_id"]])
-    if person.get("second_factor") and not credentials.known:
+    if person.get("second_factor") and not credentials.skip_second_factor:
         _check_second_factor(person, attempt)
     _rehash_if_outdated(person, credentials.password, context.store)
     attempt.record("signed in")
@@ -108,7 +108,7 @@ def sign_in(credentials: SignInRequest, *, context: Context) -> SessionTokens:
     ):
         sign_out(token, context=context)  # the credentials changed during the check
         raise SignInFailed()
-    return signed(person, token, context.settings, at)
+    return issue_tokens(person, token, context.settings, at)
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,12 +168,12 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
     throttles.count("sign in", login, address, at=at)
     if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.place):
         return True
-    free, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
-    throttles.count("account", login, at=at, free=free, longest=max_delay)
+    free_attempts, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
+    throttles.count("account", login, at=at, free_attempts=free_attempts, max_delay=max_delay)
     return False
 
 
-def signed(
+def issue_tokens(
     person: Volunteer, refresh_token: str, settings: VolunteerSettings, at: datetime
 ) -> SessionTokens:
     """Sign an access token with the user's current roles and pair it with the refresh token."""
@@ -212,9 +212,11 @@ def _find_accounts(login: str, store: Store) -> list[Volunteer]:
 def _match_password(accounts: Sequence[Volunteer], password: str, store: Store) -> list[Volunteer]:
     """Return the accounts that match the password. With none, a dummy check equalises timing."""
     if not accounts:
-        store.passwords.fits(password, None)
+        store.passwords.verify(password, None)
     return [
-        account for account in accounts if store.passwords.fits(password, account["password_hash"])
+        account
+        for account in accounts
+        if store.passwords.verify(password, account["password_hash"])
     ]
 
 

@@ -7,7 +7,7 @@ the volunteer's identity in person. Until then the account is provisional.
 from services.volunteers.context import Context
 from services.volunteers.domain import roles
 from services.volunteers.domain.records import Volunteer
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.refusal import Conflict, Forbidden
 from shared.storage.repeats import is_repeat
@@ -58,6 +58,6 @@ def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) 
             raise IssuerVouches()
         return context.store.people.change_silently(person, {"provisional_by": None})
 
-    person = again(work)
+    person = retry_on_conflict(work)
     context.store.accesses.record(actor.volunteer_id, [volunteer_id], "vouched", context.clock())
     return person

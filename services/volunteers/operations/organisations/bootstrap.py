@@ -145,7 +145,7 @@ def build_first_person(
     person["grants"] = [first_grant(role, tree[name], at) for role, name in planned.roles]
     if registration.password is not None:
         person["password_hash"] = context.store.passwords.hash(registration.password)
-    return context.store.people.complete(person, at)
+    return context.store.people.prepare_insert(person, at)
 
 
 def first_grant(role: str, organisation: Organisation, at: datetime) -> RoleGrant:

@@ -9,7 +9,7 @@ from services.volunteers.domain import roles
 from services.volunteers.domain.records import RoleGrant, Volunteer, VolunteerChanges
 from services.volunteers.domain.teams import NotActive
 from services.volunteers.operations.people.change_status import check_not_last_administrator
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.storage.repeats import is_repeat
 
@@ -52,11 +52,14 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         }
         changes: VolunteerChanges = {
             "grants": roles.with_role(person["grants"], grant),
-            "role_history": [*roles.history(person), roles.step("given", grant, by=by, at=at)],
+            "role_history": [
+                *roles.history(person),
+                roles.history_entry("given", grant, by=by, at=at),
+            ],
         }
         return context.store.people.change_silently(person, changes)
 
-    return again(work)
+    return retry_on_conflict(work)
 
 
 def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context) -> Volunteer:
@@ -80,7 +83,7 @@ def revoke_role(assignment: RoleAssignment, *, actor: Identity, context: Context
         revoked = [grant for grant in person["grants"] if grant not in remaining]
         check_not_last_administrator({**person, "grants": revoked}, context.store, session)
         at = context.clock()
-        context.store.endings.revoke(person["_id"], at, session)
+        context.store.token_revocations.revoke(person["_id"], at, session)
         changes = roles.revocation_changes(person, remaining, by=actor.volunteer_id, at=at)
         return context.store.people.change_silently(person, changes, session)
 

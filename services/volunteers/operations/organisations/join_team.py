@@ -3,7 +3,7 @@
 from services.volunteers.context import Context
 from services.volunteers.domain import teams
 from services.volunteers.domain.records import Team, Volunteer
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 
 
@@ -22,7 +22,7 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         teams.check_belongs(team, person, in_charge)
         return _save(person, teams.join(team, person), context)
 
-    return again(work)
+    return retry_on_conflict(work)
 
 
 def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
@@ -35,7 +35,7 @@ def leave_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Con
         person = context.store.people.get(volunteer_id)
         return _save(person, teams.leave(team, person), context)
 
-    return again(work)
+    return retry_on_conflict(work)
 
 
 def _check_actor(team: Team, actor: Identity) -> None:
@@ -47,5 +47,5 @@ def _save(person: Volunteer, team_ids: list[str], context: Context) -> Volunteer
     if team_ids == person["team_ids"]:
         return person
     return context.store.people.change(
-        person, {"team_ids": team_ids}, told="teams", at=context.clock()
+        person, {"team_ids": team_ids}, change_type="teams", at=context.clock()
     )

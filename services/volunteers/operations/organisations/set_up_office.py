@@ -82,7 +82,7 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunte
         )
         person["grants"] = [first_grant("administrator", root, at)]
         person["password_hash"] = store.passwords.hash(form.password)
-        store.people.insert(store.people.complete(person, at), session)
+        store.people.insert(store.people.prepare_insert(person, at), session)
         name_site(root["name"], store, at, session)
         store.setup.complete(person_id, at, session)
         return person

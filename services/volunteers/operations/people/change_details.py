@@ -17,7 +17,7 @@ from services.volunteers.operations.people.register_volunteer import check_phone
 from services.volunteers.store import Store
 from services.volunteers.store.districts import is_district
 from services.volunteers.store.phones import parse_phone
-from services.volunteers.store.records import again, changed_fields
+from services.volunteers.store.records import changed_fields, retry_on_conflict
 from shared.auth import Identity
 from shared.storage.outbox import OutboxEntry
 
@@ -66,7 +66,7 @@ def change_details(
         ]
         return _save(person, changes, events, context)
 
-    changed = again(work)
+    changed = retry_on_conflict(work)
     context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", context.clock())
     return changed
 
@@ -90,10 +90,10 @@ def _save(
 ) -> Volunteer:
     change_type = "qualifications" if set(changes) == {"qualifications"} else "details"
     if "reached_by" in changes:
-        context.store.own_codes.invalidate(person["_id"])
+        context.store.reset_codes.invalidate(person["_id"])
     try:
         return context.store.people.change(
-            person, changes, told=change_type, at=context.clock(), events=events
+            person, changes, change_type=change_type, at=context.clock(), events=events
         )
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None

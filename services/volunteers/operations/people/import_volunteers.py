@@ -77,7 +77,7 @@ class VolunteerImporter:
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Start a batch by prefetching how many accounts use each of its phone numbers."""
         phones = {phone for row in rows if (phone := self._phone(row.values["phone"]))}
-        self._phones |= self._store.lists.phone_counts(phones)
+        self._phones |= self._store.import_lookups.phone_counts(phones)
         self._batch = rows
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -115,19 +115,21 @@ class VolunteerImporter:
 
     def known(self, keys: Sequence[str]) -> set[str]:
         """Return the ID document and external keys that are already registered."""
-        return set(self._store.people.find_by_blind_indexes(keys)) | self._store.lists.imported(
-            keys
-        )
+        return set(
+            self._store.people.find_by_blind_indexes(keys)
+        ) | self._store.import_lookups.imported(keys)
 
     def write(self, records: Sequence[Volunteer], job: Document, session: ClientSession) -> None:
         """Insert the volunteers with unique numbers and their registration events."""
         people, at = self._store.people, self._context.clock()
-        used_numbers = self._store.lists.numbers_taken([record["number"] for record in records])
+        used_numbers = self._store.import_lookups.numbers_taken(
+            [record["number"] for record in records]
+        )
         for record in records:
             while record["number"] in used_numbers:
                 record["number"] = numbers.new_number(secrets.randbelow)
             used_numbers.add(record["number"])
-        people.insert_many([people.complete(record, at) for record in records], session)
+        people.insert_many([people.prepare_insert(record, at) for record in records], session)
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Encrypt the uploaded file, which contains ID numbers."""
@@ -165,12 +167,12 @@ class VolunteerImporter:
                 )
                 keys.append(id_from("listed person", external_key))
         if self._batch:
-            self._holders, self._batch = self._store.lists.holders(keys), ()
+            self._holders, self._batch = self._store.import_lookups.holders(keys), ()
 
     def _namesakes(self, name: str, job: Document) -> list[Volunteer]:
         if self._entered_by_name is None:
             self._entered_by_name = {}
-            for person in self._store.lists.entered_by_name(job["organisation_id"]):
+            for person in self._store.import_lookups.entered_by_name(job["organisation_id"]):
                 self._entered_by_name.setdefault(letters(person["name"]), []).append(person)
         return self._entered_by_name.get(letters(name), [])
 

@@ -191,7 +191,7 @@ def initial_fields(at: datetime, by: str | None) -> AccountState:
 def insert_volunteer(person: Volunteer, at: datetime, store: Store) -> Volunteer:
     """Insert the volunteer, generating a new volunteer number on a collision."""
     while True:
-        record = store.people.complete(person, at)
+        record = store.people.prepare_insert(person, at)
         try:
             store.people.insert(record)
         except NumberTaken:

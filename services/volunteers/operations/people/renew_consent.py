@@ -10,7 +10,7 @@ from services.volunteers.context import Context
 from services.volunteers.domain import volunteers
 from services.volunteers.domain.dates import age_on
 from services.volunteers.domain.records import Consent, Volunteer, VolunteerChanges
-from services.volunteers.store.records import again
+from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 
 
@@ -39,4 +39,4 @@ def renew_consent(version: str, *, actor: Identity, context: Context) -> Volunte
             changes["guardian"] = {**person["guardian"], "consented_at": at}
         return context.store.people.change_silently(person, changes)
 
-    return again(work)
+    return retry_on_conflict(work)

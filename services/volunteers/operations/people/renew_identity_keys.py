@@ -7,8 +7,8 @@ no events, because no public data changes.
 from services.volunteers.store import Store
 
 
-def renew_identity_keys(*, store: Store, most: int = 2000) -> int:
-    """Re-encrypt up to ``most`` records and return the count. At 0, old keys can be retired.
+def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
+    """Re-encrypt up to ``limit`` records and return the count. At 0, old keys can be retired.
 
     Raises KeyRetired if a record needs a key that has been removed.
     """
@@ -18,6 +18,6 @@ def renew_identity_keys(*, store: Store, most: int = 2000) -> int:
         document = vault.decrypt(person["identity"], person["_id"])
         if store.people.save_reencrypted(person, vault.seal(document, person["_id"])):
             renewed += 1
-        if renewed >= most:
+        if renewed >= limit:
             break
     return renewed
