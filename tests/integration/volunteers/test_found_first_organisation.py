@@ -45,5 +45,5 @@ def test_a_wrong_plan_is_refused(house: House) -> None:
         again(house, tree=twice, people=[])
     fields = typed("", name="新人", number=card())
     del fields["organisation_id"], fields["consent_version"]
-    with pytest.raises(ValueError, match="no role"):
+    with pytest.raises(ValueError, match="unknown role"):
         again(house, people=[InitialAccount(fields, "东区", [("queen", "东区")])])

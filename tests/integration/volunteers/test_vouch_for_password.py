@@ -152,7 +152,7 @@ def test_the_pages_say_so_and_a_button_vouches(house: House) -> None:
     issuer, second = browser_of(house, "coordinator"), browser_of(house, "administrator")
     refused = form_to(issuer.get(address), f"{address}/vouch").submit(expect_errors=True)
     assert "须由另一位管理员当面确认" in refused.text
-    assert ">1</strong><span>人用登录码设了密码" in second.get("/volunteers/parts/office").text
+    assert ">1</strong><span>人用登录码设置了密码" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
     done = form_to(second.get(address), f"{address}/vouch").submit().follow()
     assert "已确认" in done.text

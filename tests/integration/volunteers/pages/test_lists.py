@@ -101,8 +101,8 @@ def test_what_waits_is_told_in_a_piece(house: House) -> None:
         json={"reason": "查实"},
     )
     told = browser.get(piece).text
-    assert ">1</strong><span>份志愿者名单待决定" in told
-    assert ">1</strong><span>人停用中" in told
+    assert ">1</strong><span>份志愿者名单待确认导入" in told
+    assert ">1</strong><span>人已停用" in told
     assert "<html" not in told
 
 

@@ -143,7 +143,7 @@ def test_an_organisation_is_found_by_its_name(town_hall: House) -> None:
     browser = browser_of(town_hall, "coordinator")
     page = browser.get("/office/organisations", {"q": "东一"})
     assert "试点市 › 东区 › 东一镇 › 东一村" in page.text
-    assert "未找到相关内容" in browser.get("/office/organisations", {"q": "西一"}).text
+    assert "未找到结果" in browser.get("/office/organisations", {"q": "西一"}).text
 
 
 def test_a_role_is_given_and_taken_back(house: House) -> None:
@@ -171,7 +171,7 @@ def test_a_role_is_given_and_taken_back(house: House) -> None:
     ("as_", "role", "whom", "says"),
     [
         ("coordinator", "organiser", "coordinator", "不能给自己授予角色"),
-        ("administrator", "administrator", "nobody", "未找到相关内容"),
+        ("administrator", "administrator", "nobody", "没有找到"),
     ],
 )
 def test_what_is_refused_is_said(
@@ -227,3 +227,11 @@ def test_one_box_finds_people_and_units(house: House) -> None:
     assert "王小芳" in browser.get("/volunteers/parts/search", {"q": "小芳"}).text
     assert "东一镇" in browser.get("/volunteers/parts/search", {"q": "东一"}).text
     assert browser.get("/volunteers/parts/search").text == ""
+
+
+def test_the_access_audit_states_the_retention_period(house: House) -> None:
+    browser = browser_of(house, "administrator")
+    url = f"/office/grants/{house.who('coordinator')['_id']}/uses"
+    assert f"近{house.own.accesses_days}天没有访问记录" in browser.get(url).text
+    house.call("GET", f"/volunteers/{house.who('volunteer')['_id']}", "coordinator")
+    assert f"保留{house.own.accesses_days}天" in browser.get(url).text
