@@ -292,7 +292,7 @@ class People:
         person: Volunteer,
         changes: VolunteerChanges,
         *,
-        change_type: str,
+        told: str,
         at: datetime,
         session: ClientSession | None = None,
         events: Sequence[OutboxEntry] = (),
@@ -300,7 +300,7 @@ class People:
         """Save ``changes``, ``events`` and volunteer_changed in one write. Raises Changed."""
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
-        state |= {"change": change_type, **status_reason(changes)}
+        state |= {"change": told, **status_reason(changes)}
         event = fact(VolunteerChanged, person["_id"], state, at=at)
         return save(self.collection, person, updates, [*events, event], session)
 
@@ -327,12 +327,14 @@ class People:
     # Aliases for the names of earlier releases.
     authority = get_actor
     below = iter_in_subtree
+    complete = prepare_insert
     of_number = find_by_number
     of_phone = find_by_phone
     registered = find_by_blind_indexes
     reseal = save_reencrypted
     sealed_with_other_keys = iter_with_outdated_keys
     tell = append_event
+
 
 def _derive_search_fields(fields: Volunteer | VolunteerChanges) -> SearchFields:
     """Derive name spellings, the reversed phone number and ancestor IDs from the given fields."""

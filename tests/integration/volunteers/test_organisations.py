@@ -121,7 +121,7 @@ def test_a_registration_that_was_on_its_way_follows_too(house: House) -> None:
     follow_moves(context=house.context)
     late = house.who("stranger")
     stale = {"organisation_id": house.org("东一镇"), "organisation_path": old}
-    house.store.people.change(late, stale, change_type="details", at=house.clock())
+    house.store.people.change(late, stale, told="details", at=house.clock())
     house.clock.advance(minutes=4)
     assert follow_moves(context=house.context) == 1
     assert house.who("stranger")["organisation_path"] == path(house, "东一镇")

@@ -53,9 +53,7 @@ def _update_people(old_path: str, paths: _PathCache, context: Context) -> int:
         if path != person["organisation_path"]:
             with suppress(Changed):
                 changes: VolunteerChanges = {"organisation_path": path}
-                context.store.people.change(
-                    person, changes, change_type="details", at=context.clock()
-                )
+                context.store.people.change(person, changes, told="details", at=context.clock())
                 changed += 1
     return changed
 

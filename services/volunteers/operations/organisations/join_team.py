@@ -47,5 +47,5 @@ def _save(person: Volunteer, team_ids: list[str], context: Context) -> Volunteer
     if team_ids == person["team_ids"]:
         return person
     return context.store.people.change(
-        person, {"team_ids": team_ids}, change_type="teams", at=context.clock()
+        person, {"team_ids": team_ids}, told="teams", at=context.clock()
     )

@@ -111,4 +111,4 @@ def _add_leaders_as_members(
         team_ids = teams.join(team, person)
         if team_ids != person["team_ids"]:
             changes: VolunteerChanges = {"team_ids": team_ids}
-            store.people.change(person, changes, change_type="teams", at=at, session=session)
+            store.people.change(person, changes, told="teams", at=at, session=session)

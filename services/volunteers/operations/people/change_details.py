@@ -93,7 +93,7 @@ def _save(
         context.store.reset_codes.invalidate(person["_id"])
     try:
         return context.store.people.change(
-            person, changes, change_type=change_type, at=context.clock(), events=events
+            person, changes, told=change_type, at=context.clock(), events=events
         )
     except DuplicateKeyError:
         raise volunteers.AlreadyRegistered() from None

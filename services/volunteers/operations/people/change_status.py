@@ -42,9 +42,7 @@ def change_status(
         if step == "left":
             _remove_as_team_leader(person, context, session)
         context.store.accesses.record(actor.volunteer_id, [volunteer_id], "change", at, session)
-        return context.store.people.change(
-            person, changes, change_type=step, at=at, session=session
-        )
+        return context.store.people.change(person, changes, told=step, at=at, session=session)
 
     return context.store.transaction(work)
 
