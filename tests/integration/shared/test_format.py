@@ -52,7 +52,7 @@ def database(make_database: Callable[[str], Db]) -> Db:
 
 def test_data_without_a_version_has_the_first_and_gets_all_steps(database: Db) -> None:
     assert find_incompatibility(database, FIRST) is None
-    assert "type `kindhours migrate`" in (find_incompatibility(database, THIRD) or "")
+    assert "run `kindhours migrate`" in (find_incompatibility(database, THIRD) or "")
     said = ["format 2: names have parts", "format 3: people are counted"]
     assert plan(database, THIRD) == said
     told: list[str] = []
@@ -109,7 +109,7 @@ def test_it_waits_for_workers_of_the_earlier_release(
 ) -> None:
     monkeypatch.setattr(formats, "_STOP_TIMEOUT_SECONDS", 0)
     kernel.record_heartbeat(database, "volunteers.worker", {})
-    with pytest.raises(Unfit, match=r"volunteers\.worker of the earlier release is at work"):
+    with pytest.raises(Unfit, match=r"volunteers\.worker of the earlier release is running"):
         migrate(database, SECOND)
     assert find_incompatibility(database, FIRST) is None  # which goes on
     assert database["people"].count_documents({"name": {"$exists": True}}) == 3

@@ -65,7 +65,7 @@ def see(database: Db, **more: Any) -> None:
 @pytest.mark.parametrize("told", [activities, hours, notifications], ids=lambda one: one.__name__)
 def test_every_kind_of_work_has_a_name(told: Any) -> None:
     service = told.__name__.split(".")[1]
-    assert set(told._WORK) == set(handlers_of(service))
+    assert set(told._HANDLER_LABELS) == set(handlers_of(service))
 
 
 def test_each_state_has_its_words(coordinator: Any, database: Db) -> None:

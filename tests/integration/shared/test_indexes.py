@@ -27,7 +27,7 @@ def present(database: Db) -> dict[str, Any]:
 
 def test_what_is_as_declared_stays_untouched(database: Db) -> None:
     wanted = declared([("at", 1), ("_id", -1)], partialFilterExpression={"a": {"$exists": True}})
-    assert follow(database, wanted) == ["rows.ours: made"]
+    assert follow(database, wanted) == ["rows.ours: created"]
     assert follow(database, wanted) == []
 
 

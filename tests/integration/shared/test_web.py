@@ -158,7 +158,7 @@ def test_a_refusal_is_short_and_names_the_limit(
 ) -> None:
     headers = {**organiser, "Accept-Language": "en"}
     large = client.post("/api/v1/things/", json="x" * 2_000_000, headers=headers)
-    assert large.json["detail"] == "The request is too large. It may have 1 MB."
+    assert large.json["detail"] == "The request is too large. The limit is 1 MB."
     many = client.post("/api/v1/things/", json={str(at): 1 for at in range(9000)}, headers=headers)
     assert (many.status_code, len(many.json["errors"])) == (422, 100)
 
