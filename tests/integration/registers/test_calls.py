@@ -234,7 +234,7 @@ def test_a_village_applies_to_the_town(app: Flask, visitor: Any, call: str) -> N
     """It chooses the call, whose own page is not open to it."""
     mine = visitor(app, HER, VILLAGER, language="en")
     form = mine.get("/desk/applications").click("Add record").forms[0]
-    assert "公益创投 (until Thu 5 Mar)" in form.text
+    assert "公益创投 (closes Thu 5 Mar)" in form.text
     for name, value in {**APPLICATION, "call_id": call}.items():
         form[name] = str(value)
     page = form.submit().follow()
