@@ -53,7 +53,7 @@ def _fill(page: Page, way: Way, title: str) -> None:
         way.say("活动名称", "Title"): title,
         way.say("类别", "Category"): "环境保护",
         way.say("活动内容", "Description"): "清理河道垃圾",
-        way.say("地点", "Address"): "北河码头",
+        way.say("地点", "Location"): "北河码头",
         way.say("风险提示", "Risks"): "无特殊风险",
     }
     for label, text in texts.items():

@@ -156,5 +156,5 @@ def until(page: Page, path: str, text: str, *, seconds: float = 20) -> None:
 def search(page: Page, typed: str) -> None:
     """In the list of activities, which shows twenty at a time."""
     page.locator("#q").fill(typed)
-    page.locator("main form[role=search] button").click()
+    page.locator("main form[role=search] button").first.click()
     expect(page.locator("#q")).to_have_value(typed)
