@@ -13,7 +13,7 @@ from typing import TypeVar
 import amqp
 from kombu import Connection
 
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging import topology
 from shared.messaging.connection import connection_to
 
@@ -33,7 +33,9 @@ def declare(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
 def missing_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> list[str]:
     """Return the queues that do not exist yet."""
     return _with_connection(
-        amqp_uri, patience, lambda bus: [name for name in HEARS if not _queue_exists(bus, name)]
+        amqp_uri,
+        patience,
+        lambda bus: [name for name in SUBSCRIPTIONS if not _queue_exists(bus, name)],
     )
 
 
@@ -41,7 +43,7 @@ def delete_queues(amqp_uri: str, patience: float = TIMEOUT_SECONDS) -> None:
     """Delete every handler's queue and its messages."""
 
     def delete(bus: Connection) -> None:
-        for name in HEARS:
+        for name in SUBSCRIPTIONS:
             bus.default_channel.queue_delete(name)
 
     _with_connection(amqp_uri, patience, delete)

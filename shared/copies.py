@@ -3,7 +3,7 @@
 A service lists the person fields it needs in its store, adds ``INDEXES`` to its database format,
 and registers a handler for each replica in its consumers and in the catalogue:
 
-    Copies(database, people=("name", "phone"))
+    Replicas(database, people=("name", "phone"))
     "hours.keep_team": replication_handler(context.store.copies.kept["teams"].keep)
 """
 
@@ -91,7 +91,7 @@ class Replica:
     those = get_many
 
 
-class Copies:
+class Replicas:
     """The replicas of people, organisations and teams, held in ``kept`` by collection name."""
 
     missing: type[NotFound] = NotFound
@@ -195,7 +195,7 @@ def subtree_conditions(field: str, paths: Iterable[str]) -> list[Document]:
     return [{field: {"$gte": path, "$lt": path[:-1] + "0"}} for path in paths]
 
 
-def keeps(keep: Callable[[list[State]], None]) -> Handler:
+def replication_handler(keep: Callable[[list[State]], None]) -> Handler:
     """Build a handler that passes event data to ``keep``, which must be idempotent."""
 
     def work(batch: Batch) -> None:
@@ -206,3 +206,5 @@ def keeps(keep: Callable[[list[State]], None]) -> Handler:
 
 # Aliases for the names of earlier releases.
 Copy = Replica
+Copies = Replicas
+keeps = replication_handler

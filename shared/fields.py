@@ -85,6 +85,6 @@ class RecordField(Field):
         return self.label or self.words
 
 
-def said(fields: Iterable[Field], record: Mapping[str, Any]) -> dict[str, Any]:
+def field_values(fields: Iterable[Field], record: Mapping[str, Any]) -> dict[str, Any]:
     """Return the record's values for these fields, using ``blank`` for missing ones."""
     return {definition.name: record.get(definition.name, definition.blank) for definition in fields}

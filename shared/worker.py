@@ -53,7 +53,7 @@ class WorkerConfig:
     """The components of a service's worker.
 
     ``outboxes`` are the collections with embedded events, busiest first. Set ``urgent`` if other
-    processes write to the first one and its latency matters. ``may_go_on`` is called at each
+    processes write to the first one and its latency matters. ``can_continue`` is called at each
     heartbeat; if it returns False, the process exits immediately.
     """
 
@@ -62,7 +62,7 @@ class WorkerConfig:
     outboxes: tuple[str, ...] = ()
     urgent: bool = False
     jobs: tuple[Job, ...] = ()
-    may_go_on: Callable[[], bool] = lambda: True
+    can_continue: Callable[[], bool] = lambda: True
 
 
 class Heartbeat:
@@ -104,7 +104,7 @@ class Heartbeat:
             database, self._owner, state | {"relayed_at": self.relay.relayed_at}
         )
         self.leads = kernel.is_leader(database, self._owner)
-        if not self._parts.may_go_on():
+        if not self._parts.can_continue():
             logs.logger().error("another process has the place of this one")
             os._exit(1)
 

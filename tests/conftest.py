@@ -23,7 +23,7 @@ from shared.auth import Grant, Identity
 from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage import kernel, mongo
-from shared.storage.indexes import follow
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.tokens import sign
 from shared.web import revocation_cache
@@ -171,7 +171,7 @@ def make_database(make_settings: Callable[..., Settings]) -> Iterator[Callable[[
     def make(service: str) -> Db:
         database = mongo.connect(make_settings(service))
         clients.append(database.client)
-        follow(database, kernel.INDEXES)
+        sync_indexes(database, kernel.INDEXES)
         return database
 
     yield make

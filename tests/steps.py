@@ -5,7 +5,7 @@ from typing import Any
 from unittest.mock import patch
 
 from shared.storage import format as formats
-from shared.storage.format import Step
+from shared.storage.format import Migration
 from shared.storage.mongo import Db, Document
 
 Data = Mapping[str, list[Document]]
@@ -39,7 +39,7 @@ class Killed:
         return write
 
 
-def carried(database: Db, step: Step, before: Data) -> dict[str, list[Document]]:
+def carried(database: Db, step: Migration, before: Data) -> dict[str, list[Document]]:
     """What ``step`` makes of the documents ``before``, by collection.
 
     Fails when it makes something else of them after it was cut off, between any two writes, and

@@ -6,7 +6,7 @@ from typing import Any
 
 from kombu import Connection
 
-from shared.contracts.catalogue import HEARS, NEED_THE_PAST, SERVICES
+from shared.contracts.catalogue import REPLAY_HANDLERS, SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import EVENTS_PER_MESSAGE, compress_batch, decode_body
 from shared.contracts.hours import StarReached
 from shared.messaging.connection import connection_to
@@ -41,7 +41,7 @@ def refill(
     """
     subscribers: dict[str, list[str]] = {}
     for handler in handlers:
-        for contract in HEARS[handler]:
+        for contract in SUBSCRIPTIONS[handler]:
             subscribers.setdefault(contract.type, []).append(handler)
     sent = 0
     with connection:
@@ -65,7 +65,7 @@ def refill(
 
 def handlers_needing_replay(database_of: Callable[[str], Db]) -> list[str]:
     """List the handlers that need a replay: new ones, and those whose replica gained a field."""
-    handlers = [handler for handler in NEED_THE_PAST if not _has_run(handler, database_of)]
+    handlers = [handler for handler in REPLAY_HANDLERS if not _has_run(handler, database_of)]
     for handler, (collection, field) in _ADDED_FIELDS.items():
         replica = database_of(handler.partition(".")[0])[collection]
         if replica.find_one({field: {"$exists": False}}, {"_id": 1}):
@@ -117,7 +117,7 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
         database = database_of(service)
         seen, beats = store.load_snapshot(database), list(database[kernel.HEARTBEATS].find())
         if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
-            lagging |= {handler for handler in HEARS if handler.startswith(f"{service}.")}
+            lagging |= {handler for handler in SUBSCRIPTIONS if handler.startswith(f"{service}.")}
             continue
         queues = (
             queue
@@ -140,8 +140,8 @@ def _has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
 
 def _read_history(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:
     dated = [kind for kind in kinds if since is None or kind not in _UNDATED]
-    yield from outbox.kept(database, dated, since)
-    yield from outbox.kept(database, [kind for kind in kinds if kind not in dated])
+    yield from outbox.archived_messages(database, dated, since)
+    yield from outbox.archived_messages(database, [kind for kind in kinds if kind not in dated])
 
 
 def _rebatch(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:

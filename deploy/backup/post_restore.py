@@ -7,7 +7,7 @@ from deploy.backup.progress_bar import ProgressCallback
 from deploy.verify import bus
 from deploy.verify.readers import Databases, Db
 from deploy.verify.verifier import Evidence, Verdict, verify
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
 
 _POLL_SECONDS = 0.5
@@ -60,5 +60,5 @@ def oldest_message(notifications: Db) -> datetime | None:
 def _count_queued(amqp_uri: str) -> int:
     with connection_to(amqp_uri) as connection:
         channel = connection.default_channel
-        queues = (channel.queue_declare(handler, passive=True) for handler in HEARS)
+        queues = (channel.queue_declare(handler, passive=True) for handler in SUBSCRIPTIONS)
         return sum(int(queue.message_count) for queue in queues)

@@ -4,11 +4,11 @@ import click
 from kombu import Connection
 
 from deploy.local.discovery import get_endpoints
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 
-HANDLER = click.argument("handler", type=click.Choice(list(HEARS)))
+HANDLER = click.argument("handler", type=click.Choice(list(SUBSCRIPTIONS)))
 
 
 @click.group("dead-letters")

@@ -19,7 +19,7 @@ from deploy.local.processes import REFUSED
 from shared.contracts.catalogue import SERVICES
 from shared.messaging.connection import connection_to
 from shared.storage.format import Format, Unfit, migrate, plan
-from shared.storage.indexes import follow, undeclared
+from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
 _MAX_CHANGES_LISTED = 5
@@ -94,7 +94,7 @@ def _migrate_service(service: str, database: Db, dry_run: bool, console: Console
     if dry_run:
         for step in plan(database, target):
             console.print(f"{service}: {step}")
-        changes = follow(database, target.indexes, expiries=False, dry_run=True)
+        changes = sync_indexes(database, target.indexes, expiries=False, dry_run=True)
     else:
         with Progress(console=console, disable=not console.is_terminal) as bars:
             task = bars.add_task(service, total=None)

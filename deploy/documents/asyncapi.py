@@ -5,8 +5,8 @@ from typing import Any
 from deploy.documents.json_schema import JsonSchema, schema_of
 from shared.contracts.catalogue import (
     CONTRACTS,
-    HEARS,
     SERVICES,
+    SUBSCRIPTIONS,
     dead_letter_queue_name,
     exchange_name,
 )
@@ -26,9 +26,9 @@ def asyncapi() -> Part:
         },
         "defaultContentType": CONTENT_TYPE,
         "channels": {name: _type_channel(name) for name in sorted(CONTRACTS)}
-        | {name: _queue_channel(name) for name in HEARS},
+        | {name: _queue_channel(name) for name in SUBSCRIPTIONS},
         "operations": {f"{name}.send": _send(name) for name in sorted(CONTRACTS)}
-        | {f"{name}.receive": _receive(name) for name in HEARS},
+        | {f"{name}.receive": _receive(name) for name in SUBSCRIPTIONS},
         "components": {
             "messages": {name: _message(CONTRACTS[name]) for name in sorted(CONTRACTS)},
             "schemas": {"envelope": ENVELOPE},
@@ -79,7 +79,8 @@ def _queue_channel(handler: str) -> Part:
         "address": handler,
         "description": f"Events that cannot be processed go to {dead_letter_queue_name(handler)}.",
         "messages": {
-            kind.type: {"$ref": f"#/components/messages/{kind.type}"} for kind in HEARS[handler]
+            kind.type: {"$ref": f"#/components/messages/{kind.type}"}
+            for kind in SUBSCRIPTIONS[handler]
         },
         "bindings": {"amqp": {"is": "queue", "queue": queue}},
     }

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from deploy.documents.json_schema import JsonSchema, schema_of
 from shared.contracts import envelope
-from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES
+from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import Contract
 
 _INTRODUCTION = """\
@@ -43,7 +43,7 @@ def _source_position(contract: Contract) -> tuple[str, int]:
 def _consumers(name: str) -> list[str]:
     return [
         handler
-        for handler, kinds in HEARS.items()
+        for handler, kinds in SUBSCRIPTIONS.items()
         if any(contract.type == name for contract in kinds)
     ]
 

@@ -24,7 +24,7 @@ from shared.contracts import activities, volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Contract, format_instant, new_event
 from shared.ids import id_from, new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.settings import Settings
 from shared.storage.format import migrate
 from shared.storage.mongo import connect
@@ -82,7 +82,7 @@ def _seed(settings: Settings) -> None:
         event = new_event(
             CONTRACTS[contract.type], "x", data, event_id=new_id(), at=_NOW, request_id=""
         )
-        settle(handler, event_handlers[handler], [event])
+        process_events(handler, event_handlers[handler], [event])
 
     for key, name in ((_COUNTY, "青云县妇女联合会"), (_TOWN, "青云县城东街道妇女联合会")):
         deliver("hours.keep_organisation", volunteers.OrganisationChanged, _unit(key, name))

@@ -7,7 +7,7 @@ from pymongo import ASCENDING
 
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Db, Document, merge_join
-from shared.contracts.catalogue import HEARS, SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 
@@ -55,7 +55,7 @@ def check_queues(amqp_uri: str) -> Iterator[str]:
     """Check that the queues are empty. Unacknowledged messages are not counted."""
     with connection_to(amqp_uri) as connection:
         channel = connection.channel()
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             if waiting := channel.queue_declare(handler, passive=True).message_count:
                 yield f"{waiting} messages wait in {handler}"
 
@@ -68,7 +68,7 @@ def check_dead_letters(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> 
     allowed: a worker killed before acknowledging dead-letters the message again.
     """
     with connection_to(amqp_uri) as connection:
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             expected = set(poison.get(handler, ()))
             letters = dead_letters.read(connection.clone(), handler, dead_letters.MAX_READ)
             for letter in letters:

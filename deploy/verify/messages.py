@@ -16,12 +16,12 @@ from deploy.verify.readers import (
     merge_join,
     minutes_of,
 )
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, format_instant
 from shared.ids import id_from
 from shared.storage import outbox
 
-NOTIFIED_TYPES = tuple(kind.type for kind in HEARS["notifications.tell_volunteer"])
+NOTIFIED_TYPES = tuple(kind.type for kind in SUBSCRIPTIONS["notifications.tell_volunteer"])
 PUBLISHERS = tuple(dict.fromkeys(name.split(".")[0] for name in NOTIFIED_TYPES))
 _LEDGER = ("hours.hours_credited", "hours.hours_corrected")
 _BATCH_SIZE = 1_000

@@ -20,10 +20,10 @@ from services.activities.operations.sign_ups.apply_voiding import apply_voiding
 from services.activities.operations.sign_ups.recheck_eligibility import recheck_activity
 from services.activities.operations.sign_ups.reschedule_sign_ups import reschedule_sign_ups
 from shared import site
-from shared.copies import keeps
+from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
-from shared.storage import endings
+from shared.storage import revocations
 
 
 def handlers(context: Context) -> dict[str, Handler]:
@@ -58,12 +58,16 @@ def handlers(context: Context) -> dict[str, Handler]:
         settle_course(batch.events, context=context)
 
     return {
-        "activities.end_access": keeps(partial(endings.keep, context.store.database)),
+        "activities.end_access": replication_handler(
+            partial(revocations.save_revocations, context.store.database)
+        ),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(on_organisations),
-        "activities.keep_site": keeps(site.create_replica(context.store.database).keep),
-        "activities.keep_team": keeps(context.store.copies.kept["teams"].keep),
-        "activities.keep_case": keeps(context.store.copies.replicate_cases),
+        "activities.keep_site": replication_handler(
+            site.create_replica(context.store.database).keep
+        ),
+        "activities.keep_team": replication_handler(context.store.copies.kept["teams"].keep),
+        "activities.keep_case": replication_handler(context.store.copies.replicate_cases),
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),
         "activities.accept_correction": Handler(on_correction_accepted),

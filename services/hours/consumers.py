@@ -23,10 +23,10 @@ from services.hours.operations.keep_activity import keep_activity
 from services.hours.operations.keep_volunteer import keep_volunteer
 from services.hours.operations.rewards.keep_training import keep_training
 from shared import site
-from shared.copies import keeps
+from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
-from shared.storage import endings
+from shared.storage import revocations
 
 
 def handlers(context: Context) -> dict[str, Handler]:
@@ -53,11 +53,13 @@ def handlers(context: Context) -> dict[str, Handler]:
         return Handler(lambda batch: operation(batch.events, store=context.store))
 
     return {
-        "hours.end_access": keeps(partial(endings.keep, context.store.database)),
+        "hours.end_access": replication_handler(
+            partial(revocations.save_revocations, context.store.database)
+        ),
         "hours.keep_volunteer": Handler(people),
-        "hours.keep_organisation": keeps(replicas["organisations"].keep),
-        "hours.keep_site": keeps(site.create_replica(context.store.database).keep),
-        "hours.keep_team": keeps(replicas["teams"].keep),
+        "hours.keep_organisation": replication_handler(replicas["organisations"].keep),
+        "hours.keep_site": replication_handler(site.create_replica(context.store.database).keep),
+        "hours.keep_team": replication_handler(replicas["teams"].keep),
         "hours.keep_activity": Handler(activities),
         "hours.credit_attendance": Handler(credit),
         "hours.keep_training": store_handler(keep_training),

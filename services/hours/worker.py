@@ -43,7 +43,7 @@ def build(general: Settings) -> WorkerConfig:
         handlers=handlers(context),
         outboxes=OUTBOXES,
         jobs=_jobs(context),
-        may_go_on=lambda: (
+        can_continue=lambda: (
             bool(hours_settings.partition) or partitions.renew_lease(database, partition, owner())
         ),
     )

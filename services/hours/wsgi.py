@@ -12,7 +12,7 @@ from services.hours.settings import read as read_own
 from services.hours.store import Store
 from services.hours.store.format import FORMAT
 from shared.clock import Clock
-from shared.pages import put_up
+from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
 from shared.web import create_app, served
@@ -36,7 +36,7 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    put_up(app, pages.blueprints(context), service="hours", folder=_FOLDER)
+    register_pages(app, pages.blueprints(context), service="hours", folder=_FOLDER)
     # Certificate checks are rate-limited by client IP address, which nginx forwards.
     app.wsgi_app = ProxyFix(app.wsgi_app, x_for=1)  # type: ignore[method-assign]
     return app

@@ -14,9 +14,9 @@ from services.notifications.operations.send_code import send_code
 from services.notifications.operations.tell_group import tell_group
 from services.notifications.operations.tell_volunteer import tell_volunteer
 from shared import site
-from shared.copies import keeps
+from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
-from shared.storage import endings
+from shared.storage import revocations
 
 
 def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict[str, Handler]:
@@ -34,10 +34,14 @@ def handlers(context: Context, *, by: Callable[[], Collection[Channel]]) -> dict
             tell_group(batch.events, context=context)
 
     return {
-        "notifications.end_access": keeps(partial(endings.keep, context.store.database)),
-        "notifications.keep_phone": keeps(context.store.phones.keep),
-        "notifications.keep_site": keeps(site.create_replica(context.store.database).keep),
-        "notifications.keep_volunteer": keeps(context.store.people.keep),
+        "notifications.end_access": replication_handler(
+            partial(revocations.save_revocations, context.store.database)
+        ),
+        "notifications.keep_phone": replication_handler(context.store.phones.keep),
+        "notifications.keep_site": replication_handler(
+            site.create_replica(context.store.database).keep
+        ),
+        "notifications.keep_volunteer": replication_handler(context.store.people.keep),
         "notifications.send_code": Handler(
             lambda batch: send_code(batch.events, store=context.store, by=by())
         ),

@@ -11,7 +11,7 @@ from services.notifications.settings import read as read_own
 from services.notifications.store import Store
 from services.notifications.store.format import FORMAT
 from shared.clock import Clock
-from shared.pages import put_up
+from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
 from shared.web import create_app, served
@@ -32,7 +32,7 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    put_up(app, pages.blueprints(context), service="notifications", folder=_FOLDER)
+    register_pages(app, pages.blueprints(context), service="notifications", folder=_FOLDER)
     return app
 
 

@@ -14,9 +14,9 @@ from services.registers.operations.count_honour import count_honour
 from services.registers.operations.count_hours import count_hours
 from services.registers.operations.count_unit import count_unit
 from shared import site
-from shared.copies import keeps
+from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
-from shared.storage import endings
+from shared.storage import revocations
 
 
 def handlers(context: Context) -> dict[str, Handler]:
@@ -31,10 +31,14 @@ def handlers(context: Context) -> dict[str, Handler]:
         count_unit(batch.events, what, context=context)
 
     return {
-        "registers.end_access": keeps(partial(endings.keep, context.store.database)),
-        "registers.keep_volunteer": keeps(replicas["people"].keep),
+        "registers.end_access": replication_handler(
+            partial(revocations.save_revocations, context.store.database)
+        ),
+        "registers.keep_volunteer": replication_handler(replicas["people"].keep),
         "registers.keep_organisation": Handler(partial(unit, what="organisation")),
-        "registers.keep_site": keeps(site.create_replica(context.store.database).keep),
+        "registers.keep_site": replication_handler(
+            site.create_replica(context.store.database).keep
+        ),
         "registers.keep_team": Handler(partial(unit, what="team")),
         "registers.count_activity": counting(count_activity),
         "registers.count_attendance": counting(count_attendance),

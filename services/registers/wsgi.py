@@ -11,7 +11,7 @@ from services.registers.settings import read as read_own
 from services.registers.store import Store
 from services.registers.store.format import FORMAT
 from shared.clock import Clock
-from shared.pages import put_up
+from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
 from shared.web import create_app, served
@@ -31,7 +31,7 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    put_up(app, pages.blueprints(context), service="registers", folder=_FOLDER)
+    register_pages(app, pages.blueprints(context), service="registers", folder=_FOLDER)
     return app
 
 

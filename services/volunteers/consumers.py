@@ -3,7 +3,7 @@
 from services.volunteers.context import Context
 from services.volunteers.operations.people.log_hours_read import log_hours_read
 from services.volunteers.operations.people.register_entered import register_entered
-from shared.copies import keeps
+from shared.copies import replication_handler
 from shared.messaging.batch import Batch, Handler
 
 
@@ -22,5 +22,5 @@ def handlers(context: Context) -> dict[str, Handler]:
         "volunteers.log_hours_read": Handler(
             lambda batch: log_hours_read(batch.events, context=context)
         ),
-        "volunteers.keep_sending": keeps(context.store.channels.keep),
+        "volunteers.keep_sending": replication_handler(context.store.channels.keep),
     }

@@ -12,7 +12,7 @@ from services.volunteers.settings import read as read_own
 from services.volunteers.store import Store
 from services.volunteers.store.format import FORMAT
 from shared.clock import Clock
-from shared.pages import put_up
+from shared.pages import register_pages
 from shared.settings import Settings, read
 from shared.storage.mongo import connect
 from shared.web import create_app, served
@@ -33,7 +33,7 @@ def create(
         database=context.store.database,
         clock=context.clock,
     )
-    put_up(app, pages.blueprints(context), service="volunteers", folder=_FOLDER)
+    register_pages(app, pages.blueprints(context), service="volunteers", folder=_FOLDER)
     # Sign-in rate limits need the client's IP address, which nginx forwards.
     app.wsgi_app = ProxyFix(app.wsgi_app, x_for=1)  # type: ignore[method-assign]
     return app

@@ -19,8 +19,8 @@ from shared.cases.standing import found, must_be_hers, place_of, rows_of
 from shared.contracts.envelope import Contract
 from shared.ids import command_id
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, OutboxEntry, fact
-from shared.storage.repeats import command_id_field, is_repeat, marking
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
+from shared.storage.repeats import command_id_field, is_retry, push_command_id
 from shared.storage.rows import Rows
 
 
@@ -49,7 +49,7 @@ class Case:
 
     def tell(self, contract: type[Contract], **data: Any) -> None:
         """An event about it."""
-        self.facts.append(fact(contract, self.record["_id"], data, at=self.at))
+        self.facts.append(outbox_entry(contract, self.record["_id"], data, at=self.at))
 
 
 def file(kind: Kind, typed: Mapping[str, Any], *, by: Identity, context: Any) -> Document:
@@ -105,7 +105,7 @@ def change(
         before = found(kind, key, context, session, kind.readable(by))
         path = place_of(kind, before, context)
         by.must_reach(kind.files, path)
-        if is_repeat(before):
+        if is_retry(before):
             return before
         if kind.ended(kind.state_of(before)):
             raise kind.settled
@@ -133,7 +133,7 @@ def take(
     def write(session: ClientSession) -> Document:
         before = found(kind, key, context, session, kind.readable(by))
         must_be_hers(step, before, kind=kind, by=by, context=context)
-        if is_repeat(before):
+        if is_retry(before):
             return before
         if kind.state_of(before) not in kind.since(step):
             raise kind.settled
@@ -182,5 +182,5 @@ def _writes(before: Record, case: Case) -> Document:
     changed = {name: value for name, value in now.items() if before.get(name) != value}
     gone = dict.fromkeys(set(before) - set(now), "")
     told = {FIELD: {"$each": case.facts}} if case.facts else {}
-    writes = {"$set": changed, "$unset": gone, "$push": {**told, **marking()}}
+    writes = {"$set": changed, "$unset": gone, "$push": {**told, **push_command_id()}}
     return {sign: what for sign, what in writes.items() if what}

@@ -8,7 +8,7 @@ field's ``blank`` value.
 from collections.abc import Mapping
 from typing import Any
 
-from shared.fields import RecordField, said
+from shared.fields import RecordField, field_values
 
 FIELDS = (
     RecordField(
@@ -190,4 +190,4 @@ FIELD_LABELS = {field.name: (field.zh, field.en) for field in FIELDS} | _SHIFT_L
 
 def with_defaults(record: Mapping[str, Any]) -> dict[str, Any]:
     """Return the record with default values for any missing fields."""
-    return {**record, **said(FIELDS, record)}
+    return {**record, **field_values(FIELDS, record)}

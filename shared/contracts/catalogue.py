@@ -91,7 +91,7 @@ _OFFICE_EVENTS: tuple[type[Contract], ...] = (
     registers.PlacesUnused,
 )
 
-HEARS: dict[str, tuple[type[Contract], ...]] = {
+SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "volunteers.register_entered": (activities.PersonEntered,),
     "volunteers.log_hours_read": (hours_people.HoursViewed,),
     "volunteers.keep_sending": (notifications.SendingChanged,),
@@ -149,7 +149,7 @@ HEARS: dict[str, tuple[type[Contract], ...]] = {
 
 # Handlers added after the first release that need earlier events. ``kindhours migrate`` replays the
 # history to each one that has not run yet.
-NEED_THE_PAST = (
+REPLAY_HANDLERS = (
     "activities.keep_credit",
     "notifications.keep_phone",
     "registers.keep_volunteer",
@@ -162,10 +162,10 @@ NEED_THE_PAST = (
 )
 
 # Events that are stored in the outbox history but have no consumer.
-UNHEARD: tuple[type[Contract], ...] = ()
+UNSUBSCRIBED: tuple[type[Contract], ...] = ()
 
 CONTRACTS: dict[str, Contract] = {
-    kind.type: kind() for kinds in (*HEARS.values(), UNHEARD) for kind in kinds
+    kind.type: kind() for kinds in (*SUBSCRIPTIONS.values(), UNSUBSCRIBED) for kind in kinds
 }
 
 SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
@@ -183,12 +183,12 @@ def dead_letter_queue_name(handler: str) -> str:
 
 def has_subscribers(event_type: str) -> bool:
     """Return whether any handler subscribes to this type. Other types only go to the history."""
-    return any(kind.type == event_type for kinds in HEARS.values() for kind in kinds)
+    return any(kind.type == event_type for kinds in SUBSCRIPTIONS.values() for kind in kinds)
 
 
 def handlers_of(service: str) -> tuple[str, ...]:
     """Return the names of a service's handlers in catalogue order."""
-    return tuple(name for name in HEARS if name.startswith(service + "."))
+    return tuple(name for name in SUBSCRIPTIONS if name.startswith(service + "."))
 
 
 def find_event_error(handler: str, event: object) -> str | None:
@@ -196,9 +196,15 @@ def find_event_error(handler: str, event: object) -> str | None:
     if not isinstance(event, dict) or not isinstance(event.get("id"), str):
         return "not an event: no id"
     contract = CONTRACTS.get(str(event.get("type")))
-    if contract is None or type(contract) not in HEARS[handler]:
+    if contract is None or type(contract) not in SUBSCRIPTIONS[handler]:
         return f"{handler} does not hear {event.get('type')!r}"
     if not isinstance(event.get("dataversion"), int) or event["dataversion"] > contract.version:
         return f"version {event.get('dataversion')!r} is newer than {contract.version}"
     error = contract.fault(event.get("data"))
     return f"breaks its contract: {error}" if error else None
+
+
+# Aliases for the names of earlier releases.
+HEARS = SUBSCRIPTIONS
+NEED_THE_PAST = REPLAY_HANDLERS
+UNHEARD = UNSUBSCRIBED

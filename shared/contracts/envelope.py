@@ -78,7 +78,7 @@ def format_instant(moment: datetime) -> str:
     return moment.astimezone(UTC).isoformat(timespec="milliseconds")
 
 
-def written(events: Sequence[Event]) -> bytes:
+def serialise_batch(events: Sequence[Event]) -> bytes:
     """Serialise events of one type as a CloudEvents batch: a JSON array in UTF-8."""
     return orjson.dumps(events)
 

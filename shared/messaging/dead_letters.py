@@ -8,7 +8,7 @@ from typing import Any, cast
 from kombu import Connection
 
 from shared.clock import system_clock
-from shared.contracts.catalogue import HEARS, dead_letter_queue_name
+from shared.contracts.catalogue import SUBSCRIPTIONS, dead_letter_queue_name
 from shared.contracts.envelope import Event, decode_body, format_instant
 from shared.contracts.envelope import parse_body as read_body
 from shared.messaging.publisher import Publisher, encode
@@ -53,7 +53,7 @@ def count(connection: Connection) -> dict[str, int]:
     """Return the number of dead letters per handler."""
     counts = {}
     with connection, connection.channel() as channel:
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             declared = channel.queue_declare(dead_letter_queue_name(handler), passive=True)
             counts[handler] = int(declared.message_count)
     return counts
@@ -61,7 +61,7 @@ def count(connection: Connection) -> dict[str, int]:
 
 def read(connection: Connection, handler: str, limit: int = 100) -> list[DeadLetter]:
     """Return a handler's first dead letters without removing them."""
-    with connection, letters(connection, handler, limit) as entries:
+    with connection, open_dead_letters(connection, handler, limit) as entries:
         return [letter for letter, _ in entries]
 
 
@@ -73,7 +73,11 @@ def resend(
     ``event_id`` selects a single event. Bodies that are not JSON stay. Returns the number sent.
     """
     sent = 0
-    with connection, connection.clone() as other, letters(connection, handler, limit) as entries:
+    with (
+        connection,
+        connection.clone() as other,
+        open_dead_letters(connection, handler, limit) as entries,
+    ):
         publisher = Publisher(other)
         for letter, message in entries:
             if letter.event and event_id in (None, letter.event.get("id")):
@@ -96,7 +100,7 @@ def _resend_message(handler: str, event: Event) -> tuple[str, str, bytes, dict[s
 
 
 @contextmanager
-def letters(
+def open_dead_letters(
     connection: Connection, handler: str, limit: int
 ) -> Iterator[Iterator[tuple[DeadLetter, Any]]]:
     """Yield dead letters with their messages. Unacknowledged ones are requeued on exit.

@@ -12,7 +12,7 @@ from shared.contracts.envelope import (
     ZLIB_PREFIX,
     Event,
     compress_batch,
-    written,
+    serialise_batch,
 )
 
 CONFIRM_SECONDS = 30.0
@@ -90,4 +90,4 @@ def _message(body: bytes, headers: dict[str, Any]) -> Message:
 
 def encode(events: Sequence[Event]) -> bytes:
     """Serialise and compress events of one type into a message body."""
-    return compress_batch(written(events))
+    return compress_batch(serialise_batch(events))

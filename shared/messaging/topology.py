@@ -9,7 +9,12 @@ from typing import Any
 from kombu import Connection, Exchange, Queue, binding
 from kombu.transport.base import StdChannel
 
-from shared.contracts.catalogue import HEARS, SERVICES, dead_letter_queue_name, exchange_name
+from shared.contracts.catalogue import (
+    SERVICES,
+    SUBSCRIPTIONS,
+    dead_letter_queue_name,
+    exchange_name,
+)
 
 MAX_QUEUE_LENGTH = 1_000_000
 
@@ -28,7 +33,7 @@ def queue_of(handler: str) -> Queue:
     """Return the handler's queue with all its bindings."""
     bindings = [
         binding(exchange(exchange_name(kind.type).split(".")[0]), routing_key=kind.type)
-        for kind in HEARS[handler]
+        for kind in SUBSCRIPTIONS[handler]
     ]
     # This binding lets the service resend dead letters to the handler.
     bindings.append(binding(dead_exchange(handler.split(".", 1)[0]), routing_key=handler))
@@ -63,9 +68,9 @@ def declare(connection: Connection) -> list[str]:
         for service in SERVICES:
             exchange(service)(channel).declare()
             dead_exchange(service)(channel).declare()
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             dead_queue_of(handler)(channel).declare()
             queue_of(handler)(channel).declare()
     finally:
         channel.close()
-    return list(HEARS)
+    return list(SUBSCRIPTIONS)

@@ -27,7 +27,7 @@ from werkzeug.datastructures import MultiDict
 from shared.pages.form_data import flatten_record
 from shared.pages.forms import Form
 from shared.pages.words import t
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 from shared.web.revisions import digest, holds_edit_lock
 
 Control = Literal["text", "list", "box"]
@@ -177,7 +177,7 @@ class EditForm(Form):
         """Return whether saving would overwrite a change that the user has not seen."""
         revision = self.submitted.get("revision")
         # Clients written for earlier releases send no revision, or the record's revision number.
-        if revision in (None, str(self._record.get("revision"))) or is_repeat(self._record):
+        if revision in (None, str(self._record.get("revision"))) or is_retry(self._record):
             return False
         groups = _parse_revision(revision or "")
         for group, opened in groups.items():

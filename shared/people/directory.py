@@ -20,7 +20,7 @@ from shared.people.matching import (
 )
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.names import letters, written
+from shared.storage.names import contains_condition, normalise_name
 
 _MAX_SEARCH_WORDS = 4
 
@@ -48,7 +48,7 @@ class Directory:
     def match_exact(self, details: PersonDetails) -> Match:
         """Match among those who have the given number, name or phone."""
         records = self._find({"number": details.number}) if details.number else []
-        if letters(details.name):
+        if normalise_name(details.name):
             records += self._find_in_scope([{"name": _same_name(details.name)}])
         if details.phone and all(differences(details, row, self.today) for row in records):
             records += self._find_in_scope([{"phone": details.phone}])
@@ -97,7 +97,7 @@ class Directory:
 
 def _same_name(name: str) -> Document:
     """Build the condition for a whole name, whatever its spacing, accents and case."""
-    condition = written(name)
+    condition = contains_condition(name)
     condition["$regex"] = rf"^\p{{P}}*{condition['$regex']}[\p{{M}}\p{{P}}]*$"
     if re.match(f"[{HAN}]", name):  # lets the index skip other surnames
         condition |= {"$gte": name[0], "$lt": chr(ord(name[0]) + 1)}
@@ -108,8 +108,8 @@ def _similar_names(details: PersonDetails) -> list[Document]:
     """Build conditions for part of a name, its pinyin, or a name next to a remark."""
     conditions: list[Document] = []
     for word in details.words[:_MAX_SEARCH_WORDS]:
-        if key := re.sub(r"\d", "", letters(word)):
-            conditions.append({"name": written(key)})
+        if key := re.sub(r"\d", "", normalise_name(word)):
+            conditions.append({"name": contains_condition(key)})
             if key.isascii():
                 conditions.append({"pinyin": {"$regex": key}})
     if not (details.has_clean_name and details.sex):  # "王小梅报名", "青禾村王小梅"

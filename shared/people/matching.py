@@ -7,7 +7,7 @@ from datetime import date
 from shared.people.details import PersonDetails, is_age
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.names import letters
+from shared.storage.names import normalise_name
 
 MAX_CANDIDATES = 20
 
@@ -42,7 +42,7 @@ def match_person(details: PersonDetails, records: Sequence[Document], today: dat
 def differences(details: PersonDetails, record: Document, today: date) -> list[str]:
     """Name the given details that the record contradicts or cannot confirm."""
     agrees = {
-        "name": not details.words or letters(details.name) == letters(record["name"]),
+        "name": not details.words or normalise_name(details.name) == normalise_name(record["name"]),
         "number": details.number in (None, record["number"]),
         "phone": details.phone in (None, record.get("phone")),
         "sex": details.sex in (None, record.get("sex")),

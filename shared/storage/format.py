@@ -21,7 +21,7 @@ from pymongo.collection import Collection
 
 from shared.ids import new_id
 from shared.storage import kernel, leases
-from shared.storage.indexes import Indexes, follow
+from shared.storage.indexes import Indexes, sync_indexes
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "format"
@@ -41,7 +41,7 @@ class Unfit(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class Migration:
     """A migration from the previous format to ``version``. ``says`` describes it to the operator.
 
     ``work`` must be idempotent, because it restarts from the beginning after an interruption.
@@ -58,7 +58,7 @@ class Format:
     """The indexes and migrations that a release defines for one service's database."""
 
     indexes: Indexes
-    steps: Sequence[Step] = field(default=())
+    steps: Sequence[Migration] = field(default=())
 
     def __post_init__(self) -> None:
         if [step.version for step in self.steps] != [*range(FIRST + 1, self.version + 1)]:
@@ -135,7 +135,7 @@ def migrate(
             _run_migrations(database, target, tell, progress)
     else:
         _write_state(database, target.version, target.version)
-    return follow(database, target.indexes, expiries=expiries)
+    return sync_indexes(database, target.indexes, expiries=expiries)
 
 
 def _run_migrations(database: Db, target: Format, tell: Report, progress: Progress) -> None:
@@ -150,12 +150,12 @@ def _run_migrations(database: Db, target: Format, tell: Report, progress: Progre
     _write_state(database, target.version, target.version)
 
 
-def _pending_migrations(version: int, target: Format) -> Sequence[Step]:
+def _pending_migrations(version: int, target: Format) -> Sequence[Migration]:
     """Return the migrations that this version needs. A new database needs none."""
     return target.steps[version - FIRST :] if version else ()
 
 
-def _describe(step: Step) -> str:
+def _describe(step: Migration) -> str:
     return f"format {step.version}: {step.says}"
 
 
@@ -199,3 +199,7 @@ def _find_blocker(database: Db, towards: int, restoring: bool, target: Format) -
     if restoring:
         return f"{database.name} is partly restored: wait for `kindhours restore`, or run it again"
     return None
+
+
+# Aliases for the names of earlier releases.
+Step = Migration

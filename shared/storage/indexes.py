@@ -29,7 +29,7 @@ def expiry(days: int) -> int:
     return min(days * 24 * 3600, _MAX_EXPIRY)
 
 
-def follow(
+def sync_indexes(
     database: Db, declared: Indexes, *, expiries: bool = True, dry_run: bool = False
 ) -> list[str]:
     """Create or update the ``declared`` indexes and describe the changes. Idempotent.

@@ -6,7 +6,7 @@ from typing import Any
 from pymongo import ASCENDING, IndexModel, WriteConcern
 
 from shared.clock import system_clock
-from shared.storage import downloads, endings
+from shared.storage import downloads, revocations
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
@@ -20,7 +20,7 @@ _STALE = timedelta(seconds=15)
 # only by its time-ordered ids, because replays are rare and writes are frequent.
 INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
-    endings.COLLECTION: endings.INDEXES,
+    revocations.COLLECTION: revocations.INDEXES,
     RESPONSES: [IndexModel([("at", ASCENDING)], expireAfterSeconds=RESPONSE_TTL_SECONDS)],
 }
 

@@ -22,7 +22,7 @@ from shared.contracts.envelope import (
     decode_body,
     new_event,
     parse_body,
-    written,
+    serialise_batch,
 )
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db, Document
@@ -50,7 +50,7 @@ class Message(TypedDict):
     body: bytes  # a compressed batch
 
 
-def fact(
+def outbox_entry(
     contract: type[Contract], subject: str, data: Mapping[str, Any], *, at: datetime
 ) -> OutboxEntry:
     """Build an outbox entry with one validated event about the record ``subject``."""
@@ -65,7 +65,7 @@ def fact(
     return _pack_entry([event])
 
 
-def seal(events: Iterable[Event]) -> list[OutboxEntry]:
+def pack_events(events: Iterable[Event]) -> list[OutboxEntry]:
     """Group events into outbox entries by type, in order, up to one message's worth each."""
     by_type: dict[str, list[Event]] = {}
     for event in events:
@@ -78,7 +78,7 @@ def seal(events: Iterable[Event]) -> list[OutboxEntry]:
 
 
 def _pack_entry(events: Sequence[Event]) -> OutboxEntry:
-    batch = written(events)
+    batch = serialise_batch(events)
     body = compress_batch(batch) if len(events) > 1 else batch[1:-1].decode()
     return {"id": events[0]["id"], "type": events[0]["type"], "count": len(events), "body": body}
 
@@ -154,7 +154,9 @@ def clear(database: Db, collection: str, records: Sequence[Document]) -> None:
     )
 
 
-def kept(database: Db, types: Sequence[str], since: datetime | None = None) -> Iterator[Message]:
+def archived_messages(
+    database: Db, types: Sequence[str], since: datetime | None = None
+) -> Iterator[Message]:
     """Yield the archived messages of these types, oldest first, optionally from ``since``.
 
     An event can appear in two messages if a relay crashed before clearing the outbox.
@@ -172,8 +174,12 @@ def history(database: Db, types: Sequence[str]) -> Iterator[Event]:
     Deduplication needs about 100 MB of memory per million events.
     """
     seen: set[str] = set()
-    for message in kept(database, types):
+    for message in archived_messages(database, types):
         for event in parse_body(message["body"]):
             if event["id"] not in seen:
                 seen.add(event["id"])
                 yield event
+
+
+# Aliases for the names of earlier releases.
+fact = outbox_entry

@@ -14,7 +14,7 @@ from shared.storage.mongo import Document
 FIELD = "commands"
 
 
-def is_repeat(record: Mapping[str, Any]) -> bool:
+def is_retry(record: Mapping[str, Any]) -> bool:
     """Return whether the current command has already written ``record``.
 
     Call this after permission checks and before business rules.
@@ -22,7 +22,7 @@ def is_repeat(record: Mapping[str, Any]) -> bool:
     return command_key.get() in record.get(FIELD, ())
 
 
-def marking() -> Document:
+def push_command_id() -> Document:
     """Return the ``$push`` clause that records the current command id, keeping the last eight."""
     return {FIELD: {"$each": [key], "$slice": -8}} if (key := command_key.get()) else {}
 
@@ -30,3 +30,8 @@ def marking() -> Document:
 def command_id_field() -> Document:
     """Return the field that records the current command id in a new document."""
     return {FIELD: [key]} if (key := command_key.get()) else {}
+
+
+# Aliases for the names of earlier releases.
+is_repeat = is_retry
+marking = push_command_id

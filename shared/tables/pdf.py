@@ -20,7 +20,7 @@ _EMOJI_PART = re.compile("[\u25fb-\u25fe\ufe00-\ufe0f\U0001f000-\U0001faff\U000e
 _MISSING = "〓"  # the conventional placeholder for a missing glyph
 
 
-class Sheet(FPDF):
+class PdfDocument(FPDF):
     """An A4 PDF document. Coordinates are millimetres from the top left corner."""
 
     def __init__(self) -> None:

@@ -86,7 +86,7 @@ class QueueMonitor:
         moved, handler = 0, request["handler"]
         with (
             self._connect() as connection,
-            dead_letters.letters(connection, handler, dead_letters.MAX_READ) as entries,
+            dead_letters.open_dead_letters(connection, handler, dead_letters.MAX_READ) as entries,
         ):
             for letter, message in entries:
                 if request["key"] in (None, key_of(letter)):

@@ -62,7 +62,7 @@ _CHINESE: tuple[tuple[str, str], ...] = (
     (r"Invalid JSON.*", "不是有效的 JSON。"),
     (r"Not a valid date and time.*", "时间需带时区，例如 2026-05-04T09:00:00+08:00。"),
     (r"Not a valid id\.", "编号无效，应为 24 位十六进制。"),
-    (r"Not plain text\.|Contains characters that cannot be saved\.", "含有无法保存的字符。"),
+    (r"Contains characters that cannot be saved\.", "含有无法保存的字符。"),
 )
 
 

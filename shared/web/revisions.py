@@ -56,7 +56,7 @@ def if_match(
                 record = load(*path.values())
                 # Weak comparison: nginx marks an ETag as weak when it compresses the response.
                 matches = request.if_match.contains_weak(etag(record)["ETag"].strip('"'))
-                if not matches and not repeats.is_repeat(record):
+                if not matches and not repeats.is_retry(record):
                     raise Changed
             return view(*args, **path)
 

@@ -6,7 +6,7 @@ from pymongo.errors import PyMongoError
 
 from shared.auth import Identity
 from shared.clock import Clock
-from shared.storage import endings
+from shared.storage import revocations
 from shared.storage.mongo import Db
 
 RELOAD_SECONDS = 2.0
@@ -34,6 +34,6 @@ class RevocationCache:
         """Reload the revocations. On a database error, keep the cached ones."""
         self._checked_at = time.monotonic()
         try:
-            self._revoked = endings.load_active(self._database, self._clock())
+            self._revoked = revocations.load_active(self._database, self._clock())
         except PyMongoError:
             return

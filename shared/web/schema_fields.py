@@ -43,7 +43,7 @@ def input_field(field: Field) -> SchemaField:
     return _INPUT_FIELDS.get(field.kind, _id)(field, options)
 
 
-def changed(field: Field) -> SchemaField:
+def patch_field(field: Field) -> SchemaField:
     """Build an input field for partial updates: optional and without a default."""
     return _INPUT_FIELDS.get(field.kind, _id)(field, _common_options(field))
 

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from shared.contracts.catalogue import HEARS, handlers_of
+from shared.contracts.catalogue import SUBSCRIPTIONS, handlers_of
 from tests.architecture.sources import (
     SERVICES,
     files,
@@ -33,7 +33,7 @@ def test_the_consumers_of_a_service_are_those_of_the_catalogue(service: str) -> 
 def test_a_type_is_spelt_out_only_in_its_contract() -> None:
     """Publishers and hearers name the contract, never its text."""
     spelt = re.compile(r"\"(volunteers|activities|hours)\.[a-z_]+\"")
-    types = {kind.type for kinds in HEARS.values() for kind in kinds}
+    types = {kind.type for kinds in SUBSCRIPTIONS.values() for kind in kinds}
     for path in files("services"):
         for found in spelt.finditer(path.read_text(encoding="utf-8")):
             assert found[0].strip('"') not in types, f"{name_of(path)}: {found[0]}"

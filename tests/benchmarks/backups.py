@@ -24,7 +24,7 @@ from deploy.verify.readers import open_databases
 from services.notifications.operations.tell_volunteer import tell_volunteer
 from services.notifications.store import Store
 from shared.clock import system_clock
-from shared.contracts.catalogue import HEARS, SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.contracts.envelope import parse_body
 from shared.storage import outbox
 from shared.watch import store
@@ -47,7 +47,7 @@ def fill(uri: str, journals: int) -> None:
             raise RuntimeError(f"the batch at {first} was not credited")
         found.activities["sign_ups"].insert_many([_attended(event["data"]) for event in events])
         outbox.archive_messages(
-            found.activities, outbox.build_messages([{outbox.FIELD: outbox.seal(events)}])
+            found.activities, outbox.build_messages([{outbox.FIELD: outbox.pack_events(events)}])
         )
         records = outbox.pending(found.hours, "journals", _BATCH)
         lots = outbox.build_messages(records)
@@ -58,7 +58,7 @@ def fill(uri: str, journals: int) -> None:
         outbox.archive_messages(found.hours, lots)
         outbox.clear(found.hours, "journals", records)
     for service in SERVICES:
-        mine = [one for one in HEARS if one.startswith(f"{service}.")]
+        mine = [one for one in SUBSCRIPTIONS if one.startswith(f"{service}.")]
         queues = [{"handler": one, "waiting": 0, "dead": 0, "letters": []} for one in mine]
         store.save_snapshot(found.of(service), {"trouble": None, "queues": queues}, system_clock())
 

@@ -5,7 +5,7 @@ from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from shared.clock import system_clock
 from shared.contracts.envelope import Event
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from tests.benchmarks.job import Db
 from tests.contexts import context_of
@@ -26,4 +26,4 @@ class Bank:
 
     def credit(self, events: list[Event]) -> bool:
         """Settle one batch as the consumer does; whether all of it was done."""
-        return settle(HANDLER, self._handler, events) == [Done()] * len(events)
+        return process_events(HANDLER, self._handler, events) == [Done()] * len(events)

@@ -130,12 +130,16 @@ def main(count: int) -> None:
             click.echo(f"{took:7.0f} ms  {name}")
         took = _milliseconds(lambda: plan_of(county, YEAR, by=by, context=context))
         click.echo(f"{took:7.0f} ms  a plan of {_ITEMS} items")
-        click.echo(f"{_milliseconds(lambda: report().included_sentences('zh')):7.0f} ms  the sentences")
+        click.echo(
+            f"{_milliseconds(lambda: report().included_sentences('zh')):7.0f} ms  the sentences"
+        )
         for kind in FILE_FORMATS:
             took = _milliseconds(lambda one=kind: FILE_FORMATS[one].write(report(), "zh"))
             click.echo(f"{took:7.0f} ms  the whole report as {kind}")
         period = period_of(YEAR)
-        click.echo(f"{period.first} to {period.last}: {report().included_sentences('zh')[1]['text']}")
+        click.echo(
+            f"{period.first} to {period.last}: {report().included_sentences('zh')[1]['text']}"
+        )
 
 
 def _milliseconds(work: Callable[[], object]) -> float:

@@ -107,8 +107,10 @@ def look_for(page: Page, text: str, way: Way) -> None:
 def tap(page: Page, line: str, action: str, way: Way) -> None:
     """The button of her line; each is as large as a thumb."""
     words = {
-        "in": way.say("签到", "Check in"), "out": way.say("签退", "Check out"), "undo": way.say("撤销", "Undo"),
-    }  # fmt: skip
+        "in": way.say("签到", "Check in"),
+        "out": way.say("签退", "Check out"),
+        "undo": way.say("撤销", "Undo"),
+    }
     button = page.locator(line).get_by_role("button", name=re.compile(f"^{words[action]}:"))
     box = button.bounding_box()
     assert box is not None

@@ -17,7 +17,7 @@ from shared.contracts import (
     registers,
     volunteers,
 )
-from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES, UNHEARD
+from shared.contracts.catalogue import CONTRACTS, SERVICES, SUBSCRIPTIONS, UNSUBSCRIBED
 from shared.contracts.envelope import Contract
 
 NAME = re.compile(r"[a-z]+\.[a-z]+(_[a-z]+)*")
@@ -49,9 +49,9 @@ def contracts_in(module: ModuleType) -> list[type[Contract]]:
 def test_every_contract_is_heard_or_known_to_be_unheard() -> None:
     written = {one.type for m in FILES for one in contracts_in(m)}
     assert written == set(CONTRACTS)
-    for kind in UNHEARD:
+    for kind in UNSUBSCRIBED:
         assert not catalogue.has_subscribers(kind.type), (
-            f"{kind.type} is heard now: take it out of UNHEARD"
+            f"{kind.type} is heard now: take it out of UNSUBSCRIBED"
         )
 
 
@@ -64,7 +64,7 @@ def test_a_file_holds_what_its_service_publishes(module: ModuleType) -> None:
         assert contract.type == f"{service}.{words}", "class and type bear one name"
 
 
-@pytest.mark.parametrize("name", [*HEARS, *CONTRACTS])
+@pytest.mark.parametrize("name", [*SUBSCRIPTIONS, *CONTRACTS])
 def test_names_are_a_service_and_words(name: str) -> None:
     assert NAME.fullmatch(name)
     assert name.split(".")[0] in SERVICES
@@ -76,7 +76,7 @@ def test_events_are_facts_in_the_past_tense(name: str) -> None:
 
 
 def test_nobody_hears_the_same_type_twice_in_one_handler() -> None:
-    for handler, kinds in HEARS.items():
+    for handler, kinds in SUBSCRIPTIONS.items():
         assert len(set(kinds)) == len(kinds), handler
 
 

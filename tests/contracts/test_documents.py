@@ -10,7 +10,7 @@ import pytest
 from deploy.documents import __main__ as documents
 from deploy.documents.asyncapi import asyncapi
 from deploy.documents.json_schema import field_schema, schema_of
-from shared.contracts.catalogue import CONTRACTS, HEARS
+from shared.contracts.catalogue import CONTRACTS, SUBSCRIPTIONS
 from shared.contracts.envelope import Contract, new_event
 from tests.contracts.examples import AT, EXAMPLES
 
@@ -77,13 +77,13 @@ def test_every_reference_leads_somewhere() -> None:
 def test_every_handler_and_every_type_stands_in_the_document() -> None:
     operations = asyncapi()["operations"]
     assert {name for name in operations if operations[name]["action"] == "receive"} == {
-        f"{handler}.receive" for handler in HEARS
+        f"{handler}.receive" for handler in SUBSCRIPTIONS
     }
     assert len([name for name in operations if operations[name]["action"] == "send"]) == len(
         CONTRACTS
     )
     text = documents.documents()[documents.DOCS / "events.md"]
-    for name in (*CONTRACTS, *HEARS):
+    for name in (*CONTRACTS, *SUBSCRIPTIONS):
         assert f"`{name}`" in text
 
 

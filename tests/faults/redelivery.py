@@ -10,7 +10,7 @@ from bson import json_util
 from kombu import Connection
 
 from deploy.verify.readers import Databases
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.messaging.publisher import Publisher, encode
@@ -37,7 +37,7 @@ def redeliver(databases: Databases, amqp_uri: str, random: Random) -> Poison:
     poison: Poison = {}
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             events = list(_past(databases, handler))
             twice = [*events, *events]
             random.shuffle(twice)
@@ -56,7 +56,7 @@ def redeliver(databases: Databases, amqp_uri: str, random: Random) -> Poison:
 
 
 def _past(databases: Databases, handler: str) -> Iterator[Event]:
-    types = [kind.type for kind in HEARS[handler]]
+    types = [kind.type for kind in SUBSCRIPTIONS[handler]]
     for service in ("volunteers", "activities", "hours"):
         mine = [kind for kind in types if kind.startswith(service + ".")]
         yield from outbox.history(databases.of(service), mine)
@@ -73,7 +73,7 @@ def _lots(events: list[Event], random: Random) -> Iterator[list[Event]]:
 def _poisons(handler: str, events: list[Event]) -> Iterator[tuple[bytes, str]]:
     """Bodies that can never be taken, each alone or among good events."""
     yield b"{not JSON", "{not JSON"
-    example: Event = events[0] if events else {"type": HEARS[handler][0].type, "data": {}}
+    example: Event = events[0] if events else {"type": SUBSCRIPTIONS[handler][0].type, "data": {}}
     newer = {**example, "id": id_from(handler, "newer"), "dataversion": 999}
     foreign = {**example, "id": id_from(handler, "foreign"), "type": "elsewhere.something_happened"}
     broken = {**example, "id": id_from(handler, "broken"), "data": {"volunteer_id": 7}}

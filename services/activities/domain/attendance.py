@@ -87,7 +87,7 @@ def may_check_out(row: SignUp, now: datetime) -> bool:
     return False
 
 
-def closed(opened: OpenCheckIn, at: datetime, by: str, recorder: str | None) -> Interval:
+def close_interval(opened: OpenCheckIn, at: datetime, by: str, recorder: str | None) -> Interval:
     """Close an open check-in at ``at``, or at its check-in time if that is later."""
     return {
         "attendance_id": opened["attendance_id"],
@@ -110,7 +110,7 @@ def auto_close_interval(row: SignUp) -> Interval:
     """
     opened = required(row["open"])
     end = min(row["end"], opened.get("until", row["end"]))
-    return closed(opened, end, "system", None)
+    return close_interval(opened, end, "system", None)
 
 
 def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
@@ -167,3 +167,6 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
     }
+
+
+closed = close_interval  # the name in earlier releases

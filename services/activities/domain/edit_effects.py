@@ -8,7 +8,7 @@ from typing import Any
 from services.activities.domain import sign_up_rules
 from services.activities.domain.records import Activity, Shift, SignUp, SignUpChanges
 from shared.contracts.activity_fields import ON_ROSTER
-from shared.fields import said
+from shared.fields import field_values
 
 Record = Mapping[str, Any]
 
@@ -33,7 +33,9 @@ def changes_to_notify(row: SignUp, target: SignUpChanges) -> list[str]:
     names = [
         name for field, name in _NOTIFIED_FIELDS.items() if row.get(field) != target.get(field)
     ]
-    names += [name for name, value in said(ON_ROSTER, row).items() if value != target.get(name)]
+    names += [
+        name for name, value in field_values(ON_ROSTER, row).items() if value != target.get(name)
+    ]
     if "title" in names and _is_typo_fix(row["activity_title"], target["activity_title"]):
         names.remove("title")
     before = row.get("withdrawal_minutes", target["withdrawal_minutes"])

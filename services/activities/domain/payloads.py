@@ -8,7 +8,7 @@ from services.activities.domain import courses, role_credits
 from services.activities.domain.records import Activity, Role, Shift, SignUp, SignUpChanges
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
-from shared.fields import Field, said
+from shared.fields import Field, field_values
 
 Record = Mapping[str, Any]
 
@@ -68,7 +68,7 @@ def fields_from_activity(
 
 def _roster_fields(fields: Iterable[Field], record: Record) -> SignUpChanges:
     """Return the values of the ``on_roster`` fields, whose names come from their definitions."""
-    return cast(SignUpChanges, said(fields, record))
+    return cast(SignUpChanges, field_values(fields, record))
 
 
 def organisation_fields(path: str) -> SignUpChanges:

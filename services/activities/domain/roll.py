@@ -62,14 +62,14 @@ class Outcome:
     refusal: Refusal | None = None
 
 
-def refused(error: Refusal) -> Outcome:
+def refused_outcome(error: Refusal) -> Outcome:
     return Outcome("refused", refusal=error)
 
 
-def repeated(first: Outcome, same_action: bool) -> Outcome:
+def duplicate_outcome(first: Outcome, same_action: bool) -> Outcome:
     """Return the outcome for a volunteer who is listed twice in one roll call."""
     if not same_action:
-        return refused(CalledTwice())
+        return refused_outcome(CalledTwice())
     return first if first.status == "refused" else Outcome("repeated", first.attendance)
 
 

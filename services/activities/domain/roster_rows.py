@@ -17,7 +17,7 @@ from services.activities.domain.terminations import was_removed
 from shared.contracts.activity_fields import CREDIT_TYPES
 from shared.contracts.activity_fields import ON_ROSTER as OF_ACTIVITY
 from shared.contracts.volunteer_fields import ON_ROSTER as OF_PERSON
-from shared.fields import said
+from shared.fields import field_values
 
 VISIBLE_PHONE_DIGITS = 4
 
@@ -122,7 +122,7 @@ def serialise_roster_row(row: SignUp, whole_phone: bool) -> dict[str, Any]:
         "signed_up_at",
     )
     return {field: row[field] for field in fields} | {
-        **said(EXTRA_FIELDS, row),
+        **field_values(EXTRA_FIELDS, row),
         "sign_up_id": row["_id"],
         "gives": get_credit_type(row),
         "marks": roster_flags(row),
@@ -194,5 +194,5 @@ def export_cells(
         "、".join(FLAG_LABELS.get(mark, (mark, mark))[label_index] for mark in roster_flags(row)),
         minutes_credited(row),
         CREDIT_TYPES[get_credit_type(row)][label_index],
-        *said(EXTRA_FIELDS, row).values(),
+        *field_values(EXTRA_FIELDS, row).values(),
     )

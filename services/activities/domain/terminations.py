@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from services.activities.domain.attendance import auto_close_interval, closed
+from services.activities.domain.attendance import auto_close_interval, close_interval
 from services.activities.domain.payloads import format_timestamp
 from services.activities.domain.records import Interval, SignUp, SignUpChanges, TerminationDetails
 
@@ -65,7 +65,7 @@ def close_interval_early(row: SignUp, at: datetime, reason: str | None) -> Inter
     if not row["open"]:
         return None
     end = min(at, auto_close_interval(row)["check_out_at"])
-    return closed(row["open"], end, "system", None) | {"reason": reason}
+    return close_interval(row["open"], end, "system", None) | {"reason": reason}
 
 
 def termination_event_data(

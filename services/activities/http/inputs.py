@@ -8,7 +8,7 @@ from services.activities.domain import courses
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS
 from shared.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
 from shared.numbers import METRES, MONTHS, PERCENT
-from shared.web.schema_fields import changed, input_field
+from shared.web.schema_fields import input_field, patch_field
 from shared.web.schemas import (
     CursorArgs,
     Id,
@@ -100,7 +100,7 @@ class ActivityFields(Input):
 
     class Meta(Input.Meta):
         include: ClassVar = {
-            field.name: changed(field) for field in FIELDS if field.kind != "other"
+            field.name: patch_field(field) for field in FIELDS if field.kind != "other"
         }
 
     point = fields.Nested(PointInput(), allow_none=True)

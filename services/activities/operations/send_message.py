@@ -18,7 +18,7 @@ from shared.contracts.envelope import Event, new_event
 from shared.ids import command_id, new_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.outbox import seal
+from shared.storage.outbox import pack_events
 
 _ATTEMPTS = 5
 
@@ -55,7 +55,7 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     rows = _find_recipients(message, context.store)
     for _ in range(_ATTEMPTS):
         record = _build_record(message, message_id, len(rows), context)
-        if context.store.messages.insert(record, seal(_build_events(record, rows))):
+        if context.store.messages.insert(record, pack_events(_build_events(record, rows))):
             return record
         if existing := context.store.messages.get(message_id):
             return existing

@@ -77,7 +77,7 @@ def pages(context: Context) -> Pages:
             "withdraw": Both("已代为取消报名", "cancelled on their behalf"),
         }[verdict]
         errors = [f"{name}：{error.text(language())}" for name, error in refused]
-        zh, en = labels.lines_done(verb, count, errors)
+        zh, en = labels.summarise_bulk_action(verb, count, errors)
         return done(f"/organise/{activity_id}?{request.query_string.decode()}#people", zh, en)
 
     @routes.get("/<string:activity_id>/decide")

@@ -158,7 +158,7 @@ def _add_attendance_routes(routes: Pages, context: Context) -> None:
             form.wrong("people", t("请先勾选人员。", "Select at least one person."))
             return render_page(activity_id, context, form=form)
         count, errors = _check_out_selected(activity_id, ids, context)
-        zh, en = labels.lines_done(Both("已签退", "checked out"), count, errors)
+        zh, en = labels.summarise_bulk_action(Both("已签退", "checked out"), count, errors)
         return done(f"/organise/{activity_id}/close#still-in", zh, en)
 
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")

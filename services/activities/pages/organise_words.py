@@ -53,10 +53,13 @@ def outcome(one: WeekOutcome) -> dict[str, Any]:
     }
 
 
-def lines_done(verb: Both, number: int, refused: list[str]) -> tuple[str, str]:
+def summarise_bulk_action(verb: Both, number: int, refused: list[str]) -> tuple[str, str]:
     """Summarise a bulk action in Chinese and English, quoting the first three errors."""
     zh, en = f"{verb.zh}{number}人。", f"{number} {verb.en}."
     if refused:
         details = "；".join(refused[:3]) + ("……" if len(refused) > 3 else "")
         zh, en = f"{zh}未完成{len(refused)}人：{details}", f"{en} {len(refused)} failed: {details}"
     return zh, en
+
+
+lines_done = summarise_bulk_action  # the name in earlier releases

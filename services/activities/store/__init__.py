@@ -25,7 +25,7 @@ from services.activities.store.photos import Photos
 from services.activities.store.places import Places
 from services.activities.store.programme import Programme
 from services.activities.store.reminders import Reminders
-from services.activities.store.replicas import Copies
+from services.activities.store.replicas import Replicas
 from services.activities.store.roster_views import RosterViews
 from services.activities.store.rosters import Rosters
 from services.activities.store.series import SeriesQueries
@@ -69,7 +69,7 @@ class Store:
         self.on_site = OnSite(database, clock)
         self.people = People(database)
         self.learners = Learners(database)
-        self.copies = Copies(database)
+        self.copies = Replicas(database)
         self.organiser_queries = OrganiserQueries(database, clock)
         self.messages = Messages(database)
         self.reminders = Reminders(database)

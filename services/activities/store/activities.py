@@ -11,7 +11,7 @@ from services.activities.domain.records import Activity, ActivityChanges
 from services.activities.store.activity_query import ActivityQuery
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 COLLECTION = "activities"
 _UPCOMING_STATUSES = ("draft", "published")
@@ -130,7 +130,7 @@ class Activities:
             {
                 "$set": dict(changes),
                 "$inc": {"revision": 1},
-                "$push": {"outbox": {"$each": list(events)}, **marking()},
+                "$push": {"outbox": {"$each": list(events)}, **push_command_id()},
             },
             session=session,
         )

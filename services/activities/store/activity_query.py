@@ -7,7 +7,7 @@ from datetime import datetime
 from services.activities.domain.location import EARTH_RADIUS_METRES, Point
 from services.activities.store.titles import normalise_title
 from shared.storage.mongo import Document
-from shared.storage.names import letters, written
+from shared.storage.names import contains_condition, normalise_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,9 +52,9 @@ class ActivityQuery:
 
 def _search_conditions(text: str) -> list[Document]:
     """Build the conditions that match the title (characters, pinyin, initials) or address."""
-    spellings = filter(None, dict.fromkeys((letters(text), normalise_title(text))))
+    spellings = filter(None, dict.fromkeys((normalise_name(text), normalise_title(text))))
     return [
         *({"search": {"$regex": re.escape(spelling)}} for spelling in spellings),
-        {"title": written(text)},
-        {"address": written(text)},
+        {"title": contains_condition(text)},
+        {"address": contains_condition(text)},
     ]

@@ -10,10 +10,10 @@ from pymongo.client_session import ClientSession
 
 from services.activities.domain.attendance import first_check_in_time
 from services.activities.domain.records import Interval, SignUp
-from services.activities.store.moves import CheckInUpdate, Exit, IntervalUpdate
+from services.activities.store.moves import CheckInUpdate, CheckOutUpdate, IntervalUpdate
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 INDEXES = [
     IndexModel(
@@ -32,7 +32,7 @@ INDEXES = [
     ),
 ]
 _NO_EVENTS = {"outbox": 0}
-AttendanceUpdate = CheckInUpdate | Exit | IntervalUpdate
+AttendanceUpdate = CheckInUpdate | CheckOutUpdate | IntervalUpdate
 
 
 class Attendance:
@@ -47,7 +47,7 @@ class Attendance:
         result = self.rows.update_one(entry.filter(), entry.change(), hint="_id_", session=session)
         return result.matched_count == 1
 
-    def check_out(self, check_out: Exit) -> bool:
+    def check_out(self, check_out: CheckOutUpdate) -> bool:
         """Record a check-out and its event in one write."""
         result = self.rows.update_one(check_out.filter(), check_out.change(), hint="_id_")
         return result.matched_count == 1
@@ -110,7 +110,7 @@ class Attendance:
         previous = {"attendance_id": key, "revision": interval["revision"] - 1}
         change: Document = {
             "$set": {"intervals.$": dict(interval)},
-            "$push": {"outbox": event, **marking()},
+            "$push": {"outbox": event, **push_command_id()},
             "$addToSet": {"marks": "corrected"},
         }
         others = [other for other in row["intervals"] if other["attendance_id"] != key]

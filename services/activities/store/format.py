@@ -25,7 +25,7 @@ from services.activities.store import replicas as own_copies
 from shared import copies
 from shared.imports import jobs
 from shared.storage import kernel
-from shared.storage.format import Format, Progress, Step, rewrite
+from shared.storage.format import Format, Migration, Progress, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
 from shared.watch import store
@@ -36,7 +36,7 @@ def _add_plan_item_years(database: Db, progress: Progress) -> None:
     rewrite(database["cases"], old, lambda case: {"$set": with_year(case)}, progress)
 
 
-STEPS = (Step(2, "items of the plan have a year", _add_plan_item_years),)
+STEPS = (Migration(2, "items of the plan have a year", _add_plan_item_years),)
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages, photos, roster_views)
 FORMAT = Format(
     merge_indexes(

@@ -7,7 +7,7 @@ from services.activities.domain.records import Interval, OpenCheckIn, SignUp, re
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import FIELD as COMMANDS
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ class CheckInUpdate:
             "$inc": {f"pairs.{self.day}": 1},
             "$min": {"first_in_at": self.opened["at"]},
         }
-        if commands := marking():
+        if commands := push_command_id():
             change["$push"] = commands
         if self.offline:
             change["$set"]["status"] = "accepted"
@@ -70,7 +70,7 @@ class CheckInUpdate:
 
 
 @dataclass(frozen=True, slots=True)
-class Exit:
+class CheckOutUpdate:
     """A check-out update: the sign-up as read, the completed interval, its event and flags."""
 
     row: SignUp
@@ -89,7 +89,7 @@ class Exit:
     def change(self) -> Document:
         change: Document = {
             "$set": {"open": None},
-            "$push": {"intervals": dict(self.interval), "outbox": self.event, **marking()},
+            "$push": {"intervals": dict(self.interval), "outbox": self.event, **push_command_id()},
         }
         if self.marks:
             change["$addToSet"] = {"marks": {"$each": list(self.marks)}}
@@ -118,3 +118,6 @@ class IntervalUpdate:
         commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
         pushed = {"intervals": dict(self.interval), "outbox": self.event, COMMANDS: commands}
         return {key: value for key, value in change.items() if value} | {"$push": pushed}
+
+
+Exit = CheckOutUpdate  # the name in earlier releases

@@ -13,7 +13,7 @@ from shared.clock import Clock, system_clock
 from shared.copies import number_variants
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 _SHIFT_INDEX = "roster_shift_id_status"
 _TIMEOUT_MS = 3000
@@ -99,7 +99,7 @@ class OnSite:
             change["$set"]["first_in_at"] = first
         else:  # null would win the next check-in's $min, leaving the volunteer absent
             change["$unset"] = {"first_in_at": ""}
-        if commands := marking():
+        if commands := push_command_id():
             change["$push"] = commands
         expected = {"_id": row["_id"], "open.attendance_id": required(row["open"])["attendance_id"]}
         return self._rows.update_one(expected, change).matched_count == 1
@@ -113,7 +113,7 @@ class OnSite:
             {"_id": row["_id"], "open": None, "intervals": {"$elemMatch": expected}},
             {
                 "$set": {"intervals.$": dict(void), "open": dict(opened)},
-                "$push": {"outbox": event, **marking()},
+                "$push": {"outbox": event, **push_command_id()},
             },
         )
         return result.matched_count == 1

@@ -32,7 +32,7 @@ _CASE_FIELDS = (
 )
 
 
-class Copies(copies.Copies):
+class Replicas(copies.Replicas):
     """Repository of the records replicated from other services."""
 
     def __init__(self, database: Db) -> None:

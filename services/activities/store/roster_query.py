@@ -7,7 +7,7 @@ from datetime import datetime
 
 from services.activities.store.own_sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Document
-from shared.storage.names import letters, written
+from shared.storage.names import contains_condition, normalise_name
 
 _NAME_PUNCTUATION = "·•‧・･∙⋅．.'’‘ʼ＇`´-‐‑‒–—"
 """Punctuation that can appear in personal names."""
@@ -89,9 +89,9 @@ def name_search_filter(text: str) -> Document:
     """
     if not all(map(_is_name_character, text)):
         return {"name": {"$regex": re.escape(text)}}
-    if not (normalised := letters(text)).isascii() or not normalised:
-        return {"name": written(text)}
-    return {"$or": [{"pinyin": {"$regex": normalised}}, {"name": written(text)}]}
+    if not (normalised := normalise_name(text)).isascii() or not normalised:
+        return {"name": contains_condition(text)}
+    return {"$or": [{"pinyin": {"$regex": normalised}}, {"name": contains_condition(text)}]}
 
 
 def _is_name_character(char: str) -> bool:
@@ -100,7 +100,7 @@ def _is_name_character(char: str) -> bool:
 
 def _name_or_number_filter(text: str) -> Document:
     """Build a filter that matches ``text`` against the volunteer number or the name."""
-    normalised = letters(text)
+    normalised = normalise_name(text)
     if normalised.isascii() and any(char.isdigit() for char in normalised):
         return {"number": {"$regex": re.escape(normalised), "$options": "i"}}
     return name_search_filter(text)

@@ -17,7 +17,7 @@ from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import FIELD as COMMANDS
-from shared.storage.repeats import command_id_field, marking
+from shared.storage.repeats import command_id_field, push_command_id
 
 COLLECTION = "sign_ups"
 LIVE = ("applied", "accepted", "waitlisted")
@@ -51,7 +51,7 @@ class Change:
     open_until: datetime | None = None
 
     def update(self) -> Document:
-        pushed: Document = {"outbox": {"$each": list(self.events)}, **marking()}
+        pushed: Document = {"outbox": {"$each": list(self.events)}, **push_command_id()}
         fields = dict(self.fields)
         if self.open_until:
             fields["open.until"] = self.open_until

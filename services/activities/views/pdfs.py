@@ -26,10 +26,10 @@ _HEADINGS = {
 
 def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
     """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
-    from shared.tables.pdf import Sheet  # imported lazily: the PDF library takes 45 MB
+    from shared.tables.pdf import PdfDocument  # imported lazily: the PDF library takes 45 MB
 
     with _RENDER_LOCK:
-        pdf = Sheet()
+        pdf = PdfDocument()
         pdf.set_title(f"{sheet['title']} · {_format_shift_times(sheet, zone)}")
         pdf.set_lang("zh-CN" if language == "zh" else "en")
         y = _draw_header(pdf, sheet, language, zone)
@@ -125,10 +125,10 @@ def poster_pdf(
     activity: ActivityView, url: str, language: str, *, now: datetime, context: Context
 ) -> bytes:
     """Render a one-page poster with the title, times, address and a QR code for ``url``."""
-    from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet
+    from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
     with _RENDER_LOCK:
-        pdf = Sheet()
+        pdf = PdfDocument()
         pdf.set_title(activity["title"])
         pdf.set_lang("zh-CN" if language == "zh" else "en")
         pdf.add_page()

@@ -14,7 +14,7 @@ from shared.cases.kind import Record
 from shared.cases.standing import rows_of
 from shared.contracts.hours_people import PurseFrozen, PurseUnfrozen
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def _freeze(case: Case) -> Record | None:
@@ -31,7 +31,7 @@ def _freeze(case: Case) -> Record | None:
     for last in case.rows.latest(
         {"volunteer_id": volunteer_id, "lifted": None}, None, 1, case.session
     ):
-        if is_repeat(last):
+        if is_retry(last):
             return last
         raise AlreadyFrozen(reason=last["reason"])
     organisation = {name: person[name] for name in ("organisation_id", "organisation_path")}
@@ -58,7 +58,7 @@ def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: An
     person = _get_wallet_owner(volunteer_id, by, context)
     [step] = FREEZES.steps
     rows = rows_of(FREEZES, context).latest({"volunteer_id": person["_id"]}, None, 1)
-    if not any(freeze["lifted"] is None or is_repeat(freeze) for freeze in rows):
+    if not any(freeze["lifted"] is None or is_retry(freeze) for freeze in rows):
         raise NotFrozen
     return take(step, volunteer_id, {"reason": reason}, kind=FREEZES, by=by, context=context)
 

@@ -33,7 +33,7 @@ from shared.contracts.hours_rewards import (
 )
 from shared.ids import command_id, id_from
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 VOLUNTEER_FIELD = Field(name="volunteer_id", zh="志愿者", en="volunteer", kind="person")
 REASON = Field(
@@ -137,7 +137,7 @@ def _reinstate_training(case: Case) -> None:
 
 
 def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -> None:
-    if not (record.get("revoked") or {}).get("by") and not is_repeat(record):
+    if not (record.get("revoked") or {}).get("by") and not is_retry(record):
         raise NotRevoked()
 
 

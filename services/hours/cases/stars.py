@@ -10,7 +10,7 @@ from shared.cases.kind import Record
 from shared.context import request_id
 from shared.contracts.hours_rewards import StarDeclined
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
-from shared.storage.outbox import seal
+from shared.storage.outbox import pack_events
 
 
 class NoSuchApplication(NotFound):
@@ -90,7 +90,7 @@ def _publish_star_awarded(case: Case) -> None:
     event = star_reached_event(
         row["volunteer_id"], row["star"], row["minutes"], case.at, request_id.get()
     )
-    case.facts += seal([event])
+    case.facts += pack_events([event])
 
 
 def _publish_star_declined(case: Case) -> None:

@@ -22,7 +22,7 @@ from shared.auth import Identity
 from shared.cases import HERSELF, Case, Field, Kind, Step
 from shared.cases.kind import Record
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def _prepare_transfer(case: Case) -> Record | None:
@@ -40,7 +40,7 @@ def _prepare_transfer(case: Case) -> Record | None:
         raise ReceiverClosed
     query = {"volunteer_id": volunteer_id, "from_id": from_id, "status": "asked"}
     for existing in case.rows.latest(query, None, 1, case.session):
-        if is_repeat(existing):
+        if is_retry(existing):
             return existing
         raise TransferAsked
     copies.must_be_active(volunteer_id, case.session)

@@ -10,7 +10,7 @@ from services.hours.domain.journal_types import Journal, Window
 from services.hours.domain.journals import entry_number
 
 
-def newer(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
+def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
     """Return the claims whose revision is newer than any in ``journals``.
 
     Raises Impossible if an attendance names a different volunteer, which is a publisher bug.

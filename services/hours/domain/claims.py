@@ -10,10 +10,10 @@ from services.hours.domain.rules import DAY, Rules, Source
 from services.hours.domain.rules.terms import Terms
 from services.hours.domain.times import (
     from_epoch_minute,
-    local,
     parse_timestamp,
     to_epoch_minute,
     to_local_month,
+    to_local_time,
     volume_of,
 )
 
@@ -151,7 +151,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
 
 def rules_for_record(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
     """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
-    rules = source.rules_for(record["organisation_path"], local(begins, zone)[0])
+    rules = source.rules_for(record["organisation_path"], to_local_time(begins, zone)[0])
     return rules.for_back_entries() if record["checked_in_by"] == BACK_ENTRY else rules
 
 

@@ -10,7 +10,7 @@ from datetime import date, datetime, tzinfo
 
 from services.hours.domain.claims import Claim
 from services.hours.domain.rules import Rules, Source
-from services.hours.domain.times import local, to_epoch_minute
+from services.hours.domain.times import to_epoch_minute, to_local_time
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,14 +23,14 @@ class DailyLimits:
     """Approved total minutes by date."""
 
     def day_of(self, claim: Claim) -> date:
-        return local(claim.check_in, self.zone)[0]
+        return to_local_time(claim.check_in, self.zone)[0]
 
     def day_at(self, check_in_at: datetime) -> date:
-        return local(to_epoch_minute(check_in_at), self.zone)[0]
+        return to_local_time(to_epoch_minute(check_in_at), self.zone)[0]
 
     def rules_of(self, claim: Claim) -> Rules:
         """Return the rules of the claim's organisation on the local date its shift began."""
-        begins = local(to_epoch_minute(claim.record["shift_start"]), self.zone)[0]
+        begins = to_local_time(to_epoch_minute(claim.record["shift_start"]), self.zone)[0]
         return self.source.rules_for(claim.record["organisation_path"], begins)
 
     def limit_of(self, claim: Claim, day: date) -> int:

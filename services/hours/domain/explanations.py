@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
-from services.hours.domain.times import local, to_epoch_minute
+from services.hours.domain.times import to_epoch_minute, to_local_time
 
 LANGUAGES = ("zh", "en")
 LocalTime = tuple[date, str]
@@ -104,12 +104,12 @@ def _collect_parts(credit: Journal, zone: tzinfo) -> ExplanationParts:
     )
     ends = to_epoch_minute(credit["shift_end"])
     clocks = (
-        local(check_in, zone),
-        local(check_out, zone),
-        local(to_epoch_minute(credit["shift_start"]), zone),
-        local(ends, zone),
-        local(start, zone),
-        local(end, zone),
+        to_local_time(check_in, zone),
+        to_local_time(check_out, zone),
+        to_local_time(to_epoch_minute(credit["shift_start"]), zone),
+        to_local_time(ends, zone),
+        to_local_time(start, zone),
+        to_local_time(end, zone),
     )
     minutes = minutes_of(credit)
     notes = _note_keys(credit, minutes, end - start)

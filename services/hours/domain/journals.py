@@ -46,7 +46,7 @@ def minutes_of(journal: Journal) -> int:
     return journal["lines"][0]["minutes"]
 
 
-def credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
+def build_credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
     """Build the journal that moves a claim's minutes from the organisation to the volunteer.
 
     A claim worth zero minutes also gets a journal, which records why.
@@ -94,7 +94,7 @@ def journals_for_posting(
         journals.append(build_reversal(posting.reversed, reason, at))
         next_entry = posting.reversed.entry + 2
     if posting.credited:
-        journals.append(credit(posting.credited, posting.counted, next_entry, at))
+        journals.append(build_credit(posting.credited, posting.counted, next_entry, at))
     return journals
 
 

@@ -9,7 +9,7 @@ from services.hours.domain.allocation import Claims
 from services.hours.domain.claims import ZERO_COUNT, Claim, rules_for_record
 from services.hours.domain.journal_types import Window
 from services.hours.domain.rules import Source
-from services.hours.domain.times import from_epoch_minute, local, to_epoch_minute
+from services.hours.domain.times import from_epoch_minute, to_epoch_minute, to_local_time
 
 
 class Scope(NamedTuple):
@@ -24,7 +24,11 @@ class Scope(NamedTuple):
         record = claim.record
         if self.organisation_id not in record["organisation_path"].split("/"):
             return False
-        return self.first <= local(to_epoch_minute(record["shift_start"]), zone)[0] <= self.last
+        return (
+            self.first
+            <= to_local_time(to_epoch_minute(record["shift_start"]), zone)[0]
+            <= self.last
+        )
 
 
 class RecountPlan(NamedTuple):

@@ -25,7 +25,7 @@ def parse_timestamp(text: str) -> tuple[datetime, int]:
 
 
 @lru_cache(maxsize=16_384)
-def local(minute: int, zone: tzinfo) -> tuple[date, str]:
+def to_local_time(minute: int, zone: tzinfo) -> tuple[date, str]:
     """Return the local date and time ("09:02") of a minute."""
     moment = from_epoch_minute(minute).astimezone(zone)
     return moment.date(), f"{moment.hour:02d}:{moment.minute:02d}"

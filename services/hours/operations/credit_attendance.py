@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.chains import interacting_claims, newer, next_entry_numbers
+from services.hours.domain.chains import interacting_claims, newer_claims, next_entry_numbers
 from services.hours.domain.claims import Claim, Impossible, build_claim
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.findings.credit_rows import extract_device_trace
@@ -75,14 +75,14 @@ def _allocate(
 ) -> list[Entry]:
     """Compute each volunteer's postings from the new claims and the existing credits."""
     summaries = store.journals.nearby_summaries(claims, session)
-    fresh = newer(claims, summaries)
+    fresh = newer_claims(claims, summaries)
     interacting = interacting_claims(fresh, summaries, days)
     journals = _load_affected_journals(interacting, store, session) if interacting else []
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
     for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
     changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
-    for claim in newer(fresh, journals):
+    for claim in newer_claims(fresh, journals):
         changes[claim.volunteer_id][claim.attendance_id] = claim
     next_entries = next_entry_numbers(journals)
     allocations = allocate_all(changes, credited, days, store=store, session=session)

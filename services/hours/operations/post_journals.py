@@ -18,7 +18,11 @@ from services.hours.domain.journals import (
 )
 from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.domain.stars import has_custom_star_rules, new_stars
-from services.hours.operations.tell import hours_corrected_event, star_reached_event, tell_credit
+from services.hours.operations.tell import (
+    hours_corrected_event,
+    hours_credited_event,
+    star_reached_event,
+)
 from services.hours.store import Store
 from services.hours.store.accounts import Change
 from shared.contracts.envelope import Event
@@ -72,7 +76,7 @@ def _build_posting(
     )
     last = written[-1]
     if posting.credited and not entry_number(last):
-        return written, tell_credit(last, zone, entry.request_id)
+        return written, hours_credited_event(last, zone, entry.request_id)
     before = posting.reversed.count.minutes if posting.reversed else 0
     return written, hours_corrected_event(last, before, reason, zone, entry.request_id)
 

@@ -19,7 +19,7 @@ from services.hours.operations.post_journals import Entry, post_journals
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.context import request_id
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) -> Journal:
@@ -36,7 +36,7 @@ def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) ->
         authorise_reversal(journal, by, context.store)
         chain = context.store.journals.chains([journal["attendance_id"]], session)
         if existing := next((other for other in chain if other.get("reverses") == key), None):
-            if is_repeat(existing):
+            if is_retry(existing):
                 return existing
             raise AlreadyReversed
         return reverse_in_transaction(session, journal, reason, context=context, at=context.clock())

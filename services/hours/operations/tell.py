@@ -21,7 +21,7 @@ from shared.ids import id_from, new_id
 from shared.json_types import JsonDict
 
 
-def tell_credit(credit: Journal, zone: tzinfo, request_id: str) -> Event:
+def hours_credited_event(credit: Journal, zone: tzinfo, request_id: str) -> Event:
     """Build ``hours_credited`` for an attendance's first credit."""
     data = _journal_payload(credit, minutes_of(credit), explain_in_all_languages(credit, zone))
     return _build_event(HoursCredited, new_id(), credit["_id"], credit["at"], data, request_id)
@@ -98,3 +98,6 @@ def _build_event(
         "requestid": request_id,
         "data": data,
     }
+
+
+tell_credit = hours_credited_event  # the name in earlier releases

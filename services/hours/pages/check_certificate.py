@@ -10,8 +10,8 @@ from services.hours.context import Context
 from services.hours.domain.certificates.formatting import (
     format_date,
     format_duration,
+    format_gender,
     format_spans,
-    sex,
 )
 from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS
 from services.hours.domain.certificates.refusals import TooManyChecks
@@ -81,7 +81,7 @@ def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
         certificate=result.get("certificate"),
         printed_day=lambda iso: format_date(iso, lang),
         length=lambda minutes: format_duration(minutes, lang),
-        sex=lambda value: sex(value, lang),
+        sex=lambda value: format_gender(value, lang),
         clocks=lambda spans: format_spans(spans, zone, lang),
     )
     response = make_response(body, _STATUS.get(state or "", 200))

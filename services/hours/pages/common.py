@@ -50,6 +50,6 @@ def next_page_url(path: str, next_cursor: str | None) -> str:
     return f"{path}{'&' if '?' in path else '?'}cursor={next_cursor}" if next_cursor else ""
 
 
-def way(key: str) -> str:
+def method_label(key: str) -> str:
     """Return the label of a check-in or check-out method, falling back to its key."""
     return str(METHOD_LABELS.get(key, key))

@@ -9,9 +9,9 @@ from services.hours.pages.common import (
     PAGE_SIZE,
     cursor,
     format_month,
+    method_label,
     next_page_url,
     trim_leading_zeros,
-    way,
 )
 from services.hours.views.attendance_history import get_attendance_history
 from services.hours.views.balance import get_balance
@@ -45,7 +45,7 @@ def pages(context: Context) -> Pages:
             lines=lines["items"],
             next_href=next_page_url("/hours", lines["next_cursor"]),
             first_href="/hours" if cursor() else "",
-            way=way,
+            way=method_label,
             **summary,
         )
 
@@ -68,7 +68,7 @@ def pages(context: Context) -> Pages:
             title=chain["steps"][-1]["activity_title"],
             back=("/hours" if is_own else statement_url, t("时长明细", "Statement")),
             mine=is_own,
-            way=way,
+            way=method_label,
             minutes_now=chain.pop("minutes"),
             **chain,
         )

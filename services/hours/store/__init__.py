@@ -26,7 +26,7 @@ from services.hours.store.ledger.wallets import Wallets
 from services.hours.store.notice.batches import Notices
 from services.hours.store.notice.calendar import Calendar
 from services.hours.store.notice.waiting import PendingTasks
-from services.hours.store.replicas import Copies
+from services.hours.store.replicas import Replicas
 from services.hours.store.rewards.credits import ServiceQueries
 from services.hours.store.rewards.people import People
 from services.hours.store.rewards.records import EVALUATIONS, HONOURS, TRAININGS, Records
@@ -77,7 +77,7 @@ class Store:
         self.currency_journals = CurrencyJournals(database, currency)
         self.wallets = Wallets(database, currency)
         self.seals = Seals(database)
-        self.copies = Copies(database)
+        self.copies = Replicas(database)
         self.rules = RuleRows(database, rules or Rules())
         self.approvals = Approvals(database)
         self.recounts = RecountQueries(database)

@@ -20,7 +20,7 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.accounts import parse_account_id
 from services.hours.domain.journals import volunteer_account
 from services.hours.domain.ledger.blocks import Block
-from services.hours.store.commands import run
+from services.hours.store.commands import run_write_command
 from services.hours.store.ledger.chains import RECORD, Chain
 from shared.storage.mongo import Db, Document
 
@@ -67,7 +67,7 @@ class Accounts:
         updates = [_build_update(key, change) for key, change in changes.items()]
         updates.append(self._chain.head_update(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
-        run(self._rows.database, command, session)
+        run_write_command(self._rows.database, command, session)
 
     def find_for_volunteer(self, volunteer_id: str) -> Document | None:
         return self._rows.find_one({"_id": volunteer_account(volunteer_id)})

@@ -6,7 +6,7 @@ from pymongo.errors import BulkWriteError
 from shared.storage.mongo import Db, Document
 
 
-def run(database: Db, command: Document, session: ClientSession) -> None:
+def run_write_command(database: Db, command: Document, session: ClientSession) -> None:
     """Run an insert or update in the open transaction.
 
     Raises BulkWriteError if any write fails, which aborts the transaction.

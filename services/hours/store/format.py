@@ -20,11 +20,11 @@ from services.hours.store import (
 from services.hours.store.rewards.records import publish_revocations
 from services.hours.store.rules import approvals, rows, trials
 from shared.storage import kernel
-from shared.storage.format import Format, Step
+from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS = (Step(2, "revoked trainings withdraw their qualification", publish_revocations),)
+STEPS = (Migration(2, "revoked trainings withdraw their qualification", publish_revocations),)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

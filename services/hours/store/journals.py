@@ -19,7 +19,7 @@ from services.hours.domain.journals import journal_id
 from services.hours.domain.ledger.blocks import BLOCK, Block
 from services.hours.domain.rules import DAY
 from services.hours.domain.times import from_epoch_minute, to_epoch_minute, volume_of
-from services.hours.store.commands import run
+from services.hours.store.commands import run_write_command
 from services.hours.store.ledger.chains import RECORD, Chain
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Db, Document
@@ -129,7 +129,9 @@ class Journals:
             else journals
         )
         encoded, block = self._chain.build_block(documents, accounts, events, at)
-        run(self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
+        run_write_command(
+            self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session
+        )
         return block
 
     def statement(

@@ -14,7 +14,7 @@ from shared.clock import system_clock
 from shared.contracts.hours_people import HoursViewed
 from shared.ids import id_from
 from shared.storage.mongo import Db
-from shared.storage.outbox import FIELD, fact, outbox_index
+from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 
 COLLECTION = "reads"
 INDEXES = [outbox_index(), IndexModel([("gone_at", ASCENDING)], name="gone", expireAfterSeconds=0)]
@@ -31,5 +31,8 @@ class Reads:
         """Record a read, once a minute: a single page reads several parts of an account."""
         key = id_from("read", reader_id, *volunteer_ids, f"{at:%Y%m%d%H%M}")
         data = {"reader_id": reader_id, "volunteer_ids": list(volunteer_ids)}
-        row = {"gone_at": system_clock() + _RETENTION, FIELD: [fact(HoursViewed, key, data, at=at)]}
+        row = {
+            "gone_at": system_clock() + _RETENTION,
+            FIELD: [outbox_entry(HoursViewed, key, data, at=at)],
+        }
         self._rows.update_one({"_id": key}, {"$setOnInsert": row}, upsert=True)

@@ -87,7 +87,7 @@ INDEXES = {
 }
 
 
-class Copies(copies.Copies):
+class Replicas(copies.Replicas):
     """The standard replicas, plus activities and course training records."""
 
     missing = NoSuchOrganisation

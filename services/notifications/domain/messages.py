@@ -64,7 +64,7 @@ class Message:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Code(Message):
+class CodeMessage(Message):
     """A message with a password reset code that expires at ``until``. It bypasses the inbox."""
 
     code: str
@@ -76,7 +76,7 @@ def has_template(event_type: str) -> bool:
     return event_type.split(".", 1)[-1] in TEMPLATES
 
 
-def message_of(event: Event, zone: tzinfo) -> Message:
+def build_message(event: Event, zone: tzinfo) -> Message:
     """Build the message for the event's volunteer, showing times in ``zone``.
 
     The event must conform to its contract, and its type must have a template.
@@ -149,3 +149,6 @@ def _reason_sentence(reason: str | None, language: str) -> str:
         return ""
     text = reason.rstrip("。.！! ")
     return f"原因：{text}。" if language == "zh" else f" Reason: {text}."
+
+
+message_of = build_message  # the name in earlier releases

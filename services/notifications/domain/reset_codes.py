@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from services.notifications.domain.messages import Code, Text
+from services.notifications.domain.messages import CodeMessage, Text
 from shared.contracts.event import Event
 
 _TEMPLATES = {
@@ -17,7 +17,7 @@ _TEMPLATES = {
 }
 
 
-def build_code_message(event: Event) -> Code:
+def build_code_message(event: Event) -> CodeMessage:
     """Build the reset code message for the event's volunteer."""
     data, at = event["data"], datetime.fromisoformat(event["time"])
     texts = {
@@ -26,6 +26,6 @@ def build_code_message(event: Event) -> Code:
     }
     until = datetime.fromisoformat(data["until"])
     volunteer_id = data["volunteer_id"]
-    return Code(
+    return CodeMessage(
         event["id"], volunteer_id, "password_code", at, {}, texts, code=data["code"], until=until
     )

@@ -16,7 +16,7 @@ from services.notifications.senders.factory import has_sms_library
 from services.notifications.store.channel_settings import ChangeStamp
 from services.notifications.store.encryption import KeyMissing
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def configure_channel(
@@ -33,7 +33,7 @@ def configure_channel(
     if channel is SMS and not has_sms_library():
         raise LibraryMissing
     before = sending.get_record(channel)
-    if is_repeat(before):
+    if is_retry(before):
         return
     stored = _stored_secrets(before, context)
     if channel is EMAIL:

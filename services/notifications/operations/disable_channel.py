@@ -4,7 +4,7 @@ from services.notifications.context import Context
 from services.notifications.domain.channel_config import SetOutside
 from services.notifications.domain.channels import Channel
 from services.notifications.store.channel_settings import ChangeStamp
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def disable_channel(channel: Channel, *, by: str, context: Context) -> None:
@@ -16,5 +16,5 @@ def disable_channel(channel: Channel, *, by: str, context: Context) -> None:
     if sending.from_environment(channel):
         raise SetOutside
     before = sending.get_record(channel)
-    if "said" in before and not is_repeat(before):
+    if "said" in before and not is_retry(before):
         sending.disable(before, ChangeStamp(by, context.clock()))

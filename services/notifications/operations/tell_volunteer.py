@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from services.notifications.context import Context
 from services.notifications.domain.channels import EMAIL, SMS, SMS_KINDS, Channel
-from services.notifications.domain.messages import Message, message_of
+from services.notifications.domain.messages import Message, build_message
 from services.notifications.domain.people import wants_email
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
@@ -17,16 +17,16 @@ def tell_volunteer(events: Sequence[Event], *, context: Context, by: Collection[
     Duplicates are ignored, because ids are derived from event, recipient and channel. ``by`` holds
     the configured channels.
     """
-    messages = [message_of(event, context.zone) for event in events]
+    messages = [build_message(event, context.zone) for event in events]
     if EMAIL in by:
-        context.store.deliveries.add(_to_mail(messages, context.store))
+        context.store.deliveries.add(_select_for_email(messages, context.store))
     if SMS in by:
         urgent = [replace(message, to=None) for message in messages if message.kind in SMS_KINDS]
         context.store.queues[SMS.name].add(urgent)
     context.store.inbox.put(messages)
 
 
-def _to_mail(messages: Sequence[Message], store: Store) -> list[Message]:
+def _select_for_email(messages: Sequence[Message], store: Store) -> list[Message]:
     """Select the messages to email. Recipients not yet replicated are checked at sending time."""
     people = store.people.look_up(message.volunteer_id for message in messages)
     selected = []

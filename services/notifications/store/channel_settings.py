@@ -18,8 +18,8 @@ from services.notifications.store.encryption import Vault
 from shared.contracts.notifications import SendingChanged
 from shared.refusal import Changed
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import fact, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.outbox import outbox_entry, outbox_index
+from shared.storage.repeats import push_command_id
 
 COLLECTION = "sending"
 INDEXES = [outbox_index()]
@@ -107,7 +107,10 @@ class ChannelSettings:
         name, revision = before["_id"], before["revision"] + 1
         data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
         change["$set"]["revision"] = revision
-        change["$push"] = {"outbox": fact(SendingChanged, name, data, at=stamp.at), **marking()}
+        change["$push"] = {
+            "outbox": outbox_entry(SendingChanged, name, data, at=stamp.at),
+            **push_command_id(),
+        }
         unchanged = {"_id": before["_id"], "revision": before["revision"]}
         try:
             self._rows.update_one(unchanged, change, upsert=True)

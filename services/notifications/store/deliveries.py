@@ -16,7 +16,7 @@ from pymongo import ASCENDING, IndexModel
 
 from services.notifications.domain.channels import EMAIL, Channel
 from services.notifications.domain.deliveries import Delivery
-from services.notifications.domain.messages import Code, Message, Text
+from services.notifications.domain.messages import CodeMessage, Message, Text
 from services.notifications.store.writes import delete_in_batches, insert_new
 from shared.ids import id_from, new_id
 from shared.storage.mongo import Db, Document
@@ -115,7 +115,7 @@ def _due_query(now: datetime, codes: bool) -> Document:
 
 
 def _to_document(message: Message, channel: Channel) -> Document:
-    code = isinstance(message, Code) and {"code": message.code, "until": message.until}
+    code = isinstance(message, CodeMessage) and {"code": message.code, "until": message.until}
     return {
         **(code or {}),
         "_id": id_from(message.event_id, message.volunteer_id, channel.name),

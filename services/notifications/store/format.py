@@ -6,11 +6,11 @@ See CONTRIBUTING.md for how to add a migration.
 from services.notifications.domain.channels import CHANNELS
 from services.notifications.store import channel_settings, deliveries, inbox
 from shared.storage import kernel
-from shared.storage.format import Format, Step
+from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS: tuple[Step, ...] = ()
+STEPS: tuple[Migration, ...] = ()
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

@@ -20,7 +20,7 @@ from shared.cases.standing import found, place_of, rows_of
 from shared.cases.taking import file_in
 from shared.ids import id_from
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context) -> list[Document]:
@@ -36,7 +36,7 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
         items = context.store.cases.plan(organisation_id, year - 1, session)
         keys = {id_from("copied", item["_id"]): item for item in items}
         existing = {row["_id"]: row for row in rows.find_many([*keys], session)}
-        if replayed := [row for row in existing.values() if is_repeat(row)]:
+        if replayed := [row for row in existing.values() if is_retry(row)]:
             return replayed
         new = {key: item for key, item in keys.items() if key not in existing}
         if not new:
@@ -81,7 +81,7 @@ def assign_item(
             for organisation_id in organisation_ids
         }
         if existing := rows.find_many([*keys], session):
-            if all(is_repeat(row) for row in existing):
+            if all(is_retry(row) for row in existing):
                 return existing
             units = copies.organisations({keys[row["_id"]] for row in existing}).values()
             names = "、".join(organisation["name"] for organisation in units)

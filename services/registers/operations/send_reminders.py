@@ -20,7 +20,7 @@ from services.registers.domain.reminders import (
 from services.registers.store.cases import CALLS, PLACES, PROJECTS, TASKS
 from shared.contracts.registers import CallsDue, PlacesUnused, ProjectsDue, TasksDue
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 DueRecords = dict[tuple[str, str], list[tuple[Document, str]]]
 """(record, date to store as ``reminded``) pairs by (recipient, deadline)."""
@@ -37,10 +37,12 @@ def send_reminders(*, context: Context) -> int:
     ):
         for (recipient_id, day), records in due.items():
             data = {"volunteer_id": recipient_id, "titles": _titles(records), "last_day": day}
-            _remind(kind, records, fact(event, records[0][0]["_id"], data, at=at), context)
+            _remind(kind, records, outbox_entry(event, records[0][0]["_id"], data, at=at), context)
     for (recipient_id, _), records in places.items():
         idle = {"volunteer_id": recipient_id, "titles": _titles(records), "days": IDLE_AFTER.days}
-        _remind(PLACES, records, fact(PlacesUnused, records[0][0]["_id"], idle, at=at), context)
+        _remind(
+            PLACES, records, outbox_entry(PlacesUnused, records[0][0]["_id"], idle, at=at), context
+        )
     return len(tasks) + len(projects) + len(calls) + len(places)
 
 

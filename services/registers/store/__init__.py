@@ -15,7 +15,7 @@ from services.registers.store.items import Items
 from services.registers.store.layouts import Layouts
 from services.registers.store.lines import Lines
 from services.registers.store.moves import Moves
-from services.registers.store.replicas import Copies
+from services.registers.store.replicas import Replicas
 from services.registers.store.reports import Reports
 from shared.storage.format import migrate
 from shared.storage.mongo import Db, transaction
@@ -30,7 +30,7 @@ class Store:
 
     def __init__(self, database: Db) -> None:
         self.database = database
-        self.copies = Copies(database)
+        self.copies = Replicas(database)
         self.cases = Cases(database)
         self.honours = Honours(database)
         self.layouts = Layouts(database)

@@ -5,11 +5,11 @@ See CONTRIBUTING.md for how to add a migration.
 
 from services.registers.store import activities, cases, forms, layouts, lines, replicas, reports
 from shared.storage import kernel
-from shared.storage.format import Format, Step
+from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS: tuple[Step, ...] = ()
+STEPS: tuple[Migration, ...] = ()
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

@@ -19,7 +19,7 @@ INDEXES = {
 }
 
 
-class Copies(copies.Copies):
+class Replicas(copies.Replicas):
     """The shared replicas, with the volunteer fields that this service needs."""
 
     missing = NoOrganisation

@@ -17,7 +17,7 @@ from services.volunteers.domain.records import (
     VolunteerChanges,
 )
 from shared.contracts.volunteer_fields import FIELDS, ON_ROSTER
-from shared.fields import said
+from shared.fields import field_values
 from shared.refusal import Conflict, Forbidden, Invalid
 
 SEXES = ("female", "male")
@@ -138,7 +138,7 @@ def extract_profile_fields(given: Mapping[str, Any]) -> ProfileFields:
 
 def get_profile_fields(person: ProfileFields) -> ProfileFields:
     """Return every profile field, using its blank value where the record has none."""
-    return cast(ProfileFields, said(FIELDS, person))
+    return cast(ProfileFields, field_values(FIELDS, person))
 
 
 def status_changes(
@@ -177,6 +177,6 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
     return {
         "volunteer_id": person["_id"],
         **{key: person[key] for key in _PUBLISHED_FIELDS},
-        **said(ON_ROSTER, person),
+        **field_values(ON_ROSTER, person),
         "identified": not person.get("by_name_only"),
     }

@@ -7,7 +7,7 @@ from marshmallow import ValidationError, fields, validate
 from services.volunteers.domain import documents, roles, volunteers
 from services.volunteers.domain.organisations import LEVELS
 from shared.contracts.volunteer_fields import FIELDS
-from shared.web.schema_fields import changed, input_field
+from shared.web.schema_fields import input_field, patch_field
 from shared.web.schemas import CursorArgs, Id, Input, Prose, Text, YesNo
 
 _MAX_LIST_LENGTH = validate.Length(max=50)
@@ -53,7 +53,7 @@ class OwnFields(Input):
     """Profile fields that volunteers can edit themselves."""
 
     class Meta(Input.Meta):
-        include: ClassVar = {field.name: changed(field) for field in FIELDS}
+        include: ClassVar = {field.name: patch_field(field) for field in FIELDS}
 
     password = Secret(
         metadata={

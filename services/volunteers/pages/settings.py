@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
     def looks() -> Response:
         """Show the style guide with every UI component."""
         return show(
-            "looks.html",
+            "style_guide.html",
             title=t("界面样式", "Style guide"),
             form=Form(),
             colours=labels.options(labels.COLOURS),

@@ -16,11 +16,11 @@ from services.volunteers.store import (
 )
 from shared.imports import jobs
 from shared.storage import kernel
-from shared.storage.format import Format, Step
+from shared.storage.format import Format, Migration
 from shared.storage.indexes import merge_indexes
 from shared.watch import store
 
-STEPS: tuple[Step, ...] = ()
+STEPS: tuple[Migration, ...] = ()
 
 
 def build_format(accesses_days: int) -> Format:

@@ -27,7 +27,7 @@ from shared import paging
 from shared.contracts.volunteers import OrganisationChanged
 from shared.refusal import Invalid, NotFound
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import FIELD, fact, outbox_index
+from shared.storage.outbox import FIELD, outbox_entry, outbox_index
 
 COLLECTION = "organisations"
 LOCK = "trees"
@@ -236,7 +236,7 @@ class Organisations:
         self, node: Organisation, at: datetime, session: ClientSession | None = None
     ) -> None:
         """Add a node with its event. Raises OrganisationExists."""
-        event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
+        event = outbox_entry(OrganisationChanged, node["_id"], event_payload(node), at=at)
         try:
             self.collection.insert_one(with_event(node, event), session=session)
         except DuplicateKeyError:
@@ -252,7 +252,7 @@ class Organisations:
     ) -> Organisation:
         """Save changes with organisation_changed in one write. Raises OrganisationExists."""
         after: Organisation = {**node, **changes, "revision": node["revision"] + 1}
-        event = fact(OrganisationChanged, node["_id"], event_payload(after), at=at)
+        event = outbox_entry(OrganisationChanged, node["_id"], event_payload(after), at=at)
         try:
             return save(self.collection, node, changes, [event], session)
         except DuplicateKeyError:
@@ -275,6 +275,6 @@ def _descendants_filter(path: str) -> Document:
 
 
 def _publish_update(node: Organisation, at: datetime) -> UpdateOne:
-    event = fact(OrganisationChanged, node["_id"], event_payload(node), at=at)
+    event = outbox_entry(OrganisationChanged, node["_id"], event_payload(node), at=at)
     unchanged = {"_id": node["_id"], "revision": node["revision"]}
     return UpdateOne(unchanged, {"$push": {FIELD: event}, "$unset": {"untold": ""}})

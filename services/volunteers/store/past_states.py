@@ -15,7 +15,13 @@ from datetime import datetime
 from pymongo import ASCENDING, UpdateOne
 from pymongo.errors import BulkWriteError
 
-from shared.contracts.envelope import Event, compress_batch, format_instant, parse_body, written
+from shared.contracts.envelope import (
+    Event,
+    compress_batch,
+    format_instant,
+    parse_body,
+    serialise_batch,
+)
 from shared.contracts.volunteers import (
     PasswordCodeRequested,
     SignInChanged,
@@ -80,5 +86,5 @@ def _revision(state: Event | None) -> int:
 
 
 def _snapshot_message(state: Event) -> Document:
-    body = compress_batch(written([state]))
+    body = compress_batch(serialise_batch([state]))
     return {"type": state["type"], "count": 1, "body": body, "revision": _revision(state)}

@@ -36,9 +36,9 @@ from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.people.directory import Directory
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
-from shared.storage.names import letters
-from shared.storage.outbox import OutboxEntry, fact, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.names import normalise_name
+from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.repeats import push_command_id
 
 __all__ = ["COLLECTION", "INDEXES", "People"]
 
@@ -270,7 +270,7 @@ class People:
     def prepare_insert(self, person: Volunteer, at: datetime) -> Volunteer:
         """Add the search fields and the registration event to a new record."""
         record: Volunteer = {**person, **_derive_search_fields(person)}
-        event = fact(VolunteerRegistered, record["_id"], event_payload(record), at=at)
+        event = outbox_entry(VolunteerRegistered, record["_id"], event_payload(record), at=at)
         return with_event(record, event)
 
     def insert(self, person: Volunteer, session: ClientSession | None = None) -> None:
@@ -301,7 +301,7 @@ class People:
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
         state = event_payload({**person, **updates, "revision": person["revision"] + 1})
         state |= {"change": told, **status_reason(changes)}
-        event = fact(VolunteerChanged, person["_id"], state, at=at)
+        event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
         return save(self.collection, person, updates, [*events, event], session)
 
     def append_event(
@@ -310,7 +310,10 @@ class People:
         """Append an event to the outbox. Timestamps in ``latest`` only ever move forward."""
         self.collection.update_one(
             {"_id": volunteer_id},
-            {"$push": {"outbox": event, **marking()}, **({"$max": latest} if latest else {})},
+            {
+                "$push": {"outbox": event, **push_command_id()},
+                **({"$max": latest} if latest else {}),
+            },
             session=session,
         )
 
@@ -372,7 +375,7 @@ def _name_condition(q: str) -> Document:
     term = normalise_query(q)
     if not term:
         return {"_id": None}
-    folded = letters(term) or term
+    folded = normalise_name(term) or term
     alternatives = [
         {"name_pieces": starts_with(prefix)} for prefix in dict.fromkeys((term, folded))
     ]

@@ -15,7 +15,7 @@ from shared import paging
 from shared.refusal import Changed
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 Result = TypeVar("Result")
 Record = TypeVar("Record", bound=Mapping[str, Any])
@@ -36,7 +36,7 @@ def save(
     Raises Changed, and DuplicateKeyError from unique indexes.
     """
     updates = {**changes, "revision": record["revision"] + 1}
-    update = {"$set": updates, "$push": {"outbox": {"$each": list(events)}, **marking()}}
+    update = {"$set": updates, "$push": {"outbox": {"$each": list(events)}, **push_command_id()}}
     result = collection.update_one(
         {"_id": record["_id"], "revision": record["revision"]}, update, session=session
     )

@@ -19,7 +19,7 @@ from shared.refusal import Changed
 from shared.site import COLLECTION as COLLECTION
 from shared.site import ID, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import OutboxEntry, fact, outbox_index
+from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 
 INDEXES = [outbox_index()]
 DEFAULTS: Document = {
@@ -63,4 +63,4 @@ class SiteSettings:
 
 def _build_event(site: Document, at: datetime) -> OutboxEntry:
     payload = {name: site[name] for name in (*TEXT_FIELDS, "logo", "logo_version", "revision")}
-    return fact(SiteChanged, ID, {"site_id": ID, **payload}, at=at)
+    return outbox_entry(SiteChanged, ID, {"site_id": ID, **payload}, at=at)

@@ -8,7 +8,7 @@ from itertools import islice, product
 
 from services.volunteers.domain.names import name_suffixes
 from services.volunteers.domain.records import SearchFields
-from shared.storage.names import letters
+from shared.storage.names import normalise_name
 
 _MAX_READINGS = 24
 # Characters with a special reading as surnames, which determines the sort order.
@@ -47,7 +47,7 @@ def _syllables(name: str) -> list[tuple[str, ...]]:
 def name_search_fields(name: str) -> SearchFields:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
     variants, suffixes = readings(name), name_suffixes(name)
-    terms = list(dict.fromkeys([*suffixes, *map(letters, suffixes)]))
+    terms = list(dict.fromkeys([*suffixes, *map(normalise_name, suffixes)]))
     return {"pinyin": variants, "sort_name": variants[0], "name_pieces": terms}
 
 
@@ -70,7 +70,7 @@ def _pinyin() -> Callable[[str], list[str]]:
 
 def _readings_of(piece: str, *, first: bool) -> list[str]:
     raw_readings = _pinyin()(piece) if len(piece) == 1 else [piece]
-    variants = [letters(reading) or reading for reading in raw_readings]
+    variants = [normalise_name(reading) or reading for reading in raw_readings]
     if first and piece in _SURNAMES:
         variants.insert(0, _SURNAMES[piece])
     return list(dict.fromkeys(variants))

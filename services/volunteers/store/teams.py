@@ -24,7 +24,7 @@ from shared import paging
 from shared.contracts.volunteers import TeamChanged
 from shared.refusal import NotFound
 from shared.storage.mongo import Db
-from shared.storage.outbox import fact, outbox_index
+from shared.storage.outbox import outbox_entry, outbox_index
 
 COLLECTION = "teams"
 INDEXES = [
@@ -116,7 +116,7 @@ class Teams:
     def insert(self, team: Team, at: datetime, session: ClientSession | None = None) -> None:
         """Add a team with its event. Raises TeamExists."""
         record: Team = {**team, "ancestors": split_path(team["organisation_path"])}
-        event = fact(TeamChanged, team["_id"], event_payload(team), at=at)
+        event = outbox_entry(TeamChanged, team["_id"], event_payload(team), at=at)
         try:
             self.collection.insert_one(with_event(record, event), session=session)
         except DuplicateKeyError:
@@ -134,7 +134,7 @@ class Teams:
         if "organisation_path" in changes:
             changes = {**changes, "ancestors": split_path(changes["organisation_path"])}
         after: Team = {**team, **changes, "revision": team["revision"] + 1}
-        event = fact(TeamChanged, team["_id"], event_payload(after), at=at)
+        event = outbox_entry(TeamChanged, team["_id"], event_payload(after), at=at)
         try:
             return save(self.collection, team, changes, [event], session)
         except DuplicateKeyError:

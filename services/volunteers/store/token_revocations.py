@@ -11,9 +11,9 @@ from pymongo.client_session import ClientSession
 from services.volunteers.store.people import People
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import AccessEnded
-from shared.storage import endings
+from shared.storage import revocations
 from shared.storage.mongo import Db
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _COMMIT_MARGIN = timedelta(seconds=2)
 """Safety margin: until a revocation commits, tokens can still be issued from the old record."""
@@ -42,8 +42,8 @@ class TokenRevocations:
             "before": format_instant(cutoff),
             "until": format_instant(cutoff + self._minutes),
         }
-        endings.keep(self._database, [payload], session)
-        event = fact(AccessEnded, volunteer_id, payload, at=at)
+        revocations.save_revocations(self._database, [payload], session)
+        event = outbox_entry(AccessEnded, volunteer_id, payload, at=at)
         self._people.append_event(
             volunteer_id, event, session, **({} if session_id else {"not_before": cutoff})
         )

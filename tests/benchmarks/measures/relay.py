@@ -7,12 +7,12 @@ from kombu import Connection
 from nameko.standalone.events import event_dispatcher
 from pymongo import MongoClient
 
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.ids import new_id
 from shared.messaging import topology
 from shared.relay import Relay
 from shared.storage import kernel, outbox
-from shared.storage.indexes import follow
+from shared.storage.indexes import sync_indexes
 from tests.benchmarks.job import attendance
 from tests.benchmarks.plan import Plan
 from tests.benchmarks.result import Result, middle
@@ -52,15 +52,17 @@ def _relay(mongo_uri: str, amqp_uri: str, count: int) -> tuple[float, int]:
     """Events a second from the outbox to the confirmed, remembered and cleared; and how many."""
     with MongoClient[dict[str, Any]](mongo_uri, w="majority", tz_aware=True) as client:
         database = client[f"bench_relay_{new_id()}"]
-        follow(database, kernel.INDEXES)
+        sync_indexes(database, kernel.INDEXES)
         records = database["sign_ups"]
         records.create_indexes([outbox.outbox_index()])
         for start in range(0, count, 5_000):
             some = range(start, min(start + 5_000, count))
-            records.insert_many([{"_id": n, "outbox": outbox.seal([attendance(n)])} for n in some])
+            records.insert_many(
+                [{"_id": n, "outbox": outbox.pack_events([attendance(n)])} for n in some]
+            )
         with Connection(amqp_uri) as connection:
             topology.declare(connection)
-            for handler in HEARS:
+            for handler in SUBSCRIPTIONS:
                 connection.default_channel.queue_purge(handler)
         relay = Relay(database, ["sign_ups"], lambda: Connection(amqp_uri), idle_seconds=0.01)
         started = time.perf_counter()

@@ -13,12 +13,12 @@ from services.activities.context import Context
 from services.activities.settings import ActivitySettings
 from services.activities.store import OUTBOXES, Store
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract, Event
 from shared.contracts.registers import CaseChanged
 from shared.contracts.volunteers import OrganisationChanged, TeamChanged, VolunteerChanged
 from shared.ids import id_from, new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import outbox
@@ -80,16 +80,18 @@ class Office:
 
     def deliver(self, contract: type[Contract], *states: Document) -> None:
         """Facts of other services, heard by whoever hears them here."""
-        facts = [outbox.fact(contract, new_id(), state, at=self.clock.now) for state in states]
+        facts = [
+            outbox.outbox_entry(contract, new_id(), state, at=self.clock.now) for state in states
+        ]
         self.hand_over(outbox.unpack_events(facts))
 
     def hand_over(self, events: Sequence[Event]) -> None:
         """Give events to all handlers of this service that hear them; all must be done."""
         for name, handler in consumers.handlers(self.context).items():
-            types = {kind.type for kind in HEARS[name]}
+            types = {kind.type for kind in SUBSCRIPTIONS[name]}
             mine = [event for event in events if event["type"] in types]
             if mine:
-                outcomes = settle(name, handler, mine)
+                outcomes = process_events(name, handler, mine)
                 assert outcomes == [Done()] * len(mine), outcomes
 
     def publish_events(self) -> list[Event]:

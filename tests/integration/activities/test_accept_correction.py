@@ -11,7 +11,7 @@ from services.hours.store import Store as HoursStore
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import CorrectionAccepted
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.storage import outbox
 from tests.contexts import context_of
@@ -48,14 +48,14 @@ def correction(site: Site, number: str = "1", **more: Any) -> Event:
         "reason": "名单属实",
         **more,
     }
-    sealed = outbox.fact(CorrectionAccepted, new_id(), data, at=site.office.clock.now)
+    sealed = outbox.outbox_entry(CorrectionAccepted, new_id(), data, at=site.office.clock.now)
     return outbox.unpack_events([sealed])[0]
 
 
 def hear(site: Site, *events: Event) -> list[Outcome]:
     office = site.office
     handler = consumers.handlers(office.context)[NAME]
-    return settle(NAME, handler, list(events))
+    return process_events(NAME, handler, list(events))
 
 
 def test_it_makes_a_new_revision_that_names_who_decided(site: Site) -> None:
@@ -120,7 +120,7 @@ def test_the_hours_follow_by_themselves(site: Site, make_database: Any) -> None:
     handler = hours_handlers(context_of(store, clock, settings=HoursSettings(), zone=zone))[name]
 
     def minutes() -> int:
-        assert settle(name, handler, site.recorded()) == [Done()]
+        assert process_events(name, handler, site.recorded()) == [Done()]
         account = store.accounts.find_for_volunteer(site.people[0])
         return int(account["minutes"]) if account else 0
 

@@ -3,7 +3,7 @@
 import pytest
 
 from services.activities.operations.sign_ups.waitlist import sweep_waitlists
-from services.notifications.domain.messages import message_of
+from services.notifications.domain.messages import build_message
 from shared.contracts import hours_rewards
 from shared.ids import id_from
 from tests.integration.activities.office import COUNTY, PATHS, TOWN, ids, shift_fields
@@ -33,7 +33,7 @@ def statuses(office, volunteer_id):
 
 def messages(office, kind="sign_up_eligibility_changed"):
     events = [event for event in office.hear() if event["type"].endswith(kind)]
-    return [message_of(event, office.own.zone).texts["en"].body for event in events]
+    return [build_message(event, office.own.zone).texts["en"].body for event in events]
 
 
 def decide(office, activity, volunteer_id, step, body=None):
@@ -150,7 +150,7 @@ def test_a_revocation_outlasts_corrections_and_late_events(office):
     office.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})
     school.correct(attendance, void=True)
     [corrected] = school.passes()
-    assert "remains revoked" in message_of(corrected, office.own.zone).texts["en"].body
+    assert "remains revoked" in build_message(corrected, office.own.zone).texts["en"].body
     assert roster(office, duty)[school.her] == ("accepted", ["qualification_missing"])
     office.deliver(hours_rewards.TrainingReinstated, training | {"decision": 2})
     office.deliver(hours_rewards.TrainingRevoked, training | {"decision": 1})

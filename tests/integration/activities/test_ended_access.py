@@ -8,7 +8,7 @@ import pytest
 
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import AccessEnded
-from shared.storage import endings as kept
+from shared.storage import revocations as kept
 from shared.web import revocation_cache
 from tests.integration.activities.office import Office
 from tests.integration.activities.site import Site

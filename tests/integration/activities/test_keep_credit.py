@@ -47,7 +47,7 @@ def credit(site: Site, who: str, attendance: str, entry: int = 0, minutes: int =
     more = {"minutes_before": 120, "reason": "x"} if entry else {}
     contract = HoursCorrected if entry else HoursCredited
     return outbox.unpack_events(
-        [outbox.fact(contract, ENTRY, data | more, at=site.office.clock.now)]
+        [outbox.outbox_entry(contract, ENTRY, data | more, at=site.office.clock.now)]
     )[0]
 
 

@@ -8,7 +8,7 @@ import pytest
 from services.activities.domain.courses import DEFAULT_TERMS, add_months, required_lesson_count
 from services.activities.operations.courses.expiry_reminders import remind_of_end
 from services.activities.operations.publishing.end_activities import end_activities
-from services.notifications.domain.messages import message_of
+from services.notifications.domain.messages import build_message
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from tests.integration.activities.office import Office, ids, shift_fields
@@ -77,7 +77,7 @@ def test_two_lessons_of_three_are_enough_and_let_her_in(school: Course) -> None:
     assert data["until"] == add_months(date.fromisoformat(data["date"]), 24).isoformat()
     assert school.passes() == [], "once"
     assert office.sign_up(ids(needs)[0], school.her).status_code == 201
-    message = message_of(told, office.own.zone)
+    message = build_message(told, office.own.zone)
     assert message.texts["zh"].body.startswith("您已通过「急救培训」，3小时10分")
     assert "the qualification “急救证” until" in message.texts["en"].body
 
@@ -95,7 +95,7 @@ def test_a_correction_takes_it_back_and_gives_it(school: Course) -> None:
     school.correct(second, check_out_at=left.isoformat() if left else None)
     [again] = school.passes()
     assert (again["data"]["void"], again["data"]["revision"]) == (False, 3)
-    bodies = [message_of(one, school.office.own.zone).texts["zh"].title for one in (gone, again)]
+    bodies = [build_message(one, school.office.own.zone).texts["zh"].title for one in (gone, again)]
     assert bodies == ["培训未通过：急救培训", "培训记录已更正：急救培训"]
 
 
@@ -124,7 +124,7 @@ def test_she_is_told_once_before_it_ends_with_the_next_course(school: Course) ->
         told["data"]["until"],
         following["title"],
     )
-    assert "下一期「急救培训」" in message_of(due, office.own.zone).texts["zh"].body
+    assert "下一期「急救培训」" in build_message(due, office.own.zone).texts["zh"].body
 
 
 def test_without_a_qualification_nothing_ends_and_nobody_is_held_up(

@@ -9,7 +9,7 @@ import csv
 import io
 from typing import Any
 
-from services.notifications.domain.messages import message_of
+from services.notifications.domain.messages import build_message
 from tests.integration.activities.office import Office, ids
 from tests.integration.activities.pages.organising import USUAL, fill, organiser
 from tests.integration.activities.site import Site
@@ -28,7 +28,7 @@ def test_who_signed_up_is_told_of_its_change(office: Office) -> None:
     office.publish_events()
     assert office.change(activity, meeting_point="西门岗亭").json["meeting_point"] == "西门岗亭"
     [told] = [one for one in office.hear() if one["type"].endswith("sign_up_rescheduled")]
-    message = message_of(told, office.own.zone)
+    message = build_message(told, office.own.zone)
     assert message
     assert "有变更：集合地点。" in message.texts["zh"].body
     assert "changed: meeting point." in message.texts["en"].body

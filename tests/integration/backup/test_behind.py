@@ -7,7 +7,7 @@ from pymongo import MongoClient
 
 from deploy.admin.refill import lagging_handlers
 from deploy.verify.readers import open_databases
-from shared.contracts.catalogue import HEARS, SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.storage import kernel
 from shared.watch import store
 
@@ -18,7 +18,9 @@ AT = datetime(2026, 11, 21, 3, tzinfo=UTC)
 def look(client: Client, service: str, seconds_ago: int = 5, **seen: Any) -> None:
     """What the worker of a service wrote down; its queues are empty unless ``queues`` says more."""
     empty = {"waiting": 0, "dead": 0}
-    queues = {one: empty for one in HEARS if one.startswith(f"{service}.")} | seen.get("queues", {})
+    queues = {one: empty for one in SUBSCRIPTIONS if one.startswith(f"{service}.")} | seen.get(
+        "queues", {}
+    )
     rows = [{"handler": handler, **counts} for handler, counts in queues.items()]
     found = {"trouble": seen.get("trouble"), "queues": rows}
     store.save_snapshot(client[f"kindhours_{service}"], found, AT - timedelta(seconds=seconds_ago))
@@ -29,7 +31,7 @@ def late(client: Client, mongo_uri: str) -> set[str]:
 
 
 def test_nobody_where_all_went_well(client: Client, mongo_uri: str) -> None:
-    assert late(client, mongo_uri) == HEARS.keys(), "nobody has looked yet"
+    assert late(client, mongo_uri) == SUBSCRIPTIONS.keys(), "nobody has looked yet"
     for service in SERVICES:
         look(client, service)
     assert late(client, mongo_uri) == set()

@@ -12,14 +12,17 @@ from deploy.cli import main
 from deploy.keys import secret_store
 from deploy.local import keys
 from services.hours.store.format import FORMAT
-from shared.storage.format import COLLECTION, Format, Step, find_incompatibility, migrate
+from shared.storage.format import COLLECTION, Format, Migration, find_incompatibility, migrate
 from tests.integration.backup.conftest import clear
 from tests.integration.backup.test_backup import backup, restore
 
 Client = MongoClient[dict[str, Any]]
 LATER = Format(
     FORMAT.indexes,
-    (*FORMAT.steps, Step(FORMAT.version + 1, "words get a length", lambda rows, _: lengthen(rows))),
+    (
+        *FORMAT.steps,
+        Migration(FORMAT.version + 1, "words get a length", lambda rows, _: lengthen(rows)),
+    ),
 )
 
 

@@ -16,7 +16,7 @@ from shared.clock import system_clock
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.volunteers import OrganisationChanged
 from shared.messaging import dead_letters
-from shared.storage.outbox import archive_messages, build_messages, fact
+from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.watch import store
 
 HANDLER = "hours.keep_organisation"
@@ -67,7 +67,7 @@ def test_dead_letters_are_listed_read_and_sent_again(run: Run, amqp_uri: str) ->
 
 
 def test_a_queue_is_filled_again_from_the_history(run: Run, mongo_uri: str, amqp_uri: str) -> None:
-    told = fact(OrganisationChanged, "1", ORGANISATION, at=system_clock())
+    told = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
         archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
     assert "sent 1 events" in run(["refill", HANDLER]).output
@@ -77,7 +77,7 @@ def test_a_queue_is_filled_again_from_the_history(run: Run, mongo_uri: str, amqp
 def test_what_a_broker_lost_is_sent_again_though_the_first_try_is_cut_off(
     run: Run, mongo_uri: str, amqp_uri: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    told = fact(OrganisationChanged, "1", ORGANISATION, at=system_clock())
+    told = outbox_entry(OrganisationChanged, "1", ORGANISATION, at=system_clock())
     with MongoClient[Any](mongo_uri) as client:
         archive_messages(client.kindhours_volunteers, build_messages([{"outbox": [told]}]))
         queues = [{"handler": HANDLER, "waiting": 1, "dead": 0}]

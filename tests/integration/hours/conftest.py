@@ -21,7 +21,7 @@ from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import Contract, Event, new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome
 from shared.settings import Settings
 from shared.storage import mongo
@@ -56,7 +56,7 @@ class Bank:
     def settle(self, *events: Event) -> list[Outcome]:
         """Deliver one batch of attendances."""
         name = "hours.credit_attendance"
-        return settle(name, self.handlers[name], list(events))
+        return process_events(name, self.handlers[name], list(events))
 
     def hear(self, *told: dict[str, Any]) -> None:
         """Deliver one batch with these attendances; all are taken."""
@@ -73,7 +73,7 @@ class Bank:
             new_event(CONTRACTS[contract.type], "x", one, event_id=new_id(), at=AT, request_id="")
             for one in told
         ]
-        assert settle(name, self.handlers[name], events) == [Done()] * len(told)
+        assert process_events(name, self.handlers[name], events) == [Done()] * len(told)
 
     def minutes(self, volunteer_id: str) -> int:
         row = self.database["accounts"].find_one({"_id": volunteer_account(volunteer_id)})

@@ -13,7 +13,7 @@ from shared.cases.pages import pages
 from shared.cases.routes import routes
 from shared.contracts.hours_people import TransferDecided
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
-from shared.pages import put_up
+from shared.pages import register_pages
 from shared.storage.outbox import unpack_events
 from shared.web import create_app
 from tests.integration.hours.conftest import Bank, organisation, person
@@ -80,7 +80,7 @@ def app(bank: Bank, standing: Any) -> Iterator[Flask]:
         settings, title="Loans", blueprints=[made], database=bank.database, clock=bank.clock
     )
     folder = standing.app.extensions["pages"][1].parent
-    put_up(found, [pages(LOAN, context, "loans")], service="hours", folder=folder)
+    register_pages(found, [pages(LOAN, context, "loans")], service="hours", folder=folder)
     yield found
     bank.database["loans"].drop()
 

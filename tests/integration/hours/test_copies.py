@@ -7,7 +7,7 @@ import pytest
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.conftest import AT, Bank
 
@@ -27,7 +27,7 @@ def test_the_highest_revision_stays(bank: Bank, kind: str, order: tuple[int, ...
     for revision in order:
         data: dict[str, Any] = {**EXAMPLES[kind], "revision": revision}
         event = new_event(CONTRACTS[kind], "x", data, event_id=new_id(), at=AT, request_id="")
-        settle(handler, bank.handlers[handler], [event])
+        process_events(handler, bank.handlers[handler], [event])
     [row] = bank.database[collection].find()
     assert row["revision"] == 2
 
@@ -38,7 +38,7 @@ def test_an_activity_is_kept_with_its_span(bank: Bank) -> None:
         CONTRACTS["activities.activity_closed"], "x", data, event_id=new_id(), at=AT, request_id=""
     )
     handler = "hours.keep_activity"
-    settle(handler, bank.handlers[handler], [event])
+    process_events(handler, bank.handlers[handler], [event])
     row = bank.store.copies.activity(data["activity_id"])
     assert row
     assert bank.store.copies.activity_for_shift(data["shifts"][0]["shift_id"]) == row

@@ -20,7 +20,7 @@ from services.volunteers.store import Store as VolunteerStore
 from shared.ids import new_id
 from shared.imports import jobs
 from shared.settings import Settings
-from shared.storage.indexes import follow
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document, connect
 from tests.contexts import context_of
 from tests.integration.imports.fruit import Fruit
@@ -150,7 +150,7 @@ def activities(programme: Standing, clock: Any, bearer: Callable[..., dict[str, 
 @pytest.fixture
 def database(make_database: Callable[[str], Db]) -> Db:
     found = make_database("imports")
-    follow(found, jobs.INDEXES)
+    sync_indexes(found, jobs.INDEXES)
     return found
 
 

@@ -26,7 +26,7 @@ from services.notifications.store import Store
 from shared.contracts import hours, volunteers
 from shared.contracts.envelope import Event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Outcome
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -129,7 +129,7 @@ def tell(store: Store) -> Callable[..., list[Outcome]]:
         *events: Event, by: Collection[Channel] = (EMAIL,), name: str = TELL
     ) -> list[Outcome]:
         found = handlers(context_of(store=store, url=URL), by=lambda: by)
-        return settle(name, found[name], list(events))
+        return process_events(name, found[name], list(events))
 
     return deliver
 
@@ -143,7 +143,7 @@ def know(store: Store) -> Callable[..., None]:
         data = {"email": f"{volunteer_id}@example.org", "wants_email": True, **data}
         heard = event(volunteers.VolunteerRegistered, volunteer_id=volunteer_id, **data)
         for name in ("notifications.keep_volunteer", "notifications.keep_phone"):
-            settle(name, found[name], [heard])
+            process_events(name, found[name], [heard])
 
     return deliver
 

@@ -12,7 +12,7 @@ from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, volunteers
 from shared.contracts.envelope import Event
 from shared.ids import id_from
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done, Outcome, Poison
 from tests.contexts import context_of
 from tests.integration.notifications.conftest import URL
@@ -65,8 +65,8 @@ def test_twice_shuffled_and_with_poison_between_gives_the_same(
     random.Random(4).shuffle(twice)
     name = "notifications.tell_volunteer"
     handler = handlers(context_of(store=other, url=URL), by=lambda: (EMAIL,))[name]
-    outcomes = settle(name, handler, twice[:70])
-    outcomes += settle(name, handler, twice[70:])
+    outcomes = process_events(name, handler, twice[:70])
+    outcomes += process_events(name, handler, twice[70:])
     assert sum(isinstance(one, Poison) for one in outcomes) == 2
     assert state(other) == state(store)
     assert len(state(store)["messages"]) == 60
@@ -121,7 +121,7 @@ def test_many_changes_of_one_person_in_one_batch(store: Store) -> None:
         event(volunteers.VolunteerRegistered, event_id=f"{n:024x}", revision=n, email=f"{n}@x.org")
         for n in (2, 5, 1, 4, 3)
     ]
-    assert settle(name, handler, events) == [Done()] * 5
+    assert process_events(name, handler, events) == [Done()] * 5
     assert store.people.look_up(["v1"])["v1"][0].email == "5@x.org"  # type: ignore[union-attr]
 
 
@@ -150,5 +150,5 @@ def test_a_batch_costs_four_round_trips_however_large(
         own = Store(watched[store.database.name])
         name = "notifications.tell_volunteer"
         handler = handlers(context_of(store=own, url=URL), by=lambda: (EMAIL,))[name]
-        assert settle(name, handler, many(count)) == [Done()] * count
+        assert process_events(name, handler, many(count)) == [Done()] * count
         assert counting.seen == ["find", "find", "insert", "insert"]

@@ -11,10 +11,10 @@ from services.registers import wsgi
 from services.registers.consumers import handlers
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import connect
@@ -67,10 +67,10 @@ def deliver(store: Store) -> Deliver:
 
     def give(events: Sequence[Event], *, batch: int = 400) -> None:
         for name, handler in found.items():
-            types = {kind.type for kind in HEARS[name]}
+            types = {kind.type for kind in SUBSCRIPTIONS[name]}
             mine = [event for event in events if event["type"] in types]
             for start in range(0, len(mine), batch):
-                outcomes = settle(name, handler, mine[start : start + batch])
+                outcomes = process_events(name, handler, mine[start : start + batch])
                 assert all(isinstance(one, Done) for one in outcomes), outcomes
 
     return give

@@ -19,7 +19,7 @@ from kombu import Connection
 from deploy.admin.refill import refill
 from shared.auth import Identity
 from shared.contracts import hours
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, parse_body
 from shared.ids import new_id
 from shared.messaging import dead_letters, topology
@@ -45,7 +45,7 @@ def until(condition: Callable[[], Any], seconds: float = 30) -> Any:
 def star(number: int) -> Event:
     data = {"volunteer_id": f"v{number}", "star": 1, "minutes": 6000}
     [event] = outbox.unpack_events(
-        [outbox.fact(hours.StarReached, f"v{number}", data, at=datetime.now(UTC))]
+        [outbox.outbox_entry(hours.StarReached, f"v{number}", data, at=datetime.now(UTC))]
     )
     return event
 
@@ -55,7 +55,7 @@ def broker(amqp_uri: str) -> str:
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
         channel = connection.channel()
-        for handler in HEARS:
+        for handler in SUBSCRIPTIONS:
             channel.queue_purge(handler)
             channel.queue_purge(handler + ".dead")
     return amqp_uri
@@ -97,7 +97,7 @@ def worker(
 
 
 def put(database: Db, events: list[Event]) -> None:
-    rows = [{"_id": new_id(), "outbox": outbox.seal([one])} for one in events]
+    rows = [{"_id": new_id(), "outbox": outbox.pack_events([one])} for one in events]
     database["records"].insert_many(rows)
 
 
@@ -280,8 +280,8 @@ def test_a_message_in_a_message_of_hundred(broker: str) -> None:
 
 def test_a_queue_is_filled_again_from_the_history(worker: Any, database: Db, broker: str) -> None:
     events = [star(number) for number in range(2345)]
-    facts = outbox.seal(events[:2000])
-    facts += [fact for one in events[2000:] for fact in outbox.seal([one])]
+    facts = outbox.pack_events(events[:2000])
+    facts += [fact for one in events[2000:] for fact in outbox.pack_events([one])]
     # As when somebody comes now and then.
     for alone in (facts[:20], *([fact] for fact in facts[20:])):
         outbox.archive_messages(database, outbox.build_messages([{"outbox": alone}]))
@@ -299,6 +299,8 @@ def test_it_can_be_filled_with_what_was_told_of_late(database: Db, broker: str) 
         star(2) | credited | {"id": long_ago},
         star(3) | {"id": "0" * 24},  # of its volunteer and star, not of a time
     ):
-        outbox.archive_messages(database, outbox.build_messages([{"outbox": outbox.seal([event])}]))
+        outbox.archive_messages(
+            database, outbox.build_messages([{"outbox": outbox.pack_events([event])}])
+        )
     assert refill(Connection(broker), [HANDLER], lambda _: database, since=now - day) == 2
     assert refill(Connection(broker), [HANDLER], lambda _: database) == 3

@@ -5,13 +5,13 @@ from collections.abc import Callable
 import pytest
 
 from shared import copies
-from shared.contracts.catalogue import CONTRACTS, HEARS
+from shared.contracts.catalogue import CONTRACTS, SUBSCRIPTIONS
 from shared.contracts.envelope import new_event
 from shared.contracts.volunteers import OrganisationChanged, TeamChanged, VolunteerChanged
-from shared.copies import Copies, keeps
+from shared.copies import Replicas, replication_handler
 from shared.ids import new_id
-from shared.messaging.batch import settle
-from shared.storage.indexes import follow
+from shared.messaging.batch import process_events
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.conftest import AT
@@ -21,28 +21,28 @@ def test_a_new_service_has_them_by_a_line_each(
     make_database: Callable[[str], Db], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # shared/contracts/catalogue.py
-    monkeypatch.setitem(HEARS, "loans.keep_volunteer", (VolunteerChanged,))
-    monkeypatch.setitem(HEARS, "loans.keep_organisation", (OrganisationChanged,))
-    monkeypatch.setitem(HEARS, "loans.keep_team", (TeamChanged,))
+    monkeypatch.setitem(SUBSCRIPTIONS, "loans.keep_volunteer", (VolunteerChanged,))
+    monkeypatch.setitem(SUBSCRIPTIONS, "loans.keep_organisation", (OrganisationChanged,))
+    monkeypatch.setitem(SUBSCRIPTIONS, "loans.keep_team", (TeamChanged,))
     # its store, and the format of that
     database = make_database("loans")
-    store = Copies(database, people=("name", "phone"))
-    follow(database, copies.INDEXES)
+    store = Replicas(database, people=("name", "phone"))
+    sync_indexes(database, copies.INDEXES)
     # its consumers
     handlers = {
-        "loans.keep_volunteer": keeps(store.kept["people"].keep),
-        "loans.keep_organisation": keeps(store.kept["organisations"].keep),
-        "loans.keep_team": keeps(store.kept["teams"].keep),
+        "loans.keep_volunteer": replication_handler(store.kept["people"].keep),
+        "loans.keep_organisation": replication_handler(store.kept["organisations"].keep),
+        "loans.keep_team": replication_handler(store.kept["teams"].keep),
     }
 
     told = {}
     for name, handler in handlers.items():
-        [contract] = HEARS[name]
+        [contract] = SUBSCRIPTIONS[name]
         data = told[name] = EXAMPLES[contract.type]
         event = new_event(
             CONTRACTS[contract.type], "x", data, event_id=new_id(), at=AT, request_id=""
         )
-        settle(name, handler, [event, event])
+        process_events(name, handler, [event, event])
 
     person, organisation, team = told.values()
     assert store.person(person["volunteer_id"]) == {

@@ -10,8 +10,8 @@ from shared.storage import format as formats
 from shared.storage import kernel
 from shared.storage.format import (
     Format,
+    Migration,
     Progress,
-    Step,
     Unfit,
     find_incompatibility,
     migrate,
@@ -38,8 +38,8 @@ def counted(database: Db, _: Progress) -> None:
     database["people"].update_many({"count": {"$exists": False}}, {"$set": {"count": 0}})
 
 
-SECOND = Format({}, (Step(2, "names have parts", named),))
-THIRD = Format({}, (*SECOND.steps, Step(3, "people are counted", counted)))
+SECOND = Format({}, (Migration(2, "names have parts", named),))
+THIRD = Format({}, (*SECOND.steps, Migration(3, "people are counted", counted)))
 
 
 @pytest.fixture
@@ -77,7 +77,7 @@ def test_it_goes_on_where_it_was_cut_off(database: Db) -> None:
         raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        migrate(database, Format({}, (*SECOND.steps, Step(3, "", dies))))
+        migrate(database, Format({}, (*SECOND.steps, Migration(3, "", dies))))
     assert "being migrated to format 3" in (find_incompatibility(database, THIRD) or "")
     assert "being migrated" not in (find_incompatibility(database, SECOND) or "")
     assert plan(database, THIRD) == ["format 3: people are counted"]
@@ -124,7 +124,7 @@ def test_two_migrations_take_each_step_once(database: Db) -> None:
     def slow(_: Db, __: Progress) -> None:
         time.sleep(0.3)
 
-    wanted = Format({}, (Step(2, "slow", slow),))
+    wanted = Format({}, (Migration(2, "slow", slow),))
     both = [
         threading.Thread(target=migrate, args=(database, wanted), kwargs={"tell": taken.append})
         for _ in range(2)
@@ -139,7 +139,7 @@ def test_two_migrations_take_each_step_once(database: Db) -> None:
 
 def test_steps_are_numbered_without_a_gap() -> None:
     with pytest.raises(ValueError, match="numbered"):
-        Format({}, (Step(3, "", counted),))
+        Format({}, (Migration(3, "", counted),))
 
 
 def test_a_step_is_proved_by_what_it_makes_of_documents(database: Db) -> None:
@@ -153,7 +153,7 @@ def test_a_step_that_cannot_be_repeated_is_found(database: Db) -> None:
         found["people"].update_many({}, {"$inc": {"n": 1}})
 
     with pytest.raises(AssertionError, match="a second time"):
-        carried(database, Step(2, "", add), {"people": [{"_id": 1}]})
+        carried(database, Migration(2, "", add), {"people": [{"_id": 1}]})
 
 
 def test_a_change_that_leaves_the_old_form_is_found(database: Db) -> None:

@@ -8,7 +8,7 @@ from pymongo import IndexModel
 from pymongo.errors import OperationFailure
 
 from shared.storage import indexes
-from shared.storage.indexes import follow, undeclared
+from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
 
 
@@ -27,8 +27,8 @@ def present(database: Db) -> dict[str, Any]:
 
 def test_what_is_as_declared_stays_untouched(database: Db) -> None:
     wanted = declared([("at", 1), ("_id", -1)], partialFilterExpression={"a": {"$exists": True}})
-    assert follow(database, wanted) == ["rows.ours: created"]
-    assert follow(database, wanted) == []
+    assert sync_indexes(database, wanted) == ["rows.ours: created"]
+    assert sync_indexes(database, wanted) == []
 
 
 @pytest.mark.parametrize(
@@ -47,11 +47,11 @@ def test_an_option_that_changed_is_followed(
     database: Db, before: dict[str, Any], after: dict[str, Any]
 ) -> None:
     database["rows"].insert_one({"at": 1})
-    follow(database, declared(**before))
-    would = follow(database, declared(**after), dry_run=True)
+    sync_indexes(database, declared(**before))
+    would = sync_indexes(database, declared(**after), dry_run=True)
     assert len(would) == 1
-    assert follow(database, declared(**after)) == would
-    assert follow(database, declared(**after)) == []
+    assert sync_indexes(database, declared(**after)) == would
+    assert sync_indexes(database, declared(**after)) == []
     options = {name: value for name, value in after.items() if name != "keys"}
     assert options.items() <= present(database)["ours"].items()
 
@@ -62,23 +62,23 @@ def test_an_expiry_changes_also_for_who_may_only_read_and_write(
     def command(*_: Any, **__: Any) -> None:
         raise OperationFailure("not authorized", 13)
 
-    follow(database, declared(expireAfterSeconds=100))
+    sync_indexes(database, declared(expireAfterSeconds=100))
     monkeypatch.setattr(database, "command", command)
-    follow(database, declared(expireAfterSeconds=5))
+    sync_indexes(database, declared(expireAfterSeconds=5))
     assert present(database)["ours"]["expireAfterSeconds"] == 5
 
 
 def test_an_expiry_that_hangs_on_a_setting_is_left_to_who_knows_it(database: Db) -> None:
-    follow(database, declared(expireAfterSeconds=100))
-    assert follow(database, declared(expireAfterSeconds=5), expiries=False) == []
-    follow(database, declared("by", expireAfterSeconds=5), expiries=False)
+    sync_indexes(database, declared(expireAfterSeconds=100))
+    assert sync_indexes(database, declared(expireAfterSeconds=5), expiries=False) == []
+    sync_indexes(database, declared("by", expireAfterSeconds=5), expiries=False)
     assert present(database)["ours"] == {"v": 2, "key": [("by", 1)], "expireAfterSeconds": 100}
 
 
 def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
     database["rows"].create_index("color", name="theirs")
     database["others"].create_index("color")
-    follow(database, declared())
+    sync_indexes(database, declared())
     assert present(database).keys() == {"_id_", "ours", "theirs"}
     assert "rows.theirs" in undeclared(database, declared())
     assert "others.color_1" in undeclared(database, declared())
@@ -86,10 +86,10 @@ def test_what_an_operator_made_stays_and_is_named(database: Db) -> None:
 
 def test_an_index_takes_the_place_of_the_same_one_under_another_name(database: Db) -> None:
     database["rows"].create_index("at", name="theirs")
-    assert follow(database, declared()) == ["rows.ours: replaces theirs"]
+    assert sync_indexes(database, declared()) == ["rows.ours: replaces theirs"]
     assert present(database).keys() == {"_id_", "ours"}
 
 
 def test_for_ever_is_as_long_as_mongodb_can_count(database: Db) -> None:
     assert indexes.expiry(365) == 365 * 24 * 3600
-    follow(database, declared(expireAfterSeconds=indexes.expiry(100 * 365)))
+    sync_indexes(database, declared(expireAfterSeconds=indexes.expiry(100 * 365)))

@@ -17,7 +17,7 @@ from shared.messaging import topology
 from shared.relay import Relay
 from shared.settings import Settings
 from shared.storage import kernel, mongo, outbox
-from shared.storage.indexes import follow
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db, Document
 from tests.architecture.sources import files, name_of
 from tests.integration.shared.members import Members, three_members
@@ -34,7 +34,7 @@ def members() -> Iterator[Members]:
 @pytest.fixture
 def database(members: Members) -> Iterator[Db]:
     found = mongo.connect(Settings("hours", members.uri, f"test_{new_id()}", "", "", ""))
-    follow(found, kernel.INDEXES)
+    sync_indexes(found, kernel.INDEXES)
     found["records"].create_indexes([outbox.outbox_index()])
     found["records"].insert_one({"_id": "before", "minutes": 1})
     found.create_collection(outbox.HISTORY)  # of one that is not certain itself, a read waits
@@ -44,7 +44,10 @@ def database(members: Members) -> Iterator[Db]:
 
 def star() -> Document:
     data = {"volunteer_id": "v", "star": 1, "minutes": 6000}
-    return {"_id": "new", "outbox": [outbox.fact(hours.StarReached, "v", data, at=system_clock())]}
+    return {
+        "_id": "new",
+        "outbox": [outbox.outbox_entry(hours.StarReached, "v", data, at=system_clock())],
+    }
 
 
 def test_an_event_waits_until_no_failover_can_take_it_back(

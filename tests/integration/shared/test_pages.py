@@ -10,7 +10,7 @@ from jinja2 import DictLoader
 from marshmallow import fields
 
 from shared.auth import Identity
-from shared.pages import Both, Form, Pages, done, fragment, put_up, show, t
+from shared.pages import Both, Form, Pages, done, fragment, register_pages, show, t
 from shared.pages.words import dial
 from shared.refusal import Invalid, NotFound
 from shared.settings import Settings
@@ -99,7 +99,7 @@ def kept() -> list[Any]:
 def app(make_settings: Callable[..., Settings], clock: SettableClock, kept: list[Any]) -> Flask:
     settings = make_settings("things")
     app = create_app(settings, title="T", blueprints=[], database=connect(settings), clock=clock)
-    put_up(app, [room(kept)], service="things", folder=Path("nowhere"))
+    register_pages(app, [room(kept)], service="things", folder=Path("nowhere"))
     app.jinja_loader = DictLoader(TEMPLATES)  # type: ignore[assignment]
     return app
 

@@ -19,7 +19,7 @@ from shared.contracts import hours
 from shared.contracts.envelope import Event, decode_body
 from shared.messaging import dead_letters, topology
 from shared.storage import outbox
-from shared.storage.indexes import follow
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.watch import store
 from shared.watch.monitor import QueueMonitor, key_of, redact_reason
@@ -42,7 +42,7 @@ def broker(amqp_uri: str) -> str:
 def database(make_database: Callable[[str], Db]) -> Db:
     found = make_database("notifications")
     found["records"].create_indexes([outbox.outbox_index()])
-    follow(found, store.INDEXES)
+    sync_indexes(found, store.INDEXES)
     return found
 
 
@@ -54,7 +54,9 @@ def watch(broker: str, database: Db) -> Callable[[], None]:
 
 def star(name: str = "李春梅") -> Event:
     data = {"volunteer_id": name, "star": 1, "minutes": 6000}
-    [event] = outbox.unpack_events([outbox.fact(hours.StarReached, name, data, at=system_clock())])
+    [event] = outbox.unpack_events(
+        [outbox.outbox_entry(hours.StarReached, name, data, at=system_clock())]
+    )
     return event
 
 
@@ -103,7 +105,7 @@ def test_letters_are_seen_without_what_is_in_them(
         (star(), "ValueError: Li Chunmei 李春梅 with 13800138000 and li@example.org cannot"),
         ("{no json 13800138000", "not JSON: Expecting property name"),
     )
-    database["records"].insert_one({"_id": "r", "outbox": outbox.seal([star()])})
+    database["records"].insert_one({"_id": "r", "outbox": outbox.pack_events([star()])})
     watch()
     found = queue(database)
     assert (found["handler"], found["waiting"], found["dead"]) == (HANDLER, 0, 3)

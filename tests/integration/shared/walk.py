@@ -12,7 +12,7 @@ from werkzeug.routing import Rule
 
 from shared.auth import ROLES, Grant, Identity
 from shared.contracts.envelope import format_instant
-from shared.storage import endings
+from shared.storage import revocations
 from shared.tokens import sign
 from shared.web.access import policy_of
 from tests.conftest import SettableClock
@@ -57,7 +57,7 @@ def _dismiss(app: Flask, clock: SettableClock) -> None:
         "before": format_instant(clock.now),
         "until": format_instant(clock.now + timedelta(minutes=15)),
     }
-    endings.keep(app.extensions["kindhours"].database, [told])
+    revocations.save_revocations(app.extensions["kindhours"].database, [told])
 
 
 def _refused(app: Flask, route: Route, token: str, status: int) -> bool:

@@ -7,10 +7,10 @@ from flask.testing import FlaskClient
 
 from services.activities.store import Store as ActivitiesStore
 from services.hours import wsgi
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage import mongo, outbox
@@ -69,9 +69,9 @@ class County:
 
     def _credit(self, events: Sequence[Event]) -> None:
         for name, handler in self.bank.handlers.items():
-            types = {kind.type for kind in HEARS[name]}
+            types = {kind.type for kind in SUBSCRIPTIONS[name]}
             if mine := [event for event in events if event["type"] in types]:
-                found = settle(name, handler, mine)
+                found = process_events(name, handler, mine)
                 assert found == [Done()] * len(mine), found
 
     def _said(self) -> list[Event]:

@@ -240,7 +240,7 @@ def test_many_findings_are_counted(world: World) -> None:
     messages_of.delete_many({})
     event = next(outbox.history(world.databases.hours, messages.NOTIFIED_TYPES))
     more_events = [{**event, "id": f"{number:024x}"} for number in range(MAX_FINDINGS + 6)]
-    lots = outbox.build_messages([{"outbox": outbox.seal(more_events)}])
+    lots = outbox.build_messages([{"outbox": outbox.pack_events(more_events)}])
     outbox.archive_messages(world.databases.hours, lots)
     found = messages.check_inboxes(world.databases)
     assert len(found) == MAX_FINDINGS + 1

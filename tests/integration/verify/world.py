@@ -16,7 +16,7 @@ from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.contracts.catalogue import SERVICES
 from shared.ids import id_from, new_id
-from shared.messaging.batch import Handler, settle
+from shared.messaging.batch import Handler, process_events
 from shared.messaging.outcomes import Done
 from shared.storage import outbox
 from shared.storage.mongo import Db
@@ -71,7 +71,7 @@ class World:
     def accept(self, row: dict[str, Any]) -> None:
         """Publish that she has the place, and tell her."""
         data = sign_up_data({**row, "address": "东湖南门"})
-        told = [outbox.fact(SignUpAccepted, row["_id"], data, at=START)]
+        told = [outbox.outbox_entry(SignUpAccepted, row["_id"], data, at=START)]
         outbox.archive_messages(
             self.databases.activities, outbox.build_messages([{"outbox": told}])
         )
@@ -92,7 +92,7 @@ class World:
     def record(self, row: dict[str, Any], interval: dict[str, Any]) -> None:
         """Publish the fact, credit it, publish what that said, tell it."""
         data = attendance_data(row, interval)
-        facts = [outbox.fact(AttendanceRecorded, row["_id"], data, at=START)]
+        facts = [outbox.outbox_entry(AttendanceRecorded, row["_id"], data, at=START)]
         outbox.archive_messages(
             self.databases.activities, outbox.build_messages([{"outbox": facts}])
         )
@@ -109,7 +109,7 @@ class World:
 
     def _deliver(self, name: str, handler: Handler, facts: list[OutboxEntry], database: Db) -> None:
         events = outbox.unpack_events(facts)
-        assert all(isinstance(one, Done) for one in settle(name, handler, events))
+        assert all(isinstance(one, Done) for one in process_events(name, handler, events))
 
     def _copy_people(self) -> None:
         self.databases.volunteers["organisations"].create_index("outbox.id", name="outbox")

@@ -8,14 +8,14 @@ import pytest
 from services.volunteers.operations import forget_past_states as forgetting
 from services.volunteers.store import OUTBOXES
 from services.volunteers.store.past_states import PastStates
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Event, decode_body
 from shared.contracts.volunteers import VolunteerRegistered
 from shared.storage import outbox
 from shared.storage.outbox import HISTORY
 from tests.integration.volunteers.conftest import CAST, House
 
-HEARD = [kind.type for kind in HEARS["hours.keep_volunteer"]]
+HEARD = [kind.type for kind in SUBSCRIPTIONS["hours.keep_volunteer"]]
 
 
 class Killed(BaseException):
@@ -81,7 +81,9 @@ def test_a_phone_that_holds_no_more_is_forgotten_and_everybody_stays_known(moved
     assert everybody(told(moved)) == true_people(moved)
     moved.clock.advance(days=moved.own.past_states_days, minutes=1)
     assert forget(moved) > 0
-    kept = "".join(decode_body(lot["body"]) for lot in outbox.kept(moved.store.database, HEARD))
+    kept = "".join(
+        decode_body(lot["body"]) for lot in outbox.archived_messages(moved.store.database, HEARD)
+    )
     hers = [f"139000000{list(CAST).index('volunteer'):02d}", "13800000001", "13800000002"]
     assert [phone in kept for phone in hers] == [False, False, True]
     assert everybody(told(moved)) == true_people(moved)
@@ -100,10 +102,10 @@ def test_what_was_told_lately_stays_as_it_was(house: House) -> None:
 
 def test_other_facts_stay(moved: House) -> None:
     kinds = ["volunteers.organisation_changed", "volunteers.team_changed"]
-    before = list(outbox.kept(moved.store.database, kinds))
+    before = list(outbox.archived_messages(moved.store.database, kinds))
     moved.clock.advance(days=1000)
     forget(moved)
-    assert list(outbox.kept(moved.store.database, kinds)) == before
+    assert list(outbox.archived_messages(moved.store.database, kinds)) == before
 
 
 @pytest.mark.parametrize("written", [False, True])
@@ -127,7 +129,7 @@ def test_cut_off_it_goes_on(moved: House, monkeypatch: pytest.MonkeyPatch, writt
 
 
 def test_an_early_state_that_comes_again_replaces_no_later_one(moved: House) -> None:
-    again = list(outbox.kept(moved.store.database, [VolunteerRegistered.type]))
+    again = list(outbox.archived_messages(moved.store.database, [VolunteerRegistered.type]))
     assert again
     moved.clock.advance(days=100)
     forget(moved)
@@ -139,9 +141,9 @@ def test_an_early_state_that_comes_again_replaces_no_later_one(moved: House) -> 
 
 def test_a_refill_under_way_misses_nobody(moved: House) -> None:
     history = moved.store.database[HISTORY]
-    first = next(outbox.kept(moved.store.database, HEARD))
+    first = next(outbox.archived_messages(moved.store.database, HEARD))
     history.insert_many({**first, "_id": f"000{number:03}"} for number in range(150))
-    reading = outbox.kept(moved.store.database, HEARD)
+    reading = outbox.archived_messages(moved.store.database, HEARD)
     read = [next(reading)]  # and a hundred more are on their way
     moved.clock.advance(days=100)
     while forget(moved):

@@ -12,14 +12,14 @@ from bson.raw_bson import RawBSONDocument
 from kombu import Connection
 
 from services.volunteers.store import OUTBOXES, Store
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import ZLIB_PREFIX, decode_body
 from shared.messaging import topology
 from shared.relay import Relay
 from tests.integration.volunteers.conftest import House
 from tests.unit.volunteers.samples import PASSWORD, card, typed
 
-QUEUES = [name for name, kinds in HEARS.items() if kinds[0].type.startswith("volunteers.")]
+QUEUES = [name for name, kinds in SUBSCRIPTIONS.items() if kinds[0].type.startswith("volunteers.")]
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from services.volunteers.operations.accounts.recover_password import (
     request_reset_code,
 )
 from shared.contracts.notifications import SendingChanged
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from tests.contexts import context_of
 from tests.integration.volunteers.conftest import House
 from tests.integration.volunteers.test_second_factor import set_up
@@ -211,7 +211,7 @@ def test_what_the_office_sets_up_later_sends_codes(house: House) -> None:
     heard = event(SendingChanged, channel="sms", codes=True, by="v2", revision=2)
     late = event(SendingChanged, event_id="1" * 24, channel="sms", codes=False, revision=1)
     name = "volunteers.keep_sending"
-    settle(name, handlers(context_of(store=house.store))[name], [heard, heard, late])
+    process_events(name, handlers(context_of(store=house.store))[name], [heard, heard, late])
     with pytest.raises(NoCodesHere):
         request_reset_code(PHONE, address="10.0.0.1", context=context(sms=False))
     request_reset_code(PHONE, address="10.0.0.1", context=context())

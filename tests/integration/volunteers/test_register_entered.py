@@ -10,7 +10,7 @@ from services.volunteers.domain.unverified import UNVERIFIED
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from tests.contracts.examples import EXAMPLES
 from tests.integration.volunteers.conftest import House
@@ -31,7 +31,7 @@ def told(house: House) -> dict[str, Any]:
     at = house.clock()
     for _ in range(2):
         event = new_event(CONTRACTS[KIND], "x", data, event_id=new_id(), at=at, request_id="")
-        assert settle(name, handler, [event]) == [Done()]
+        assert process_events(name, handler, [event]) == [Done()]
     return data
 
 

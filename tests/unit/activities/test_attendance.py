@@ -13,7 +13,7 @@ from services.activities.domain.attendance import (
     OwnAttendance,
     attendance_data,
     auto_close_interval,
-    closed,
+    close_interval,
     may_check_out,
 )
 from services.activities.domain.corrections import (
@@ -51,13 +51,13 @@ def test_check_out_closes_repeats_or_says_why_not() -> None:
 
 
 def test_over_midnight_the_minutes_are_the_minutes() -> None:
-    found = closed(opened(0), START + 200 * MINUTE, "qr", None)
+    found = close_interval(opened(0), START + 200 * MINUTE, "qr", None)
     assert found["check_out_at"] - found["check_in_at"] == 200 * MINUTE
 
 
 @given(MINUTES, MINUTES)
 def test_an_interval_is_never_negative(begin: int, end: int) -> None:
-    found = closed(opened(begin), START + end * MINUTE, "qr", None)
+    found = close_interval(opened(begin), START + end * MINUTE, "qr", None)
     assert found["check_out_at"] >= found["check_in_at"] == START + begin * MINUTE
 
 
@@ -68,7 +68,7 @@ def test_an_interval_is_never_negative(begin: int, end: int) -> None:
 def test_whoever_took_part_from_outside_is_named(
     by_opener: Any, by_closer: Any, recorded_by: Any
 ) -> None:
-    found = closed(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
+    found = close_interval(opened(0, recorded_by=by_opener), END, "roll_call", by_closer)
     assert found["recorded_by"] == recorded_by
 
 

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.hours.domain.allocation import allocate
-from services.hours.domain.chains import newer, next_entry_numbers
+from services.hours.domain.chains import newer_claims, next_entry_numbers
 from services.hours.domain.claims import Claim, Count, Impossible, build_claim
 from services.hours.domain.counting import count_all
 from services.hours.domain.daily_limits import DailyLimits
@@ -39,7 +39,7 @@ class Ledger:
             rival = newest.get(claim.attendance_id)
             if rival is None or claim.revision > rival.revision:
                 newest[claim.attendance_id] = claim
-        fresh = newer(list(newest.values()), self.journals)
+        fresh = newer_claims(list(newest.values()), self.journals)
         self._post({claim.attendance_id: claim for claim in fresh})
 
     def take_back(self, attendance_id: str) -> None:

@@ -8,7 +8,7 @@ from services.hours.domain.claims import build_claim
 from services.hours.domain.counting import count_all
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.explanations import explain, explain_in_all_languages
-from services.hours.domain.journals import build_reversal, claim_from_journal, credit
+from services.hours.domain.journals import build_credit, build_reversal, claim_from_journal
 from services.hours.domain.rules import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 
@@ -17,7 +17,7 @@ def told(data: dict[str, Any], rules: Rules | None = None, *others: dict[str, An
     """The English and the Chinese explanation, given the person's other attendances."""
     claims = [build_claim(one, rules or Rules(), ZONE) for one in (data, *others)]
     count = count_all(claims, DailyLimits(rules or Rules(), ZONE))[data["attendance_id"]]
-    journal = credit(claims[0], count, 0, at("12:00"))
+    journal = build_credit(claims[0], count, 0, at("12:00"))
     both = explain_in_all_languages(journal, ZONE)
     assert both == {language: explain(journal, ZONE, language) for language in ("zh", "en")}
     return [both["en"], both["zh"]]
@@ -184,7 +184,7 @@ def test_another_day_is_named() -> None:
 def test_a_reversal_says_what_it_takes_back_and_why() -> None:
     claim = build_claim(attendance("09:00", "11:30"), Rules(), ZONE)
     count = count_all([claim], DailyLimits(Rules(), ZONE))[claim.attendance_id]
-    written = credit(claim, count, 0, at("12:00"))
+    written = build_credit(claim, count, 0, at("12:00"))
     undone = build_reversal(claim_from_journal(written), "不在现场", at("13:00"))
     assert explain(undone, ZONE, "en") == "150 minutes reversed: 不在现场"
     assert explain(undone, ZONE, "zh") == "冲销 150 分钟：不在现场"

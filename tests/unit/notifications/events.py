@@ -4,13 +4,13 @@ from datetime import UTC, datetime
 from typing import Any
 
 from shared.contracts import activities_sign_ups, hours
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract, Event, new_event
 from tests.contracts.examples import EXAMPLES
 
 AT = datetime(2026, 11, 20, 2, 0, tzinfo=UTC)
 ID = "0123456789abcdef01234567"
-KINDS = HEARS["notifications.tell_volunteer"]
+KINDS = SUBSCRIPTIONS["notifications.tell_volunteer"]
 
 _HOURS = {"check_out_at": "2026-11-21T02:35:00.000+00:00", "minutes": 125}
 _OWN: dict[type[Contract], dict[str, Any]] = {

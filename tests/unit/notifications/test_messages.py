@@ -4,10 +4,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.notifications.domain.messages import message_of
+from services.notifications.domain.messages import build_message
 from services.notifications.domain.words import KINDS as KINDS_WITH_WORDS
 from shared.contracts import activities_sign_ups, hours
-from shared.contracts.catalogue import HEARS
+from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract
 from tests.unit.notifications.events import AT, KINDS, event
 
@@ -15,18 +15,18 @@ SHANGHAI = ZoneInfo("Asia/Shanghai")
 
 
 def told(contract: type[Contract], language: str, **data: Any) -> str:
-    text = message_of(event(contract, **data), SHANGHAI).texts[language]
+    text = build_message(event(contract, **data), SHANGHAI).texts[language]
     return f"{text.title}\n{text.body}"
 
 
 def test_every_fact_heard_has_words_and_no_words_wait_for_a_fact_nobody_publishes() -> None:
-    heard = {kind.type.split(".")[1] for kind in HEARS["notifications.tell_volunteer"]}
+    heard = {kind.type.split(".")[1] for kind in SUBSCRIPTIONS["notifications.tell_volunteer"]}
     assert heard == set(KINDS_WITH_WORDS) == {kind.type.split(".")[1] for kind in KINDS}
 
 
 @pytest.mark.parametrize("contract", KINDS, ids=lambda kind: kind.type)
 def test_every_fact_says_something_whole_in_both_languages(contract: type[Contract]) -> None:
-    message = message_of(event(contract), SHANGHAI)
+    message = build_message(event(contract), SHANGHAI)
     assert (message.volunteer_id, message.at) == ("v1", AT)
     assert message.kind == contract.type.split(".")[1]
     for text in message.texts.values():
@@ -204,4 +204,4 @@ def test_braces_line_breaks_and_dollars_of_an_organiser_stay_what_they_are() -> 
 
 def test_the_same_event_gives_the_same_message() -> None:
     one = event(activities_sign_ups.SignUpAccepted, at=datetime(2026, 1, 1, tzinfo=UTC))
-    assert message_of(one, SHANGHAI) == message_of(dict(one), SHANGHAI)
+    assert build_message(one, SHANGHAI) == build_message(dict(one), SHANGHAI)

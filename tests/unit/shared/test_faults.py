@@ -13,7 +13,7 @@ from pymongo.errors import (
     PyMongoError,
 )
 
-from shared.messaging.batch import Batch, Handler, settle
+from shared.messaging.batch import Batch, Handler, process_events
 from shared.messaging.outcomes import Hold, Poison
 from shared.refusal import Conflict, NotYet
 from shared.storage.faults import is_data_error
@@ -61,7 +61,7 @@ def taken(raised: Exception, count: int = 1) -> Any:
         if events[0] in batch.events:
             raise raised
 
-    return settle(HANDLER, Handler(work), events)
+    return process_events(HANDLER, Handler(work), events)
 
 
 @pytest.mark.parametrize(
@@ -99,5 +99,5 @@ def test_a_batch_that_is_too_much_at_once_is_halved() -> None:
             raise Busy()
         sizes.append(len(batch.events))
 
-    settle(HANDLER, Handler(work), events)
+    process_events(HANDLER, Handler(work), events)
     assert sizes == [5, 5, 5, 5]

@@ -9,7 +9,13 @@ from hypothesis import strategies as st
 from shared import paging
 from shared.auth import Grant, Identity, OutOfScope
 from shared.context import command_key
-from shared.contracts.catalogue import CONTRACTS, HEARS, SERVICES, find_event_error, has_subscribers
+from shared.contracts.catalogue import (
+    CONTRACTS,
+    SERVICES,
+    SUBSCRIPTIONS,
+    find_event_error,
+    has_subscribers,
+)
 from shared.contracts.envelope import Contract, ContractError, new_event
 from shared.ids import command_id, id_from, new_id
 from shared.web.messages import TITLES, translate
@@ -86,7 +92,7 @@ def test_a_contract_is_kept_when_written_and_when_heard() -> None:
 
 def test_every_contract_has_an_owner_and_the_catalogue_is_whole() -> None:
     assert all(isinstance(kind, Contract) for kind in CONTRACTS.values())
-    assert {name.split(".")[0] for name in HEARS} == set(SERVICES)
+    assert {name.split(".")[0] for name in SUBSCRIPTIONS} == set(SERVICES)
     assert has_subscribers("hours.star_reached")
     assert not has_subscribers("activities.activity_forgotten")
 

@@ -14,10 +14,10 @@ from shared.contracts.envelope import (
     compress_batch,
     decode_body,
     parse_body,
-    written,
+    serialise_batch,
 )
 from shared.messaging.publisher import encode
-from shared.storage.outbox import build_messages, seal, unpack_events
+from shared.storage.outbox import build_messages, pack_events, unpack_events
 
 EVENTS = st.lists(
     st.fixed_dictionaries(
@@ -34,10 +34,10 @@ def by_type(events: list[Event]) -> list[Event]:
 @given(EVENTS, st.integers(1, 250))
 def test_what_is_sealed_comes_out_again_in_its_order(events: list[Event], at_once: int) -> None:
     records = [
-        {"outbox": seal(events[start : start + at_once])}
+        {"outbox": pack_events(events[start : start + at_once])}
         for start in range(0, len(events), at_once)
     ]
-    assert by_type(unpack_events(seal(events))) == by_type(events)
+    assert by_type(unpack_events(pack_events(events))) == by_type(events)
     found = [(lot, json.loads(decode_body(lot["body"]))) for lot in build_messages(records)]
     assert all(0 < lot["count"] == len(inside) <= EVENTS_PER_MESSAGE for lot, inside in found)
     assert all(event["type"] == lot["type"] for lot, inside in found for event in inside)
@@ -48,16 +48,18 @@ def test_what_is_sealed_comes_out_again_in_its_order(events: list[Event], at_onc
 
 
 def test_single_events_travel_together() -> None:
-    records = [{"outbox": seal([{"id": str(n), "type": "a.b", "data": {}}])} for n in range(250)]
+    records = [
+        {"outbox": pack_events([{"id": str(n), "type": "a.b", "data": {}}])} for n in range(250)
+    ]
     assert [lot["count"] for lot in build_messages(records)] == [100, 100, 50]
 
 
 def test_a_body_is_opened_packed_or_plain() -> None:
     events = [{"id": "一", "data": "单 于"}]
-    for body in (encode(events), written(events), written(events).decode()):
+    for body in (encode(events), serialise_batch(events), serialise_batch(events).decode()):
         assert parse_body(body) == events
     many = events * 100
-    assert len(encode(many)) < len(written(many)) / 5
+    assert len(encode(many)) < len(serialise_batch(many)) / 5
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from services.registers.views.papers.sheets import sheet_as_docx, sheet_as_xlsx
 from services.registers.views.papers.tables import Table
 from shared.cells import read_pasted, split_list, strip_list_marker
 from shared.tables import read_sheets
-from shared.tables.pdf import Sheet
+from shared.tables.pdf import PdfDocument
 from shared.text import clean_text, has_control_characters
 from shared.web.schemas import Prose
 
@@ -77,5 +77,7 @@ def test_stored_control_characters_do_not_break_excel():
 
 
 def test_pdf_omits_emoji_but_marks_a_missing_letter():
-    assert Sheet().clean("🌹情暖 👩🏽‍🦳 敬老\u200b行1\ufe0f\u20e3🇨🇳\U0001fae9") == "情暖 敬老行1"
-    assert Sheet().clean("𝐀王\U00030000") == "A王〓"
+    assert (
+        PdfDocument().clean("🌹情暖 👩🏽‍🦳 敬老\u200b行1\ufe0f\u20e3🇨🇳\U0001fae9") == "情暖 敬老行1"
+    )
+    assert PdfDocument().clean("𝐀王\U00030000") == "A王〓"

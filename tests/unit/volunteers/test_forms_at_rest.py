@@ -21,7 +21,7 @@ from services.volunteers.store.phones import (
 )
 from services.volunteers.store.spelling import readings
 from shared.settings import parse_keys
-from shared.storage.names import letters
+from shared.storage.names import normalise_name
 from tests.unit.volunteers.samples import card
 
 OLD, NEW = b"o" * 32, b"n" * 32
@@ -95,7 +95,7 @@ def test_all_readings_of_a_name(name: str, likeliest: str, also: str) -> None:
 
 
 def test_letters_as_they_are_searched() -> None:
-    assert letters("Wáng Xiǎo-Fāng") == "wangxiaofang"
+    assert normalise_name("Wáng Xiǎo-Fāng") == "wangxiaofang"
 
 
 def test_a_sealed_number_opens_only_in_its_place() -> None:

@@ -9,7 +9,7 @@ from services.activities.operations.permissions import require_activity_manager
 from services.activities.store.sign_ups import Change
 from shared.auth import Identity
 from shared.refusal import Changed, Conflict
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class NotAbsent(Conflict):
@@ -23,7 +23,7 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
     Raises NoSuchSignUp, OutOfScope, NotAbsent, Changed.
     """
     row = get_absent_sign_up(sign_up_id, by, context=context)
-    if is_repeat(row):
+    if is_retry(row):
         return row
     fields = termination_fields(row, Termination("withdrawn", "organiser"))
     if not context.store.sign_ups.save(Change(row, fields)):
@@ -40,6 +40,6 @@ def get_absent_sign_up(sign_up_id: str, by: Identity, *, context: Context) -> Si
     if row is None:
         raise NoSuchSignUp()
     require_activity_manager(by, context.store.activities.require(row["activity_id"]))
-    if not (is_repeat(row) or has_missed_lesson(row, context.clock())):
+    if not (is_retry(row) or has_missed_lesson(row, context.clock())):
         raise NotAbsent()
     return row

@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.domain.courses import valid_passes
 from services.activities.domain.records import required
 from shared.contracts.activities_courses import QualificationDue
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _NOTICE_DAYS = 30
 _BATCH_SIZE = 500
@@ -36,5 +36,5 @@ def remind_of_end(*, context: Context) -> None:
                 "next_date": next_course
                 and required(next_course["starts_at"]).astimezone(context.zone).date().isoformat(),
             }
-            event = fact(QualificationDue, person["_id"], data, at=now)
+            event = outbox_entry(QualificationDue, person["_id"], data, at=now)
             context.store.learners.mark_reminded(person["_id"], entry, [] if renewed else [event])

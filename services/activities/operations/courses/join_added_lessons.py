@@ -17,7 +17,7 @@ from services.activities.operations.sign_ups.take_place import (
 )
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from shared.ids import id_from
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _PLACEMENT_MODES: dict[str, PlacementMode] = {
     "applied": "organiser_chooses",
@@ -86,7 +86,11 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
             data = placement_event_data(
                 {"revision": 0, **row}, activity, settings, person["busy"], **extra
             )
-            event = fact(EVENTS[row["status"]], row["_id"], data, at=now) if lesson_count else None
+            event = (
+                outbox_entry(EVENTS[row["status"]], row["_id"], data, at=now)
+                if lesson_count
+                else None
+            )
             save_sign_up(row, None, event, store=store, session=session)
 
     store.transaction(work)

@@ -8,7 +8,7 @@ from services.activities.context import Context
 from services.activities.domain.attendance import (
     attendance_data,
     check_not_own_attendance,
-    closed,
+    close_interval,
     new_check_in,
 )
 from services.activities.domain.records import SignUp, SignUpChanges
@@ -18,8 +18,8 @@ from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import command_id
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 _CHECK_IN_METHOD = "correction"
 
@@ -31,12 +31,14 @@ def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> 
     """
     row, recorder = get_absent_sign_up(sign_up_id, by, context=context), by.volunteer_id
     check_not_own_attendance(recorder, row["volunteer_id"])
-    if is_repeat(row):
+    if is_retry(row):
         return row
     opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
-    interval = closed(opened, row["end"], _CHECK_IN_METHOD, recorder)
+    interval = close_interval(opened, row["end"], _CHECK_IN_METHOD, recorder)
     fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock())
+    event = outbox_entry(
+        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=context.clock()
+    )
     if not context.store.sign_ups.save(Change(row, fields, [event], interval)):
         raise Changed()
     return {**row, **fields}

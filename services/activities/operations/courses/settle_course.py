@@ -14,7 +14,7 @@ from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 
 def settle_course(events: Sequence[Event], *, context: Context) -> None:
@@ -86,7 +86,7 @@ def record_course_results(
             **{name: entry[name] for name in _EVENT_FIELDS},
             **({"revoked": True} if entry.get("revoked") else {}),
         }
-        event = fact(CoursePassed, volunteer_id, data, at=context.clock())
+        event = outbox_entry(CoursePassed, volunteer_id, data, at=context.clock())
         if not context.store.learners.save_result(volunteer_id, entry, before, event):
             raise Hold(f"the results of course {activity['_id']} are being updated")
     recheck_people(people, context=context)

@@ -15,7 +15,7 @@ from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import Refusal
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _ATTEMPTS = 3
 
@@ -48,7 +48,7 @@ def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
         if interval is None:
             return Done()
         interval["corrections"] = [*applied_ids, data["correction_id"]]
-        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+        event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
         if context.store.attendance.correct(row, interval, event):
             return Done()
     raise Hold(f"attendance {key} is being corrected concurrently")

@@ -33,7 +33,7 @@ from shared.people.directory import Directory
 from shared.people.matching import Match, PersonNotFound, match_person
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _EVENT_FIELDS = ("volunteer_id", "name", "sex", "birth_date", "phone", "organisation_id")
 
@@ -198,7 +198,7 @@ class Admission:
             return
         data = {name: person[name] for name in _EVENT_FIELDS}
         data["entered_by"] = self._by.volunteer_id
-        event = fact(PersonEntered, self._activity["_id"], data, at=self._context.clock())
+        event = outbox_entry(PersonEntered, self._activity["_id"], data, at=self._context.clock())
         self._store.activities.add_event(self._activity["_id"], event, session)
         # That write locked the activity, so a concurrent entry of the same person is visible now.
         details = self._unsaved[person["_id"]]

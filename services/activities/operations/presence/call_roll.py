@@ -12,33 +12,37 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.domain import sign_up_rules
-from services.activities.domain.attendance import check_not_own_attendance, closed, new_check_in
+from services.activities.domain.attendance import (
+    check_not_own_attendance,
+    close_interval,
+    new_check_in,
+)
 from services.activities.domain.check_in_rules import CheckInRules, shares_a_day
 from services.activities.domain.records import SignUp, required
 from services.activities.domain.roll import (
     NoSuchVolunteer,
     Outcome,
     RollCallEntry,
+    duplicate_outcome,
     needs_write,
-    refused,
-    repeated,
+    refused_outcome,
 )
 from services.activities.operations.permissions import get_managed_activity
 from services.activities.operations.presence.check_in import serialise_check_in
-from services.activities.operations.presence.check_out import closing, serialise_interval
+from services.activities.operations.presence.check_out import build_check_out, serialise_interval
 from services.activities.operations.presence.prove_presence import get_check_in_rules
 from services.activities.operations.sign_ups.sign_up import SignUpRequest, sign_up
 from services.activities.store import Store
-from services.activities.store.moves import CheckInUpdate, Exit
+from services.activities.store.moves import CheckInUpdate, CheckOutUpdate
 from shared.auth import Identity
 from shared.ids import id_from, new_id
 from shared.refusal import Refusal
 from shared.storage.mongo import Busy, Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
 _NO_SIGN_UP_NEEDED = ("accepted", "no_show", "cancelled")
-AttendanceWrites = dict[str, CheckInUpdate | Exit]
+AttendanceWrites = dict[str, CheckInUpdate | CheckOutUpdate]
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,10 +112,10 @@ class _RollCallProcessor:
         outcomes = []
         for call, resolved_id in zip(calls, resolved_ids, strict=True):
             if isinstance(resolved_id, Refusal):
-                outcomes.append(refused(resolved_id))
+                outcomes.append(refused_outcome(resolved_id))
             elif resolved_id in first:
                 action, before = first[resolved_id]
-                outcomes.append(repeated(before, action == call.action))
+                outcomes.append(duplicate_outcome(before, action == call.action))
             else:
                 outcome = self._process_entry(
                     call, rows.get(resolved_id), writes, check_in_counts, written
@@ -138,7 +142,7 @@ class _RollCallProcessor:
         check_in_counts: dict[str, int] | None,
         written: set[str],
     ) -> Outcome:
-        if row and is_repeat(row) and (row["open"] or row["intervals"]):
+        if row and is_retry(row) and (row["open"] or row["intervals"]):
             return Outcome("done", _current_attendance(row))
         check_in_count = (
             check_in_counts.get(row["volunteer_id"], 0)
@@ -150,7 +154,7 @@ class _RollCallProcessor:
                 call.action, row, self.recorder, self.now, self.rules, check_in_count
             )
         except Refusal as error:
-            return refused(error)
+            return refused_outcome(error)
         assert row is not None  # noqa: S101 (needs_write refuses a missing row)
         if is_new:
             write = self._build_write(call, row)
@@ -159,17 +163,17 @@ class _RollCallProcessor:
         attendance = _current_attendance(row)
         return Outcome("done" if attendance["attendance_id"] in written else "repeated", attendance)
 
-    def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | Exit:
+    def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | CheckOutUpdate:
         if call.action == "out":
-            interval = closed(required(row["open"]), self.now, call.method, self.recorder)
-            return closing(row, interval, self.now)
+            interval = close_interval(required(row["open"]), self.now, call.method, self.recorder)
+            return build_check_out(row, interval, self.now)
         opened = new_check_in(new_id(), self.now, call.method, self.recorder)
         marks = ("walk_in",) if call.walk_in else ()
         day = self.rules.day(self.now)
         return CheckInUpdate(row["_id"], opened, day, self.rules.pairs_a_day, marks=marks)
 
 
-def _serialise_write(row: SignUp, write: CheckInUpdate | Exit) -> Document:
+def _serialise_write(row: SignUp, write: CheckInUpdate | CheckOutUpdate) -> Document:
     return (
         serialise_check_in(row, write.opened)
         if isinstance(write, CheckInUpdate)

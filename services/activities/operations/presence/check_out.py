@@ -6,7 +6,7 @@ from typing import Any, Final
 from services.activities.context import Context
 from services.activities.domain.attendance import (
     attendance_data,
-    closed,
+    close_interval,
     get_device_data,
     may_check_out,
 )
@@ -22,13 +22,13 @@ from services.activities.operations.presence.prove_presence import (
     get_check_in_rules,
     prove_presence,
 )
-from services.activities.store.moves import Exit
+from services.activities.store.moves import CheckOutUpdate
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
 from shared.storage.mongo import Busy
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 _ATTEMPTS = 3
 
@@ -60,24 +60,26 @@ def _check_out(claim: Claim, now: datetime, context: Context) -> dict[str, Any]:
             error := lockout_refusal(row, now, get_check_in_rules(context.settings))
         ):
             raise error
-        if is_repeat(row) or not may_check_out(row, now):
+        if is_retry(row) or not may_check_out(row, now):
             return serialise_interval(row, row["intervals"][-1])
-        write = _exit(row, proof, now)
+        write = _build_self_check_out(row, proof, now)
         if context.store.attendance.check_out(write):
             return serialise_interval(write.row, write.interval)
     raise Busy(seconds=1)
 
 
-def _exit(row: SignUp, proof: Proof, now: datetime) -> Exit:
+def _build_self_check_out(row: SignUp, proof: Proof, now: datetime) -> CheckOutUpdate:
     if proof.by_code and (error := own_code_refusal(row)):
         raise error
-    return closing(row, closed(required(row["open"]), now, proof.method, None), now)
+    return build_check_out(row, close_interval(required(row["open"]), now, proof.method, None), now)
 
 
-def closing(row: SignUp, interval: Interval, now: datetime, *marks: str) -> Exit:
+def build_check_out(row: SignUp, interval: Interval, now: datetime, *marks: str) -> CheckOutUpdate:
     """Build the write that closes a sign-up's open interval, including its event."""
     data = attendance_data(row, interval) | get_device_data(required(row["open"]))
-    return Exit(row, interval, fact(AttendanceRecorded, row["_id"], data, at=now), marks)
+    return CheckOutUpdate(
+        row, interval, outbox_entry(AttendanceRecorded, row["_id"], data, at=now), marks
+    )
 
 
 def serialise_interval(row: SignUp, interval: Interval) -> dict[str, Any]:
@@ -93,3 +95,6 @@ def serialise_interval(row: SignUp, interval: Interval) -> dict[str, Any]:
     )
     ids = {"sign_up_id": row["_id"], "shift_id": row["shift_id"]}
     return ids | {field: interval[field] for field in fields}
+
+
+closing = build_check_out  # the name in earlier releases

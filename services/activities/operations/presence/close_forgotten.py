@@ -2,7 +2,7 @@
 
 from services.activities.context import Context
 from services.activities.domain.attendance import FORGOTTEN, auto_close_interval
-from services.activities.operations.presence.check_out import closing
+from services.activities.operations.presence.check_out import build_check_out
 
 BATCH_SIZE = 200
 _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
@@ -20,7 +20,7 @@ def close_forgotten(*, context: Context, batch: int = BATCH_SIZE) -> int:
         if not rows:
             break
         context.store.attendance.write(
-            [closing(row, auto_close_interval(row), now, FORGOTTEN) for row in rows]
+            [build_check_out(row, auto_close_interval(row), now, FORGOTTEN) for row in rows]
         )
         closed_count += len(rows)
     return closed_count

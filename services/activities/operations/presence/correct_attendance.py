@@ -11,8 +11,8 @@ from services.activities.operations.presence.check_out import serialise_interval
 from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 def correct_attendance(
@@ -29,13 +29,13 @@ def correct_attendance(
     if not row or not activity:
         raise NoSuchAttendance()
     require_activity_manager(identity, activity)
-    if is_repeat(row):
+    if is_retry(row):
         return serialise_interval(row, find(row, attendance_id))
     by = identity.volunteer_id
     interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
     if interval is None:
         return serialise_interval(row, find(row, attendance_id))
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
     if not context.store.attendance.correct(row, interval, event):
         raise Changed()
     return serialise_interval(row, interval)

@@ -16,7 +16,7 @@ from services.activities.operations.presence.call_roll import Roll, call_roll
 from services.activities.operations.sign_ups.sign_up import SignUpRequest
 from shared.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ def _sign_up(person: Document, message: EnterPeople, admission: Admission, conte
         over_places=message.over_places,
     )
     before = context.store.sign_ups.get_for_shift(message.shift_id, person["_id"])
-    had_place = before is not None and before["status"] == "accepted" and not is_repeat(before)
+    had_place = before is not None and before["status"] == "accepted" and not is_retry(before)
     if not had_place:
         admission.give_place(person, request, context.clock() if message.here else None)
     if message.dry_run or not message.here:

@@ -7,7 +7,7 @@ from services.activities.domain.payloads import sign_up_data
 from services.activities.domain.records import SignUp
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import NoShowMarked
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 BATCH_SIZE = 200
 _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
@@ -27,5 +27,5 @@ def mark_no_shows(*, context: Context, batch: int = BATCH_SIZE) -> int:
 
 def _no_show_change(row: SignUp, now: datetime) -> Change:
     after = row | {"status": "no_show", "revision": row["revision"] + 1}
-    event = fact(NoShowMarked, row["_id"], sign_up_data(after), at=now)
+    event = outbox_entry(NoShowMarked, row["_id"], sign_up_data(after), at=now)
     return Change(row, {"status": "no_show"}, [event])

@@ -9,24 +9,24 @@ from pymongo.client_session import ClientSession
 from services.activities.domain.attendance import (
     attendance_data,
     check_not_own_attendance,
-    closed,
+    close_interval,
     may_check_out,
     new_check_in,
 )
 from services.activities.domain.check_in_rules import CheckInRules, check_in_refusal
 from services.activities.domain.corrections import Correction, apply_correction
 from services.activities.domain.records import Interval, SignUp, required
-from services.activities.domain.roll import Outcome, refused
+from services.activities.domain.roll import Outcome, refused_outcome
 from services.activities.domain.taps import OFFLINE, LaterRecord, Tap, Visit
 from services.activities.operations.presence.check_in import serialise_check_in
-from services.activities.operations.presence.check_out import closing, serialise_interval
+from services.activities.operations.presence.check_out import build_check_out, serialise_interval
 from services.activities.store import Store
 from services.activities.store.moves import CheckInUpdate, IntervalUpdate
 from shared.context import command_key
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import id_from
 from shared.refusal import Refusal
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _REASON = "离线点名签退 · checked out by offline roll call"
 
@@ -80,8 +80,8 @@ def apply_offline_check_out(
         return _correct_auto_check_out(tap, at, row, last, sync, session)
     if not may_check_out(row, at):
         return Outcome("repeated", serialise_interval(row, required(last)))
-    interval = closed(required(row["open"]), at, OFFLINE, sync.recorder)
-    save_tap(closing(row, interval, sync.now, OFFLINE), tap, sync, session)
+    interval = close_interval(required(row["open"]), at, OFFLINE, sync.recorder)
+    save_tap(build_check_out(row, interval, sync.now, OFFLINE), tap, sync, session)
     return Outcome("done", serialise_interval(row, interval))
 
 
@@ -102,7 +102,9 @@ def _correct_auto_check_out(
     if interval is None:
         return Outcome("repeated", serialise_interval(row, last))
     interval["checked_out_by"] = OFFLINE
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now)
+    event = outbox_entry(
+        AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
+    )
     token = command_key.set(tap_command_id(tap, sync))
     try:
         if not sync.store.attendance.correct(row, interval, event, session):
@@ -163,7 +165,7 @@ def apply_offline_visit(
     except RowChanged:
         return None
     except Refusal as error:
-        return refused(error), refused(error) if visit.out else None
+        return refused_outcome(error), refused_outcome(error) if visit.out else None
 
 
 def _check_in(
@@ -182,8 +184,10 @@ def _check_in(
             return Outcome("done", serialise_check_in(row, entry.opened)), None
         assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
         may_check_out({**row, "open": entry.opened}, visit.left_at)
-        interval = closed(entry.opened, visit.left_at, OFFLINE, sync.recorder)
-        event = fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now)
+        interval = close_interval(entry.opened, visit.left_at, OFFLINE, sync.recorder)
+        event = outbox_entry(
+            AttendanceRecorded, row["_id"], attendance_data(row, interval), at=sync.now
+        )
         save_tap(
             IntervalUpdate(entry, interval, event, tap_command_id(visit.out, sync)),
             visit.tap,
@@ -199,7 +203,7 @@ def _check_in(
             visit.out, visit.left_at, row, sync, deadline_error, session
         )
     except Refusal as error:
-        return existing, refused(error)
+        return existing, refused_outcome(error)
 
 
 def _validate_check_in(

@@ -15,7 +15,7 @@ from services.activities.domain.check_in_rules import NotSignedUp, shares_a_day
 from services.activities.domain.key_rotation import read_with_any_key
 from services.activities.domain.lifecycle import find_shift
 from services.activities.domain.personal_codes import PersonalCodeNotOurs, PersonalCodes
-from services.activities.domain.roll import Outcome, RollCallEntry, refused
+from services.activities.domain.roll import Outcome, RollCallEntry, refused_outcome
 from services.activities.domain.roster_tokens import read_roster_token
 from services.activities.domain.taps import ClockReadings, SentTooLate, Tap, Visit, pair_into_visits
 from services.activities.operations.permissions import get_managed_activity
@@ -105,7 +105,7 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
                 raise deadline_error
             resolved_id = resolve_tap(tap, at, sync, batch.by, context=context)
         except Refusal as error:
-            outcomes[tap.tap_id] = TapResult(tap.tap_id, refused(error), at)
+            outcomes[tap.tap_id] = TapResult(tap.tap_id, refused_outcome(error), at)
         else:
             taps_by_sign_up.setdefault(resolved_id, []).append((tap, at))
     for sign_up_id, taps in taps_by_sign_up.items():
@@ -132,7 +132,7 @@ def _apply_with_retries(
     def work(session: ClientSession | None) -> tuple[Outcome, Outcome | None] | None:
         row = sync.store.sign_ups.get(sign_up_id, session)
         if row is None or row["shift_id"] != sync.shift_id:
-            outcome = refused(NotSignedUp())
+            outcome = refused_outcome(NotSignedUp())
             return outcome, outcome
         return apply_offline_visit(visit, row, sync, deadline_error, session)
 

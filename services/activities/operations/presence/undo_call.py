@@ -24,8 +24,8 @@ from shared.auth import Identity
 from shared.contracts.activities import AttendanceRecorded
 from shared.ids import new_id
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
         raise NotSignedUp()
     require_activity_manager(message.by, activity)
     check_not_own_attendance(recorder, row["volunteer_id"])
-    if is_repeat(row):
+    if is_retry(row):
         return row
     action = undoable_action(row, now, context.settings.undo_minutes)
     if action is None:
@@ -71,5 +71,5 @@ def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     voided = void_interval(last, recorder, now)
     opened = new_check_in(new_id(), last["check_in_at"], last["checked_in_by"], last["recorded_by"])
     opened["until"] = last["check_out_at"]
-    event = fact(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
+    event = outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, voided), at=now)
     return store.on_site.undo_check_out(row, voided, opened, event)

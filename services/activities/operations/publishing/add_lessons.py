@@ -10,7 +10,7 @@ from services.activities.operations.publishing.change_activity import (
 from services.activities.operations.publishing.publish_activity import get_activity_in_scope
 from services.activities.operations.publishing.repeat_weekly import RepeatWeekly
 from shared.refusal import Conflict
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class LessonsThere(Conflict):
@@ -38,7 +38,7 @@ def add_lessons(message: RepeatWeekly, *, context: Context) -> Activity:
         for lesson in weeks.copy_shifts_to_week(first_week, number, context.zone)
         if lesson["start"] not in existing_starts
     ]
-    if not added and not is_repeat(old):
+    if not added and not is_retry(old):
         raise LessonsThere()
     fields = {"shifts": [*shifts, *added]}
     change = ChangeActivity(old["_id"], old["revision"], fields, message.by)

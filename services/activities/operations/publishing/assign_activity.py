@@ -12,8 +12,8 @@ from services.activities.operations.retries import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,14 +29,14 @@ class AssignActivity:
 def assign_activity(message: AssignActivity, *, context: Context) -> Activity:
     """Return the updated activity. Raises NoSuchActivity, OutOfScope, WrongStatus, UnknownCase."""
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
-    if is_repeat(old):
+    if is_retry(old):
         return old
     lifecycle.check_status(old, "published", "ended", "closed")
     changes: ActivityChanges = {"belongs_to": [*dict.fromkeys(message.belongs_to)]}
     new: Activity = {**old, **changes, "revision": old["revision"] + 1}
     check_references(new, message.by, context.store, before=old)
     data = payloads.activity_data(new, changes=["belongs_to"])
-    event = fact(ActivityChanged, old["_id"], data, at=context.clock())
+    event = outbox_entry(ActivityChanged, old["_id"], data, at=context.clock())
     if not context.store.activities.save(old, changes, [event]):
         raise Changed()
     return new

@@ -13,8 +13,8 @@ from services.activities.operations.publishing.void_activity import VoidActivity
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
     def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_repeat(activity):
+        if is_retry(activity):
             return activity
         lifecycle.check_cancellable(activity, now)
         changes: ActivityChanges = {
@@ -59,7 +59,7 @@ def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
         )
         cancelled: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         data = payloads.activity_data(cancelled, reason=message.reason)
-        event = fact(ActivityCancelled, activity["_id"], data, at=now)
+        event = outbox_entry(ActivityCancelled, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
         context.store.places.set_places(cancelled, cancelled["revision"], session)
@@ -80,7 +80,7 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
         if activity is None:
             raise NoSuchShift()
         message.by.must_reach("organiser", activity["organisation_path"])
-        if is_repeat(activity):
+        if is_retry(activity):
             return activity
         shifts = lifecycle.with_shift_cancelled(activity, message.shift_id, message.reason, now)
         span = drafting.span(shifts)
@@ -92,7 +92,7 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
         )
         changed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         data = payloads.activity_data(changed, changes=["shifts"])
-        event = fact(ActivityChanged, activity["_id"], data, at=now)
+        event = outbox_entry(ActivityChanged, activity["_id"], data, at=now)
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
         context.store.places.set_places(changed, changed["revision"], session)

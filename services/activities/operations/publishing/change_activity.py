@@ -32,8 +32,8 @@ from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.ids import new_id
 from shared.refusal import Changed
-from shared.storage.outbox import OutboxEntry, fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
 
 NO_EVENTS: list[OutboxEntry] = []
 
@@ -62,7 +62,7 @@ def apply_change(
     """Change an activity in an open transaction. Refusals are raised before any write."""
     now, settings = context.clock(), context.settings
     old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-    if is_repeat(old):
+    if is_retry(old):
         return old
     new = validate_edit(old, message, context)
     if "exceptions" in old:
@@ -129,7 +129,7 @@ def _apply_published_edit(
     store.places.set_places(new, new["revision"], session)
     store.places.remove(edit_rules.removed_counter_ids(new, counters), session)
     data = payloads.activity_data(new, changes=names)
-    return changes, [fact(ActivityChanged, old["_id"], data, at=now)]
+    return changes, [outbox_entry(ActivityChanged, old["_id"], data, at=now)]
 
 
 def _changed_fields(old: Activity, new: Activity) -> ActivityChanges:

@@ -19,7 +19,7 @@ from services.activities.operations.publishing.publish_activity import get_activ
 from services.activities.operations.publishing.repeat_weekly import WeekOutcome
 from services.activities.store import Store
 from shared.refusal import Refusal
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 _EDITABLE_STATUSES = ("draft", "published")
 
@@ -32,7 +32,7 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutc
 
     def work(session: ClientSession) -> list[WeekOutcome]:
         old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_repeat(old):
+        if is_retry(old):
             old = {**old, **old.get("before_series_edit", {})}
         new = apply_change(message, context, session, whole_series=True)
         outcomes = [WeekOutcome(new["starts_at"], "done", new)]
@@ -77,7 +77,7 @@ def list_later_weeks(activity: Activity, store: Store) -> list[Activity]:
         store.series.find_series_id(activity), activity["starts_at"]
     )
     others = [week for week in weeks if week["_id"] != activity["_id"]]
-    return [week for week in others if week["status"] in _EDITABLE_STATUSES or is_repeat(week)]
+    return [week for week in others if week["status"] in _EDITABLE_STATUSES or is_retry(week)]
 
 
 def _apply_to_each(

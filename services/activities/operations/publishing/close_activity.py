@@ -15,8 +15,8 @@ from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +43,7 @@ def close_activity(message: CloseActivity, *, context: Context) -> Activity:
         get_activity_in_scope(message.activity_id, message.by, context.store),
         context.clock(),
     )
-    if is_repeat(activity):
+    if is_retry(activity):
         return activity
     lifecycle.check_closable(activity, now)
     archive_fields = archive_changes(activity, message.results, message.summary, message.seen)
@@ -60,12 +60,12 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Acti
     Raises NoSuchActivity, OutOfScope, WrongStatus.
     """
     activity, now = get_activity_in_scope(activity_id, by, context.store), context.clock()
-    if is_repeat(activity):
+    if is_retry(activity):
         return activity
     lifecycle.check_status(activity, "closed")
     changes: ActivityChanges = {"status": "ended", "reopened_at": now}
     reopened: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    event = fact(
+    event = outbox_entry(
         ActivityChanged, activity_id, payloads.activity_data(reopened, changes=["status"]), at=now
     )
     if not context.store.activities.save(activity, changes, [event]):
@@ -91,5 +91,5 @@ def _close(
     ended_at = activity["ended_at"] or activity["ends_at"]
     changes: ActivityChanges = {"status": "closed", "ended_at": ended_at, **(archive_fields or {})}
     closed: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
-    event = fact(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
+    event = outbox_entry(ActivityClosed, activity["_id"], payloads.activity_data(closed), at=now)
     return closed if store.activities.save(activity, changes, [event]) else None

@@ -15,8 +15,8 @@ from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityClosed
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ def save_activity_summary(message: SaveSummary, *, context: Context) -> Activity
     activity: Activity = {"summary": ""} | _get_managed_activity(
         message.activity_id, message.by, context.store
     )
-    if is_repeat(activity) or activity["summary"] == message.summary:
+    if is_retry(activity) or activity["summary"] == message.summary:
         return activity
     lifecycle.check_archive_editable(activity, context.clock())
     changes = archive_changes(activity, None, message.summary, message.seen)
@@ -66,7 +66,7 @@ def save_activity_results(
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
     activity, now = _get_managed_activity(activity_id, by, context.store), context.clock()
-    changes = {} if is_repeat(activity) else archive_changes(activity, results, summary, seen)
+    changes = {} if is_retry(activity) else archive_changes(activity, results, summary, seen)
     if not changes:
         return activity
     is_closed = activity["status"] == "closed"
@@ -74,7 +74,7 @@ def save_activity_results(
         lifecycle.check_archive_editable(activity, now)
     updated: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
     events = (
-        [fact(ActivityClosed, activity_id, payloads.activity_data(updated), at=now)]
+        [outbox_entry(ActivityClosed, activity_id, payloads.activity_data(updated), at=now)]
         if is_closed
         else []
     )

@@ -15,7 +15,7 @@ from services.activities.domain.records import Activity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 
 def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: Context) -> None:
@@ -55,7 +55,9 @@ def _cancel_or_restore(activity_id: str, context: Context, session: ClientSessio
         data = payloads.activity_data(new, reason=closure.REASON)
     else:
         data = payloads.activity_data(new, changes=["status"])
-    event = fact(ActivityCancelled if is_closed else ActivityChanged, activity_id, data, at=now)
+    event = outbox_entry(
+        ActivityCancelled if is_closed else ActivityChanged, activity_id, data, at=now
+    )
     if not store.activities.save(old, changes, [event], session):
         raise Changed()
     store.places.set_places(new, new["revision"], session)

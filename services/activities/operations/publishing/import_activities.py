@@ -25,7 +25,7 @@ from shared.imports.importer import Entry, ParsedRow
 from shared.imports.processing import run_next
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 
 def import_activities(*, context: Context) -> None:
@@ -143,4 +143,4 @@ class ImportActivities:
 def _events(activity: Activity, now: datetime) -> list[OutboxEntry]:
     if activity["status"] != "closed":
         return []
-    return [fact(ActivityClosed, activity["_id"], payloads.activity_data(activity), at=now)]
+    return [outbox_entry(ActivityClosed, activity["_id"], payloads.activity_data(activity), at=now)]

@@ -18,7 +18,7 @@ from services.activities.operations.publishing.draft_activity import (
 from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged, ActivityClosed
 from shared.refusal import Invalid
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _ROLES = [{"name": "志愿者", "places": 0}]
 
@@ -61,9 +61,9 @@ def log_past_activity(message: LogPastActivity, *, context: Context) -> Activity
     status = "closed" if message.closed else "ended"
     activity |= {"status": status, "ended_at": message.end, **results}
     data, key = payloads.activity_data(activity), activity["_id"]
-    event = fact(ActivityClosed, key, data, at=now)
+    event = outbox_entry(ActivityClosed, key, data, at=now)
     if not message.closed:
-        event = fact(ActivityChanged, key, {**data, "changes": []}, at=now)
+        event = outbox_entry(ActivityChanged, key, {**data, "changes": []}, at=now)
     try:
         context.store.activities.insert(activity, [event])
     except DuplicateKeyError:

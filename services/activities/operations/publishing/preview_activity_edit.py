@@ -21,7 +21,7 @@ from services.activities.operations.publishing.publish_activity import get_activ
 from services.activities.settings import ActivitySettings
 from shared.refusal import Refusal
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 _MAX_LISTED = 50
 
@@ -59,7 +59,7 @@ def preview_activity_edit(
     activities.
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
-    if is_repeat(old):
+    if is_retry(old):
         return Effects()
     weeks = [validate_edit(old, message, context)]
     for week in change_series.list_later_weeks(old, context.store) if whole_series else ():

@@ -13,8 +13,8 @@ from services.activities.store import Store
 from shared.auth import Identity
 from shared.contracts.activities import ActivityPublished
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +32,7 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
     def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_repeat(activity):
+        if is_retry(activity):
             return activity
         lifecycle.check_publishable(activity, now)
         drafting.validate_activity(
@@ -41,7 +41,9 @@ def publish_activity(message: PublishActivity, *, context: Context) -> Activity:
         changes: ActivityChanges = {"status": "published", "published_at": now}
         published: Activity = {**activity, **changes, "revision": activity["revision"] + 1}
         check_organisation_open(published, context)
-        event = fact(ActivityPublished, activity["_id"], payloads.activity_data(published), at=now)
+        event = outbox_entry(
+            ActivityPublished, activity["_id"], payloads.activity_data(published), at=now
+        )
         if not context.store.activities.save(activity, changes, [event], session):
             raise Changed()
         context.store.places.set_places(published, published["revision"], session)

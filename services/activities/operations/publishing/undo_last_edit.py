@@ -13,8 +13,8 @@ from shared.auth import Identity
 from shared.contracts.activities import ActivityChanged
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +34,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
     def work(session: ClientSession) -> Activity:
         now = context.clock()
         activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_repeat(activity):
+        if is_retry(activity):
             return activity
         before = edit_undo.fields_before(activity, now, context.settings.take_back_minutes)
         counters = context.store.places.get_for_activity(activity["_id"], session)
@@ -49,7 +49,7 @@ def undo_last_edit(message: UndoLastEdit, *, context: Context) -> Activity:
         check_organisation_open(restored, context)
         edit_rules.check_places(restored, counters)
         names = [name for name in ("status", *FIELDS_BY_NAME) if name in fields]
-        event = fact(
+        event = outbox_entry(
             ActivityChanged,
             activity["_id"],
             payloads.activity_data(restored, changes=names),

@@ -10,8 +10,8 @@ from services.activities.operations.retries import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.refusal import Changed
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +32,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     """
     store, now, key = context.store, context.clock(), message.activity_id
     activity = get_activity_in_scope(key, message.by, store)
-    if is_repeat(activity):
+    if is_retry(activity):
         return activity
     transition = voiding.restore if message.undo else voiding.void
     changes = transition(activity, message.reason, message.by.volunteer_id, now)
@@ -44,9 +44,9 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     if updated["status"] == "cancelled":
         since = payloads.format_timestamp(updated["cancelled_at"] or now)
         data |= {"reason": updated["reason"], "cancelled_at": since}
-        event = fact(ActivityCancelled, key, data, at=now)
+        event = outbox_entry(ActivityCancelled, key, data, at=now)
     else:
-        event = fact(ActivityChanged, key, {**data, "changes": ["status"]}, at=now)
+        event = outbox_entry(ActivityChanged, key, {**data, "changes": ["status"]}, at=now)
     if not store.activities.save(activity, changes, [event]):
         raise Changed()
     return updated

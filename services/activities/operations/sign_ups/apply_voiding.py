@@ -14,7 +14,7 @@ from services.activities.domain.attendance import attendance_data
 from services.activities.operations.sign_ups.reschedule_sign_ups import BATCH_SIZE, recount
 from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.envelope import Event
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 
 def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
@@ -34,7 +34,7 @@ def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> 
     for row in store.voiding.list_outdated(activity, BATCH_SIZE, session):
         update = transition(row, activity, now)
         events = [
-            fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+            outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
             for interval in update.attendances
         ]
         updates.append((row, update, events))

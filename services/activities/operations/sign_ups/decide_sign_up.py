@@ -26,8 +26,8 @@ from shared.auth import Identity
 from shared.contracts.activities_sign_ups import SignUpAccepted
 from shared.ids import id_from
 from shared.refusal import Changed, Refusal
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +62,7 @@ def accept(message: Accept, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
-        if is_repeat(row) or _is_decided(row, "accepted"):
+        if is_retry(row) or _is_decided(row, "accepted"):
             return row
         sign_up_rules.check_application(row)
         lessons = 1 + _accept_other_lessons(row, activity, transaction, context.zone)
@@ -120,7 +120,7 @@ def _accept(
     extra: dict[str, Any] = {"restored": True} if row["status"] == "declined" else {}
     extra |= {"lessons": lessons} if lessons > 1 else {}
     data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
-    events = [fact(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
+    events = [outbox_entry(SignUpAccepted, row["_id"], data, at=now)] if lessons else []
     if not store.sign_ups.save(Change(row, fields, events), session):
         raise Changed()
     return {**row, **fields, "revision": row["revision"] + len(events)}
@@ -135,7 +135,7 @@ def decline(message: Decline, *, context: Context) -> SignUp:
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         row, activity = _get_managed_sign_up(message, context.store, session)
-        if is_repeat(row) or _is_decided(row, "declined"):
+        if is_retry(row) or _is_decided(row, "declined"):
             return row
         sign_up_rules.check_releasable(row)
         may_reapply = row["status"] != "applied" if message.again is None else message.again

@@ -19,7 +19,7 @@ from shared.contracts.activities_sign_ups import (
     SignUpFact,
     SignUpWithdrawn,
 )
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 _EVENTS: dict[str, type[SignUpFact]] = {
     "declined": SignUpDeclined,
@@ -51,7 +51,9 @@ def end_sign_up(
     if lessons > 1:
         extra["lessons"] = lessons
     data = payloads.sign_up_data(after, **extra)
-    events = [fact(_EVENTS[termination.status], row["_id"], data, at=now)] if lessons else []
+    events = (
+        [outbox_entry(_EVENTS[termination.status], row["_id"], data, at=now)] if lessons else []
+    )
     return Change(row, fields, [*events, *auto_check_out_events(after, interval, now)], interval)
 
 
@@ -62,4 +64,4 @@ def auto_check_out_events(
     if interval is None:
         return []
     data = attendance_data(row, interval) | get_device_data(required(row["open"]))
-    return [fact(AttendanceRecorded, row["_id"], data, at=now)]
+    return [outbox_entry(AttendanceRecorded, row["_id"], data, at=now)]

@@ -15,7 +15,7 @@ from services.activities.domain import eligibility, role_credits, sign_up_rules
 from services.activities.domain.attendance import (
     attendance_data,
     check_not_own_attendance,
-    closed,
+    close_interval,
     new_check_in,
 )
 from services.activities.domain.lifecycle import find_shift
@@ -42,8 +42,8 @@ from shared.contracts.activities import AttendanceRecorded
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.ids import id_from, new_id
 from shared.refusal import Changed, Conflict
-from shared.storage.outbox import OutboxEntry, fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
 
 _CHECK_IN_METHOD = "roll_call"
 _MOVED_REASON = "调到其他场次 · moved to another shift"
@@ -86,7 +86,7 @@ def move_sign_up(message: MoveSignUp, *, context: Context) -> SignUp:
         require_activity_manager(message.by, activity)
         shift_id = message.shift_id or row["shift_id"]
         target_row = context.store.sign_ups.get(id_from(shift_id, row["volunteer_id"]), session)
-        if target_row and is_repeat(target_row):
+        if target_row and is_retry(target_row):
             return target_row
         if row["status"] != "accepted":
             raise NothingToMove()
@@ -181,7 +181,7 @@ def _move_to_shift(
     interval, events = None, []
     if row["open"]:
         check_not_own_attendance(organiser_id, row["volunteer_id"])
-        interval = closed(row["open"], now, _CHECK_IN_METHOD, organiser_id)
+        interval = close_interval(row["open"], now, _CHECK_IN_METHOD, organiser_id)
         events.append(_attendance_event(row, interval, now))
         if transaction.settings.window_of(shift)[0] <= now:
             new |= {
@@ -209,7 +209,7 @@ def _first_check_in(old: SignUp | None, now: datetime) -> datetime:
 
 
 def _attendance_event(row: SignUp, interval: Interval, now: datetime) -> OutboxEntry:
-    return fact(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
+    return outbox_entry(AttendanceRecorded, row["_id"], attendance_data(row, interval), at=now)
 
 
 def _rescheduled_event(
@@ -224,4 +224,4 @@ def _rescheduled_event(
         **organiser_attribution(message.by.volunteer_id, transaction.store),
     }
     data = placement_event_data(row, activity, transaction.settings, **extra)
-    return fact(SignUpRescheduled, row["_id"], data, at=transaction.now)
+    return outbox_entry(SignUpRescheduled, row["_id"], data, at=transaction.now)

@@ -17,7 +17,7 @@ from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
@@ -95,6 +95,8 @@ def _update(
                 unmet=fields["unmet"],
                 missing_qualifications=requirements.missing_qualifications(person, row),
             )
-            events.append(fact(SignUpEligibilityChanged, row["_id"], data, at=context.clock()))
+            events.append(
+                outbox_entry(SignUpEligibilityChanged, row["_id"], data, at=context.clock())
+            )
         if fields and not store.sign_ups.save(Change(row, fields, events), session):
             raise Changed()

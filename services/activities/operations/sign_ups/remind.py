@@ -5,7 +5,7 @@ from services.activities.domain.records import SignUpChanges, required
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpReminded
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 BATCH_SIZE = 200
 _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its lease
@@ -32,7 +32,9 @@ def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
             data = placement_event_data(
                 {"bound_at": now, **row}, activity, context.settings, busy, **bring
             )
-            changes.append(Change(row, fields, [fact(SignUpReminded, row["_id"], data, at=now)]))
+            changes.append(
+                Change(row, fields, [outbox_entry(SignUpReminded, row["_id"], data, at=now)])
+            )
         saved_count = context.store.sign_ups.save_many(changes)
         sent_count += sum(bool(change.events) for change in changes)
         if not saved_count:

@@ -26,7 +26,7 @@ from services.activities.store.sign_ups import Change
 from shared.contracts.activities_sign_ups import SignUpRescheduled
 from shared.messaging.outcomes import Hold
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 BATCH_SIZE = 200
 _ROUNDS_WITHOUT_PROGRESS = 20
@@ -188,7 +188,7 @@ def _restore_rows(
         yield Change(
             row,
             fields,
-            [fact(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
+            [outbox_entry(EVENTS[previous_status], row["_id"], data, at=now)] * bool(lesson_count),
         )
 
 
@@ -221,7 +221,7 @@ def _update_row(
         after: SignUp = {**row, **fields, "open": None if interval else row["open"]}
         busy = person["busy"] if person else ()
         data = placement_event_data(after, activity, settings, busy, changes=names, **extra)
-        events.append(fact(SignUpRescheduled, row["_id"], data, at=now))
+        events.append(outbox_entry(SignUpRescheduled, row["_id"], data, at=now))
     events += auto_check_out_events({**row, **target}, interval, now)
     open_until = None if interval else edit_effects.original_end(row, target)
     return Change(row, fields, events, interval, open_until)

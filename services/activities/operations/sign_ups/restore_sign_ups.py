@@ -14,7 +14,7 @@ from services.activities.operations.sign_ups.take_place import Placement
 from services.activities.operations.sign_ups.waitlist import placement_event_data
 from services.activities.store.sign_ups import Change
 from shared.refusal import Changed, Refusal
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 
 def restore_sign_ups(
@@ -56,7 +56,7 @@ def restore_sign_ups(
         }
         activity = transaction.store.activities.require(row["activity_id"], transaction.session)
         data = placement_event_data({**row, **fields}, activity, transaction.settings, **extra)
-        event = fact(EVENTS[placement.status], row["_id"], data, at=transaction.now)
+        event = outbox_entry(EVENTS[placement.status], row["_id"], data, at=transaction.now)
         change = Change(row, fields, [event] if lesson_count else [])
         if not transaction.store.sign_ups.save(change, transaction.session):
             raise Changed()

@@ -39,8 +39,8 @@ from shared.contracts.activities_sign_ups import (
 from shared.ids import id_from
 from shared.refusal import NotYet
 from shared.storage.mongo import Busy
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 EVENTS: dict[str, type[SignUpFact]] = {
     "accepted": SignUpAccepted,
@@ -96,7 +96,7 @@ def sign_up_in_transaction(
     """Write the sign-up within the caller's transaction."""
     activity, now = _get_activity(message.shift_id, context.store, session), context.clock()
     old = context.store.sign_ups.get(id_from(message.shift_id, message.volunteer_id), session)
-    if old and is_repeat(old):
+    if old and is_retry(old):
         return old
     requests = [message, *_other_lesson_requests(message, activity, context.store, now, session)]
     mode = _choose_placement_mode(activity, requests, context.store, session)
@@ -208,7 +208,7 @@ def _save(
     state: SignUp = {"revision": 0, **(pending.old or {}), **pending.row}
     extra = pending.extra | ({"lessons": lessons} if lessons > 1 else {})
     data = placement_event_data(state, activity, context.settings, **extra)
-    event = fact(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
+    event = outbox_entry(EVENTS[row["status"]], row["_id"], data, at=row["signed_up_at"])
     return save_sign_up(
         row, pending.old, event if lessons else None, store=context.store, session=session
     )

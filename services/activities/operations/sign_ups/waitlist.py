@@ -20,7 +20,7 @@ from shared.contracts.activities_sign_ups import SignUpMovedUp
 from shared.logs import logger
 from shared.refusal import Changed
 from shared.storage.mongo import Busy, Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 
 _MAX_BATCH_SIZE = 500  # batches grow from 1, as the first candidate usually qualifies
 
@@ -130,7 +130,9 @@ def _promote(
     data = placement_event_data({**rows[0], **fields}, activity, transaction.settings, **extra)
     for row in rows:
         events = (
-            [fact(SignUpMovedUp, row["_id"], data, at=transaction.now)] if row is rows[0] else []
+            [outbox_entry(SignUpMovedUp, row["_id"], data, at=transaction.now)]
+            if row is rows[0]
+            else []
         )
         if not store.sign_ups.save(Change(row, fields, events), session):
             raise Changed()

@@ -22,7 +22,7 @@ from services.activities.operations.sign_ups.waitlist import promote_next
 from shared.auth import Identity
 from shared.ids import id_from
 from shared.refusal import Changed, Conflict
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class NotLearning(Conflict):
@@ -58,7 +58,7 @@ def withdraw(message: Withdraw, *, context: Context) -> SignUp:
         is_own = row["volunteer_id"] == message.by.volunteer_id
         if not is_own and not can_manage_activity(message.by, activity):
             raise NoSuchSignUp()
-        if is_repeat(row):
+        if is_retry(row):
             return row
         if not is_own:
             sign_up_rules.check_releasable(row)
@@ -88,7 +88,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
             for shift_id in courses.upcoming_lesson_ids(activity, transaction.now)
         ]
         rows = context.store.sign_ups.list_by_ids(sign_up_ids, session)
-        if already_withdrawn := [row for row in rows if is_repeat(row)]:
+        if already_withdrawn := [row for row in rows if is_retry(row)]:
             return already_withdrawn
         cancellable, deadline_error = [], None
         for row in rows:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, tzinfo
 
-from services.hours.domain.times import local, to_epoch_minute
+from services.hours.domain.times import to_epoch_minute, to_local_time
 
 LANGUAGES = ("zh", "en")
 _MONTHS = (
@@ -44,14 +44,14 @@ def format_spans(spans: Iterable[Sequence[datetime]], zone: tzinfo, language: st
     return [_format_span(start, end, zone, language) for start, end in spans]
 
 
-def sex(value: str | None, language: str) -> str | None:
+def format_gender(value: str | None, language: str) -> str | None:
     """Return the gender label, or None if it is unknown or hidden."""
     return _SEXES[value][language] if value in _SEXES else None
 
 
 def _format_span(start: datetime, end: datetime, zone: tzinfo, language: str) -> str:
-    first, start_time = local(to_epoch_minute(start), zone)
-    last, end_time = local(to_epoch_minute(end), zone)
+    first, start_time = to_local_time(to_epoch_minute(start), zone)
+    last, end_time = to_local_time(to_epoch_minute(end), zone)
     if last == first:
         return f"{start_time}–{end_time}"
     return (

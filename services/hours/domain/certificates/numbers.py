@@ -18,10 +18,10 @@ def certificate_number(issued_on: date, seed: str) -> str:
     The result is deterministic, so a command retried on the same day finds its certificate.
     """
     bits = int.from_bytes(hashlib.sha256(f"certificate\x1f{seed}".encode()).digest()[:8])
-    return f"{issued_on:%Y%m%d}-{letters(bits, _LENGTH)}"
+    return f"{issued_on:%Y%m%d}-{encode_base32(bits, _LENGTH)}"
 
 
-def letters(bits: int, length: int) -> str:
+def encode_base32(bits: int, length: int) -> str:
     """Encode the lowest ``5 * length`` bits in base 32."""
     return "".join(ALPHABET[bits >> 5 * place & 31] for place in reversed(range(length)))
 

@@ -21,7 +21,7 @@ from typing import Any, NamedTuple
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
-from services.hours.domain.times import local
+from services.hours.domain.times import to_local_time
 
 ServiceLine = dict[str, Any]
 BACK_ENTRY = "back_entry"
@@ -106,7 +106,7 @@ def _new_line(
 
 
 def _local_date(credit: Journal, zone: tzinfo) -> date:
-    return local(credit["day"], zone)[0]
+    return to_local_time(credit["day"], zone)[0]
 
 
 def _sort_key(credit: Journal) -> tuple[datetime, str]:

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from services.hours.domain.certificates.certificate import Certificate
 from shared.contracts.envelope import Contract
-from shared.storage.outbox import OutboxEntry, fact
+from shared.storage.outbox import OutboxEntry, outbox_entry
 
 
 def certificate_event(
@@ -21,4 +21,4 @@ def certificate_event(
         "issued_on": certificate["issued_on"],
         "reason": reason,
     }
-    return fact(contract, certificate["_id"], data, at=at)
+    return outbox_entry(contract, certificate["_id"], data, at=at)

@@ -19,7 +19,11 @@ from services.hours.domain.certificates.certificate import (
     CertificateRequest,
     draft_certificate,
 )
-from services.hours.domain.certificates.numbers import CODE_LENGTH, certificate_number, letters
+from services.hours.domain.certificates.numbers import (
+    CODE_LENGTH,
+    certificate_number,
+    encode_base32,
+)
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.rate_limits import ISSUE_LIMIT
 from services.hours.domain.certificates.refusals import (
@@ -71,7 +75,7 @@ def _sign(content: Certificate, command: str, store: Store) -> Certificate:
     issued_on = date.fromisoformat(content["issued_on"])
     certificate = {
         "_id": certificate_number(issued_on, f"{command}\x1f{content['issuer_id']}"),
-        "code": letters(randbits(5 * CODE_LENGTH), CODE_LENGTH),
+        "code": encode_base32(randbits(5 * CODE_LENGTH), CODE_LENGTH),
         "command": command,
         **content,
         "key_id": signer.key_id,

@@ -7,7 +7,7 @@ from services.hours.domain.refusals import OwnHours
 from services.hours.operations.certificates.events import certificate_event
 from shared.auth import Identity
 from shared.contracts.hours import CertificateRevoked
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def revoke_certificate(number: str, reason: str, *, by: Identity, context: Context) -> Certificate:
@@ -25,7 +25,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
     by.must_reach("coordinator", issuer["path"])
     if certificate["volunteer_id"] == by.volunteer_id:
         raise OwnHours
-    if is_repeat(certificate):
+    if is_retry(certificate):
         return certificate
     at = context.clock()
     revoked = {"at": at, "by": by.volunteer_id, "reason": reason}

@@ -6,7 +6,7 @@ from typing import Any
 from services.hours.context import Context
 from services.hours.domain.refusals import NoSuchOrganisation
 from shared.auth import Identity
-from shared.storage.repeats import command_id_field, is_repeat
+from shared.storage.repeats import command_id_field, is_retry
 
 
 def set_signatories(
@@ -21,7 +21,7 @@ def set_signatories(
         raise NoSuchOrganisation
     by.must_reach("coordinator", organisation["path"])
     existing = context.store.certificates.issuers.nearest([organisation_id])
-    if existing and is_repeat(existing):
+    if existing and is_retry(existing):
         return existing
     row = {
         "_id": organisation_id,

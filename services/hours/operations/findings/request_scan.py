@@ -3,13 +3,13 @@
 from datetime import datetime
 
 from services.hours.context import Context
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def request_scan(*, context: Context) -> datetime:
     """Record the request and return its time. Concurrent requests share one scan."""
     scan_state = context.store.findings.scan_state()
-    if is_repeat(scan_state):
+    if is_retry(scan_state):
         requested_at: datetime = scan_state["asked_at"]
         return requested_at
     now = context.clock()

@@ -17,7 +17,7 @@ from shared.auth import Identity
 from shared.context import request_id
 from shared.refusal import Changed
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def approve_back_entry(
@@ -34,7 +34,7 @@ def approve_back_entry(
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
         must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
-        if is_repeat(entry):
+        if is_retry(entry):
             return entry
         _must_be_approvable(entry, proof_sha256, context)
         at = context.clock()

@@ -8,8 +8,8 @@ from services.hours.domain.late.guards import must_be_open, must_be_second_perso
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionChecked
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
@@ -22,13 +22,13 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
         request = context.store.corrections.get(key, session)
         by.must_reach("organiser", context.store.copies.path_of(request))
         must_be_second_person(by.volunteer_id, request)
-        if is_repeat(request):
+        if is_retry(request):
             return request
         must_be_open(request, "filed")
         at = context.clock()
         check = {"by": by.volunteer_id, "number": by.number, "finding": finding, "at": at}
         data = correction_event_data(request, request["volunteer_id"]) | {"finding": finding}
-        events = [fact(CorrectionChecked, key, data, at=at)]
+        events = [outbox_entry(CorrectionChecked, key, data, at=at)]
         changes = {"status": "checked", "check": check}
         return context.store.corrections.save(key, changes, session, events=events)
 

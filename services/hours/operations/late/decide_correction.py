@@ -21,8 +21,8 @@ from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionAccepted, CorrectionDecided
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 class DecisionTransaction(NamedTuple):
@@ -44,7 +44,7 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
         request = context.store.corrections.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(request))
         must_be_second_person(by.volunteer_id, request, (request["check"] or {}).get("by"))
-        if is_repeat(request):
+        if is_retry(request):
             return request
         if request["status"] == "filed":
             raise NotCheckedYet
@@ -72,12 +72,12 @@ def _decide(
             decision_fields = {"decided_by": by.volunteer_id, "reason": verdict.reason}
             data = correction_event_data(request, request["volunteer_id"]) | decision_fields
             data["attendance_id"] = request["attendance_id"]
-            events.append(fact(CorrectionAccepted, key, data, at=at))
+            events.append(outbox_entry(CorrectionAccepted, key, data, at=at))
     data = correction_event_data(request, request["volunteer_id"]) | {
         "verdict": status,
         "reason": verdict.reason,
     }
-    events.append(fact(CorrectionDecided, key, data, at=at))
+    events.append(outbox_entry(CorrectionDecided, key, data, at=at))
     return transaction.context.store.corrections.save(
         key, decided, transaction.session, events=events, allow_resubmission=True
     )

@@ -10,8 +10,8 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import BackEntryDeclined
 from shared.storage.mongo import Document
-from shared.storage.outbox import OutboxEntry, fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
 
 
 def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
@@ -25,7 +25,7 @@ def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context)
         entry = entries.get(key, session)
         by.must_reach("coordinator", context.store.copies.path_of(entry))
         must_be_second_person(by.volunteer_id, entry, entry["filed_by"])
-        if is_repeat(entry):
+        if is_retry(entry):
             return entry
         must_be_open(entry, "filed")
         at = context.clock()
@@ -47,4 +47,4 @@ def _declined_event(entry: Document, reason: str, at: datetime, store: Store) ->
         "number": person.get("number", "—"),
         "reason": reason,
     }
-    return fact(BackEntryDeclined, entry["_id"], data, at=at)
+    return outbox_entry(BackEntryDeclined, entry["_id"], data, at=at)

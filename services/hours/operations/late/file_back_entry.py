@@ -13,7 +13,7 @@ from services.hours.domain.late.presence import (
 from services.hours.domain.late.refusals import BackEntryOff, NoSuchShift
 from services.hours.domain.refusals import NoSuchVolunteer, OwnHours
 from services.hours.domain.rules import Rules
-from services.hours.domain.times import local, to_epoch_minute
+from services.hours.domain.times import to_epoch_minute, to_local_time
 from services.hours.operations.late.duplicates import find_duplicate_or_release
 from services.hours.store import Store
 from shared.auth import Identity
@@ -70,5 +70,5 @@ def _get_authorised_activity(presence: Presence, by: Identity, store: Store) -> 
 
 def rules_for_shift(record: Document, context: Context) -> Rules:
     """Return the rules of the record's organisation on the local date its shift began."""
-    day = local(to_epoch_minute(record["shift_start"]), context.zone)[0]
+    day = to_local_time(to_epoch_minute(record["shift_start"]), context.zone)[0]
     return context.store.rules.book().rules_for(record["organisation_path"], day)

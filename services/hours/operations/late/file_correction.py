@@ -29,7 +29,7 @@ from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionFiled, CorrectionRequested
 from shared.ids import command_id
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, OutboxEntry, fact
+from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
 from shared.storage.repeats import command_id_field
 
 
@@ -130,11 +130,15 @@ def _record_for_shift(
 
 def _submission_events(request: Document, store: Store, at: datetime) -> list[OutboxEntry]:
     volunteer_id, key = request["volunteer_id"], request["_id"]
-    events = [fact(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)]
+    events = [
+        outbox_entry(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)
+    ]
     activity = store.copies.activity(request["activity_id"])
     in_charge_id = activity and activity["person_in_charge_id"]
     if in_charge_id and in_charge_id != volunteer_id:
         events.append(
-            fact(CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at)
+            outbox_entry(
+                CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at
+            )
         )
     return events

@@ -9,7 +9,7 @@ from services.hours.domain.notice.duties import DeadlineCalendar, Duty, build_du
 from shared.clock import Clock
 from shared.contracts.hours_people import RecordDue
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
+from shared.storage.outbox import FIELD, outbox_entry
 
 _MAX_ACTIVITIES = 1_000
 
@@ -46,4 +46,4 @@ def _build_reminder(key: str, task: Duty, clock: Clock) -> Document:
         "due": task.due.isoformat(),
         "late": task.late,
     }
-    return {"_id": key, "at": at, FIELD: [fact(RecordDue, task.about, data, at=at)]}
+    return {"_id": key, "at": at, FIELD: [outbox_entry(RecordDue, task.about, data, at=at)]}

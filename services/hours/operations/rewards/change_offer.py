@@ -8,7 +8,7 @@ from services.hours.domain.rewards.shop import SoldOut, must_close_after_opening
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def change_offer(
@@ -23,7 +23,7 @@ def change_offer(
     def write(session: ClientSession) -> Document:
         offer = store.offers.get(offer_id, session)
         by.must_reach("coordinator", store.copies.path_of(offer))
-        if is_repeat(offer):
+        if is_retry(offer):
             return offer
         updated = {**offer, **changes}
         must_close_after_opening(updated["opens_at"], updated["closes_at"])

@@ -14,8 +14,8 @@ from services.hours.domain.rewards.shop import (
 from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferFetched
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context) -> Document:
@@ -29,7 +29,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
         by.must_reach("organiser", context.store.copies.path_of(row))
         if row["volunteer_id"] == by.volunteer_id:
             raise OwnReservation
-        if is_repeat(row):
+        if is_retry(row):
             return row
         context.store.copies.must_be_active(row["volunteer_id"], session)
         at = context.clock()
@@ -40,7 +40,7 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
         names = ("volunteer_id", "title", "place", "minutes")
         data = {"reservation_id": row["_id"], **{name: row[name] for name in names}}
         changes = {"status": HANDED_OVER, "handed": {"by": by.volunteer_id, "at": at}}
-        event = fact(OfferFetched, reservation_id, data, at=at)
+        event = outbox_entry(OfferFetched, reservation_id, data, at=at)
         return context.store.reservations.close(reservation_id, changes, event, session) or row
 
     return context.store.transaction(write)

@@ -24,8 +24,8 @@ from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_rewards import OfferReturned
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 def refund_reservation(
@@ -43,7 +43,7 @@ def refund_reservation(
         is_owner = row["volunteer_id"] == by.volunteer_id
         if not is_owner:
             by.must_reach("coordinator", context.store.copies.path_of(row))
-        if is_repeat(row):
+        if is_retry(row):
             return row
         if is_owner and row["status"] == HANDED_OVER:
             raise OwnReservation
@@ -79,5 +79,5 @@ def refund_in_transaction(
     names = ("volunteer_id", "title", "place", "minutes")
     data = {"reservation_id": row["_id"], **{name: row[name] for name in names}, "reason": reason}
     changes = {"status": GIVEN_BACK, "back": {"by": by, "at": at, "reason": reason}}
-    event = fact(OfferReturned, row["_id"], data, at=at)
+    event = outbox_entry(OfferReturned, row["_id"], data, at=at)
     return store.reservations.close(row["_id"], changes, event, session) or row

@@ -29,7 +29,7 @@ from shared.contracts.hours_rewards import OfferReserved
 from shared.ids import command_id
 from shared.refusal import NotYet
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, fact
+from shared.storage.outbox import FIELD, outbox_entry
 
 
 def reserve_offer(
@@ -107,7 +107,7 @@ def _build_reservation(
         "status": RESERVED,
         "handed": None,
         "back": None,
-        FIELD: [fact(OfferReserved, key, event_data, at=at)],
+        FIELD: [outbox_entry(OfferReserved, key, event_data, at=at)],
     }
 
 

@@ -26,7 +26,7 @@ from services.hours.store.rules.approvals import day_key
 from shared.auth import Identity
 from shared.context import request_id
 from shared.storage.mongo import Document
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 APPROVED, DECLINED = "approved", "declined"
 
@@ -55,7 +55,7 @@ def decide_long_day(
         if row is None:
             raise NoSuchLongDay
         authorise_decision(row, by, context.store)
-        if is_repeat(row):
+        if is_retry(row):
             return row
         limit = _approved_limit(row, by, decision)
         at = context.clock()

@@ -20,13 +20,13 @@ def build_charts(figures: Mapping[str, Any]) -> dict[str, Any]:
             rows = [{**row, label: format_month(row[label])} for row in rows]
         if group == "by_organisation":
             rows = sorted(rows, key=lambda row: -row["minutes"])[:_MAX_ORGANISATIONS]
-        charts[f"hours_{group}"] = hours(rows, label)
+        charts[f"hours_{group}"] = hour_bars(rows, label)
         charts[f"attendances_{group}"] = [
             (row[label] or "?", row["attendances"], f"{row['attendances']:,}") for row in rows
         ]
     return charts
 
 
-def hours(rows: Iterable[Mapping[str, Any]], label: str) -> list[Bar]:
+def hour_bars(rows: Iterable[Mapping[str, Any]], label: str) -> list[Bar]:
     """Return a bar of hours for each row."""
     return [(row[label] or "?", row["minutes"], minutes(row["minutes"])) for row in rows]

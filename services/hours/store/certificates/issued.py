@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.certificates.certificate import Certificate
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 COLLECTION = "certificates"
 INDEXES = [
@@ -70,5 +70,5 @@ class IssuedCertificates:
         return self._update({"_id": number, "revoked": None}, {"revoked": revoked}, event)
 
     def _update(self, query: Document, values: Document, event: OutboxEntry) -> bool:
-        change = {"$set": values, "$push": {FIELD: event, **marking()}}
+        change = {"$set": values, "$push": {FIELD: event, **push_command_id()}}
         return self._rows.update_one(query, change).modified_count == 1

@@ -24,7 +24,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.findings.refusals import NoSuchFinding
 from shared.storage.mongo import Db, Document
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 COLLECTION = "findings"
 _NEWEST_FIRST = [("found_at", DESCENDING), ("_id", DESCENDING)]
@@ -115,6 +115,6 @@ class Findings:
     def request_scan(self, at: datetime) -> None:
         """Request a scan from the worker."""
         writes: Document = {"$max": {"asked_at": at}}
-        if command_update := marking():
+        if command_update := push_command_id():
             writes["$push"] = command_update
         self._looks.update_one(_SCAN_STATE_KEY, writes, upsert=True)

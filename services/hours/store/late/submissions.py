@@ -28,7 +28,7 @@ from pymongo.errors import DuplicateKeyError
 from services.hours.domain.late.refusals import NoSuchBackEntry, NoSuchCorrection
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
 _NEWEST_FIRST = [("filed_at", DESCENDING), ("_id", DESCENDING)]
@@ -101,7 +101,7 @@ class Submissions:
         if allow_resubmission:
             writes |= _RELEASE_UNIQUE_KEY
         outbox = {FIELD: {"$each": events}} if events else {}
-        if appended := {**outbox, **marking()}:
+        if appended := {**outbox, **push_command_id()}:
             writes["$push"] = appended
         return self._update(key, writes, session)
 

@@ -15,7 +15,7 @@ from bson.raw_bson import RawBSONDocument
 from services.hours.domain.ledger.blocks import Block, Head, build_next_block, journal_digest
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Document
-from shared.storage.outbox import FIELD, seal
+from shared.storage.outbox import FIELD, pack_events
 
 HEAD_PREFIX = "chain:"
 
@@ -60,7 +60,7 @@ class Chain:
             head, self.name, [journal["_id"] for journal in journals], digests, at
         )
         if events:
-            block[FIELD] = seal(events)
+            block[FIELD] = pack_events(events)
         return [RawBSONDocument(raw) for raw in encoded], block
 
     def head_update(self, block: Block) -> Document:

@@ -13,7 +13,7 @@ from pymongo.collection import Collection
 
 from services.hours.domain.ledger.blocks import Block
 from services.hours.domain.ledger.currency import EARN_REVERSAL, REFUND, CurrencyJournal
-from services.hours.store.commands import run
+from services.hours.store.commands import run_write_command
 from services.hours.store.ledger.chains import CURRENCY, Chain
 from shared.contracts.envelope import Event
 from shared.storage.mongo import Db, Document
@@ -56,7 +56,9 @@ class CurrencyJournals:
         Raises BulkWriteError if a journal already exists.
         """
         encoded, block = self._chain.build_block(journals, wallets, events, at)
-        run(self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session)
+        run_write_command(
+            self._database, {"insert": COLLECTION, "documents": [*encoded, block]}, session
+        )
         return block
 
     def find(self, key: str, session: ClientSession | None = None) -> CurrencyJournal | None:

@@ -17,7 +17,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.domain.ledger.blocks import Block
 from services.hours.domain.ledger.wallet_deltas import WalletDelta
-from services.hours.store.commands import run
+from services.hours.store.commands import run_write_command
 from services.hours.store.ledger.chains import CURRENCY, Chain
 from shared.storage.mongo import Db, Document
 
@@ -58,7 +58,7 @@ class Wallets:
         ]
         updates.append(self._chain.head_update(block))
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
-        run(self._rows.database, command, session)
+        run_write_command(self._rows.database, command, session)
 
     def freeze(
         self, name: str, *, by: str, at: datetime, reason: str, session: ClientSession

@@ -24,7 +24,7 @@ from services.hours.domain.rewards.records import NoSuchRecord
 from shared.contracts.hours_rewards import TrainingRevoked
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 from shared.storage.rows import Rows, indexes_by
 
 HONOURS, TRAININGS, EVALUATIONS = "honours", "trainings", "evaluations"
@@ -110,7 +110,7 @@ def publish_revocations(database: Db, progress: Progress) -> None:
     def with_event(row: Document) -> Document:
         data = {"training_id": row["_id"], "decision": 1, "reason": row["revoked"]["reason"]}
         data |= {name: row[name] for name in ("volunteer_id", "title")}
-        event = fact(TrainingRevoked, row["_id"], data, at=row["revoked"]["at"])
+        event = outbox_entry(TrainingRevoked, row["_id"], data, at=row["revoked"]["at"])
         return {"$set": {"decision": 1}, "$push": {"outbox": event}}
 
     unpublished = {"by": "", "revoked.by": {"$gt": ""}, "decision": None}

@@ -20,7 +20,7 @@ from pymongo.client_session import ClientSession
 from services.hours.domain.rewards.shop import NoSuchOffer, NoSuchReservation
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 from shared.storage.rows import Rows, indexes_by
 
 OFFERS, RESERVATIONS = "offers", "reservations"
@@ -63,7 +63,7 @@ class Offers(Rows):
         writes: Document = {"$inc": {"stock": stock_delta}}
         if changes:
             writes["$set"] = changes
-        if command_update := marking():
+        if command_update := push_command_id():
             writes["$push"] = command_update
         return self.save(offer_id, writes, session, only={"stock": {"$gte": -stock_delta}})
 
@@ -84,7 +84,9 @@ class Reservations(Rows):
         self, key: str, changes: Document, event: OutboxEntry, session: ClientSession
     ) -> Document | None:
         """Record a collection or refund with its event, and return the updated reservation."""
-        return self.save(key, {"$set": changes, "$push": {FIELD: event, **marking()}}, session)
+        return self.save(
+            key, {"$set": changes, "$push": {FIELD: event, **push_command_id()}}, session
+        )
 
     def list_by_code(self, code: str, limit: int) -> list[Document]:
         """Return uncollected reservations with this code, earliest deadline first."""

@@ -20,7 +20,7 @@ from pymongo import ASCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
 
 from shared.storage.mongo import Db, Document
-from shared.storage.repeats import marking
+from shared.storage.repeats import push_command_id
 
 COLLECTION = "approvals"
 INDEXES = [
@@ -81,7 +81,7 @@ class Approvals:
         self, key: str, decision: Document, changes: Document, session: ClientSession
     ) -> None:
         """Append a decision and apply its ``changes``."""
-        write = {"$push": {"decisions": decision, **marking()}, "$set": changes}
+        write = {"$push": {"decisions": decision, **push_command_id()}, "$set": changes}
         self._rows.update_one({"_id": key}, write, session=session)
 
     def set_pending(self, key: str, waiting: bool, session: ClientSession) -> Document:

@@ -7,7 +7,7 @@ from services.hours.context import Context
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.services import BACK_ENTRY, active_credits
 from services.hours.domain.journals import minutes_of
-from services.hours.domain.times import local
+from services.hours.domain.times import to_local_time
 
 
 def activities_to_certify(
@@ -27,7 +27,7 @@ def activities_to_certify(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
         )
         line["title"] = credit["activity_title"]
-        line["day"] = max(line["day"], local(credit["day"], context.zone)[0])
+        line["day"] = max(line["day"], to_local_time(credit["day"], context.zone)[0])
         line["minutes"] += minutes_of(credit)
         line["back_entry"] |= credit["checked_in_by"] == BACK_ENTRY
     return sorted(activities.values(), key=lambda line: line["day"], reverse=True)

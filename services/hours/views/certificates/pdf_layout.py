@@ -7,7 +7,11 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.hours.domain.certificates.certificate import Certificate
-from services.hours.domain.certificates.formatting import format_date, format_duration, sex
+from services.hours.domain.certificates.formatting import (
+    format_date,
+    format_duration,
+    format_gender,
+)
 from services.hours.domain.certificates.labels import LABELS, format_times
 from services.hours.domain.certificates.numbers import format_code
 from services.hours.domain.certificates.services import count_attendances
@@ -15,7 +19,7 @@ from services.hours.views.certificates.listing import verification_url
 from services.hours.views.certificates.offline import sign_pdf, to_pdf_keyword
 from services.hours.views.certificates.table import Table
 from shared.site import Letterhead
-from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet
+from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
 _BOTTOM = 272.0
 _SIGNATORY_HEIGHT = 55.0  # height of the signatory block in millimetres
@@ -33,7 +37,7 @@ def build_pdf(
 ) -> bytes:
     """Return the PDF, signed with the issuer's key; ``url`` is the site's base URL."""
     labels = LABELS[certificate["language"]]
-    sheet = Sheet()
+    sheet = PdfDocument()
     sheet.set_title(f"{labels['title']} {certificate['_id']}")
     sheet.set_author(certificate["issuer"]["name"])
     sheet.set_keywords(to_pdf_keyword(certificate["text"]))
@@ -55,7 +59,7 @@ def build_pdf(
     return sign_pdf(sheet.bytes(), key_id, key)
 
 
-def _draw_title(sheet: Sheet, certificate: Certificate, labels: Mapping[str, str]) -> float:
+def _draw_title(sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str]) -> float:
     """Draw the title and certifying statement; return the y position below them."""
     sheet.write_at(MARGIN, 19, labels["title"], 24, width=WIDTH, align="C")
     sheet.write_at(MARGIN, 32, labels["subtitle"], 10, width=WIDTH, align="C", colour=GREY)
@@ -76,7 +80,7 @@ def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]
     language, person = certificate["language"], certificate["person"]
     minutes, back = certificate["minutes"], certificate["back_minutes"]
     number = labels["volunteer_number"].format(number=person["number"])
-    about = [sex(person["sex"], language), number]
+    about = [format_gender(person["sex"], language), number]
     sentence = labels["statement"].format(
         name=person["name"],
         about=("，" if language == "zh" else ", ").join(detail for detail in about if detail),
@@ -100,7 +104,7 @@ def _statement(certificate: Certificate, labels: Mapping[str, str]) -> list[str]
 
 
 def _draw_signatories(
-    sheet: Sheet, certificate: Certificate, labels: Mapping[str, str], y: float, url: str
+    sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], y: float, url: str
 ) -> None:
     """Draw the issuer's details on the left and the two QR codes on the right."""
     top = y + 6
@@ -125,7 +129,7 @@ def _draw_signatories(
 
 
 def _draw_headers_and_footers(
-    sheet: Sheet, certificate: Certificate, labels: Mapping[str, str], url: str
+    sheet: PdfDocument, certificate: Certificate, labels: Mapping[str, str], url: str
 ) -> None:
     """Draw each page's header (number and holder) and footer (legal basis and verification URL)."""
     pages = sheet.pages_count

@@ -6,7 +6,7 @@ from datetime import tzinfo
 from services.hours.domain.certificates.formatting import format_duration, format_spans
 from services.hours.domain.certificates.labels import LABELS
 from services.hours.domain.certificates.services import ServiceLine
-from shared.tables.pdf import GREY, MARGIN, WIDTH, Sheet
+from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
 _COLUMNS = (
     ("date", 27.0),
@@ -24,7 +24,7 @@ class Table:
     """A renderer for service tables; ``top`` and ``bottom`` are the vertical page bounds."""
 
     def __init__(
-        self, sheet: Sheet, language: str, zone: tzinfo, *, top: float, bottom: float
+        self, sheet: PdfDocument, language: str, zone: tzinfo, *, top: float, bottom: float
     ) -> None:
         self._sheet, self._language, self._zone = sheet, language, zone
         self._top, self._bottom = top, bottom

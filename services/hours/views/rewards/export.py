@@ -26,7 +26,7 @@ from services.hours.domain.rewards.export import (
     sheet_title,
     value_label,
 )
-from services.hours.domain.times import local
+from services.hours.domain.times import to_local_time
 from services.hours.store import Store
 from services.hours.store.rewards.credits import volumes
 from services.hours.store.rewards.records import Records
@@ -120,7 +120,7 @@ class Export:
 
     def _service_cells(self, attendance: Document) -> Row:
         return (
-            local(attendance["day"], self.zone)[0].isoformat(),
+            to_local_time(attendance["day"], self.zone)[0].isoformat(),
             attendance["activity_title"],
             attendance["activity_kind"],
             attendance["role"],

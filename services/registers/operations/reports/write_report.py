@@ -9,7 +9,7 @@ from services.registers.context import Context
 from services.registers.domain.refusals import ReportSent
 from shared.auth import Identity, OutOfScope
 from shared.storage.mongo import Document
-from shared.storage.repeats import command_id_field, is_repeat
+from shared.storage.repeats import command_id_field, is_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +34,7 @@ def write_report(
 
     def work(session: ClientSession) -> Document:
         report = context.store.reports.get(ref.organisation, ref.year, ref.half, session)
-        if is_repeat(report):
+        if is_retry(report):
             return report
         if bool(report["sent"]) is not sent:
             raise ReportSent

@@ -24,8 +24,8 @@ from services.volunteers.store.phones import can_receive_sms, parse_phone
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.refusal import Conflict, Invalid
-from shared.storage.outbox import fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import outbox_entry
+from shared.storage.repeats import is_retry
 
 
 class NoCodesHere(Conflict):
@@ -63,7 +63,7 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     at, login = context.clock(), _parse_login(raw_login, context.settings)
     throttles, max_delay = context.store.throttles, MAX_CODE_DELAY_SECONDS
     accounts = _find_accounts(login, context.store)
-    if any(is_repeat(account) for account in accounts):
+    if any(is_retry(account) for account in accounts):
         return
     throttles.count("ask for a code", address, at=at, free_attempts=FREE_CODES_PER_IP)
     throttles.count(
@@ -151,7 +151,7 @@ def _issue_code(people: Sequence[Volunteer], by: str, store: Store, at: datetime
         return
     ids, until = [account["_id"] for account in people], at + timedelta(minutes=RESET_CODE_MINUTES)
     payload = {"volunteer_id": ids[0], "by": by, "code": code, "until": format_instant(until)}
-    event = fact(PasswordCodeRequested, ids[0], payload, at=at)
+    event = outbox_entry(PasswordCodeRequested, ids[0], payload, at=at)
 
     def work(session: ClientSession) -> None:
         store.reset_codes.put(ids, by, hashed, MAX_RESET_CODE_ATTEMPTS, until, session)

@@ -11,7 +11,7 @@ from services.volunteers.store.records import retry_on_conflict
 from shared.contracts.volunteers import RenewalReused
 from shared.logs import logger
 from shared.storage.mongo import Document
-from shared.storage.outbox import fact
+from shared.storage.outbox import outbox_entry
 from shared.tokens import NotSignedIn
 
 _GRACE = timedelta(seconds=10)
@@ -59,7 +59,7 @@ def _is_idle(
 def _end_stolen_session(session: Document, store: Store, at: datetime) -> None:
     volunteer_id = session["volunteer_id"]
     logger().warning("refresh token used twice", volunteer_id=volunteer_id)
-    event = fact(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)
+    event = outbox_entry(RenewalReused, volunteer_id, {"volunteer_id": volunteer_id}, at=at)
     retry_on_conflict(
         lambda: store.people.change_silently(store.people.get(volunteer_id), {}, events=[event])
     )

@@ -23,8 +23,8 @@ from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.contracts.volunteers import SignInChanged, SignInCodeIssued
 from shared.refusal import Invalid
-from shared.storage.outbox import OutboxEntry, fact
-from shared.storage.repeats import is_repeat
+from shared.storage.outbox import OutboxEntry, outbox_entry
+from shared.storage.repeats import is_retry
 
 _CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no easily confused characters
 _CODE_LENGTH = 10
@@ -88,7 +88,7 @@ def issue_sign_in_code(
             "organisation": organisation_name,
             "volunteer_id": volunteer_id,
         }
-        event = fact(SignInCodeIssued, volunteer_id, payload, at=at)
+        event = outbox_entry(SignInCodeIssued, volunteer_id, payload, at=at)
         stored_code: SignInCode = {"hash": hashed, "expires_at": expires_at, "by": issuer["_id"]}
         return context.store.people.change_silently(
             person, {"sign_in_code": stored_code}, events=[event]
@@ -126,7 +126,7 @@ def use_sign_in_code(number: str, code: str, new: str, *, address: str, context:
 def credential_changed_event(person: Volunteer, what: str, at: datetime) -> OutboxEntry:
     """Build the event that alerts the owner, at their previous email, to a credential change."""
     payload = {"volunteer_id": person["_id"], "what": what, "email_before": person["email"]}
-    return fact(SignInChanged, person["_id"], payload, at=at)
+    return outbox_entry(SignInChanged, person["_id"], payload, at=at)
 
 
 def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
@@ -134,7 +134,7 @@ def is_password_retry(person: Volunteer, new: str, store: Store) -> bool:
 
     Request bodies with secrets have no fingerprint, so the idempotency key alone is not enough.
     """
-    return is_repeat(person) and store.passwords.verify(new, person["password_hash"])
+    return is_retry(person) and store.passwords.verify(new, person["password_hash"])
 
 
 def replace_password(

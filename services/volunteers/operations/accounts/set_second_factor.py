@@ -17,7 +17,7 @@ from services.volunteers.store import Store
 from services.volunteers.store.second_factors import provisioning_uri
 from shared.auth import Identity
 from shared.refusal import Forbidden, Invalid
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class OneTimeCodeNeeded(Invalid):
@@ -74,7 +74,7 @@ def start_second_factor_setup(
 def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
     """Turn on two-step verification if the code is valid. Raises OneTimeCodeWrong, TooManyTries."""
     at, person = context.clock(), context.store.people.get(actor.volunteer_id)
-    if is_repeat(person):
+    if is_retry(person):
         return
     context.store.throttles.count("second factor", actor.volunteer_id, at=at)
 
@@ -112,7 +112,7 @@ def reset_second_factor(volunteer_id: str, *, actor: Identity, context: Context)
 def _remove(volunteer_id: str, actor: Identity, context: Context) -> Volunteer:
     def work(session: ClientSession) -> Volunteer:
         person = context.store.people.get(volunteer_id, session)
-        if not person.get("second_factor") or is_repeat(person):
+        if not person.get("second_factor") or is_retry(person):
             return person
         _notify_and_sign_out(person, actor, context, session)
         return context.store.people.change_silently(person, {"second_factor": None}, session)

@@ -4,7 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from shared.auth import Identity
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def sign_out(token: str, *, context: Context) -> None:
@@ -30,7 +30,7 @@ def sign_out_everywhere(*, actor: Identity, context: Context) -> None:
     """End all sessions of the actor."""
 
     def work(session: ClientSession) -> None:
-        if not is_repeat(context.store.people.get(actor.volunteer_id, session)):
+        if not is_retry(context.store.people.get(actor.volunteer_id, session)):
             context.store.sessions.end_all(actor.volunteer_id, context.clock(), session)
 
     context.store.transaction(work)

@@ -10,7 +10,7 @@ from services.volunteers.domain.records import Volunteer
 from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
 from shared.refusal import Conflict, Forbidden
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class IssuerVouches(Forbidden):
@@ -48,7 +48,7 @@ def vouch_for_password(volunteer_id: str, *, actor: Identity, context: Context) 
         actor.must_reach("coordinator", person["organisation_path"])
         if actor.volunteer_id == volunteer_id:
             raise VouchesForHerself()
-        if is_repeat(person):
+        if is_retry(person):
             return person
         roles.check_rank(context.store.people.get_actor(actor.volunteer_id), person)
         issuer = person.get("provisional_by")

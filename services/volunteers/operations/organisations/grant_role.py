@@ -11,7 +11,7 @@ from services.volunteers.domain.teams import NotActive
 from services.volunteers.operations.people.change_status import check_not_last_administrator
 from services.volunteers.store.records import retry_on_conflict
 from shared.auth import Identity
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,7 +38,7 @@ def grant_role(assignment: RoleAssignment, *, actor: Identity, context: Context)
         grantor = context.store.people.get_actor(actor.volunteer_id)
         roles.check_can_grant(grantor["grants"], assignment.role, organisation["path"])
         person = context.store.people.get(assignment.volunteer_id)
-        if is_repeat(person):
+        if is_retry(person):
             return person
         if person["status"] != "active":
             raise NotActive(name=person["name"])

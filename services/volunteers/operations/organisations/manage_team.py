@@ -15,7 +15,7 @@ from services.volunteers.store.records import changed_fields
 from shared.auth import Identity
 from shared.ids import command_id
 from shared.refusal import Invalid
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 class NoSuchLeader(Invalid):
@@ -75,7 +75,7 @@ def change_team(team_id: str, patch: TeamChanges, *, actor: Identity, context: C
         at = context.clock()
         team = context.store.teams.get(team_id, session)
         actor.must_reach("coordinator", team["organisation_path"])
-        if is_repeat(team):
+        if is_retry(team):
             return team
         if team["status"] != "active":
             if patch.get("status") != "active":

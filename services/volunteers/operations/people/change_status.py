@@ -8,7 +8,7 @@ from services.volunteers.domain.organisations import OrganisationClosed
 from services.volunteers.domain.records import Volunteer
 from services.volunteers.store import Store
 from shared.auth import Identity
-from shared.storage.repeats import is_repeat
+from shared.storage.repeats import is_retry
 
 
 def change_status(
@@ -27,7 +27,7 @@ def change_status(
         is_resigning = step == "left" and actor.volunteer_id == volunteer_id
         if not is_resigning:
             actor.must_reach("coordinator", person["organisation_path"])
-        if is_repeat(person):
+        if is_retry(person):
             return person
         if not is_resigning:
             roles.check_rank(context.store.people.get_actor(actor.volunteer_id, session), person)

@@ -26,7 +26,7 @@ from shared.people.details import PersonDetails
 from shared.people.matching import differences
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
-from shared.storage.names import letters
+from shared.storage.names import normalise_name
 
 
 class NoSuchTeam(Invalid):
@@ -173,8 +173,8 @@ class VolunteerImporter:
         if self._entered_by_name is None:
             self._entered_by_name = {}
             for person in self._store.import_lookups.entered_by_name(job["organisation_id"]):
-                self._entered_by_name.setdefault(letters(person["name"]), []).append(person)
-        return self._entered_by_name.get(letters(name), [])
+                self._entered_by_name.setdefault(normalise_name(person["name"]), []).append(person)
+        return self._entered_by_name.get(normalise_name(name), [])
 
     def _area(self, organisation_id: str) -> str | None:
         if organisation_id not in self._areas:

@@ -17,7 +17,7 @@ from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.ids import id_from, new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import Db
@@ -93,7 +93,7 @@ class Desk:
     def hear_corrections(self) -> None:
         handler = "hours.supersede_certificates"
         events = self.bank.events("hours_corrected")
-        found = settle(handler, self.bank.handlers[handler], events)
+        found = process_events(handler, self.bank.handlers[handler], events)
         assert found == [Done()] * len(events)
 
 
@@ -142,4 +142,4 @@ def _publish(bank: Bank) -> None:
     contract = CONTRACTS[ActivityPublished.type]
     event = new_event(contract, "x", data, event_id=new_id(), at=AT, request_id="")
     handler = "hours.keep_activity"
-    assert settle(handler, bank.handlers[handler], [event]) == [Done()]
+    assert process_events(handler, bank.handlers[handler], [event]) == [Done()]

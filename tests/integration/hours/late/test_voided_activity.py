@@ -3,7 +3,7 @@
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from tests.integration.hours.late.office import ACTIVITY, activity
 from tests.integration.hours.matrix import HER
@@ -17,7 +17,7 @@ def deliver(office, *states):
     name = "hours.keep_activity"
     for contract, data in states:
         event = new_event(contract(), "x", data, event_id=new_id(), at=at("18:00"), request_id="")
-        assert settle(name, office.bank.handlers[name], [event]) == [Done()]
+        assert process_events(name, office.bank.handlers[name], [event]) == [Done()]
 
 
 def minutes(office):

@@ -15,7 +15,7 @@ from shared.contracts import volunteers
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant, new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from tests.contracts.examples import EXAMPLES
 from tests.integration.hours.conftest import AT, Bank, organisation, person
 from tests.integration.hours.matrix import COUNTY, HER, OTHER, PATH, TOWN
@@ -38,7 +38,7 @@ def held(bank: Bank, name: str, end: datetime, status: str = "ended") -> None:
     }
     kind, handler = "activities.activity_changed", "hours.keep_activity"
     event = new_event(CONTRACTS[kind], "x", data, event_id=new_id(), at=AT, request_id="")
-    settle(handler, bank.handlers[handler], [event])
+    process_events(handler, bank.handlers[handler], [event])
 
 
 @pytest.fixture

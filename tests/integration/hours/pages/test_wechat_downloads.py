@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from shared.storage import downloads, endings
-from shared.web import revocation_cache as revocations
+from shared.storage import downloads, revocations
+from shared.web import revocation_cache
 from tests.integration.hours.late.office import APPROVER, PDF
 
 WECHAT = {"User-Agent": "Mozilla/5.0 (Linux; Android 14) Mobile MicroMessenger/8.0.50"}
@@ -56,7 +56,7 @@ def test_links_expire_and_only_the_latest_are_kept(counter, path, monkeypatch):
 
 
 def test_a_link_ends_with_its_owners_access(counter, path, monkeypatch):
-    monkeypatch.setattr(revocations, "RELOAD_SECONDS", 0)
+    monkeypatch.setattr(revocation_cache, "RELOAD_SECONDS", 0)
     link = counter.open(APPROVER).get(path, headers=WECHAT).location
     soon = (counter.bank.clock() + timedelta(seconds=1)).isoformat()
     ended = {
@@ -65,7 +65,7 @@ def test_a_link_ends_with_its_owners_access(counter, path, monkeypatch):
         "before": soon,
         "until": "2099-01-01T00:00Z",
     }
-    endings.keep(counter.bank.database, [ended])
+    revocations.save_revocations(counter.bank.database, [ended])
     assert counter.api.get(link).status_code == 404
-    counter.bank.database[endings.COLLECTION].delete_many({})
+    counter.bank.database[revocations.COLLECTION].delete_many({})
     assert counter.api.get(link).status_code == 200

@@ -9,7 +9,7 @@ from shared.contracts.activities_courses import CoursePassed
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import new_event
 from shared.ids import new_id
-from shared.messaging.batch import settle
+from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from tests.contracts.examples import AT, EXAMPLES
 from tests.integration.hours.matrix import HER, PATH, TOWN
@@ -27,19 +27,21 @@ def test_it_stands_among_her_trainings_whatever_comes_when(shop: Shop) -> None:
     handler = handlers(shop.bank.context)["hours.keep_training"]
     for order in permutations(states):
         shop.bank.database["trainings"].delete_many({})
-        assert settle("hours.keep_training", handler, [*order, *order]) == [Done()] * 6
+        assert process_events("hours.keep_training", handler, [*order, *order]) == [Done()] * 6
         [mine] = shop.ask("GET", "trainings/me").json["items"]
         assert (mine["title"], mine["minutes"], mine["revoked"]) == ("急救培训", 540, None)
         assert mine["content"] == "到课4/6节，获得急救证"
     taken = passed(revision=4, void=True)
-    settle("hours.keep_training", handler, [taken])
+    process_events("hours.keep_training", handler, [taken])
     [mine] = shop.ask("GET", "trainings/me").json["items"]
     assert "考勤更正后" in mine["revoked"]["reason"]
 
 
 def report(shop, **state):
     event = passed(organisation_id=TOWN, organisation_path=PATH, pass_id="7a" * 12, **state)
-    settle("hours.keep_training", handlers(shop.bank.context)["hours.keep_training"], [event])
+    process_events(
+        "hours.keep_training", handlers(shop.bank.context)["hours.keep_training"], [event]
+    )
     return shop.ask("GET", "trainings/me").json["items"][0]["status"]
 
 

@@ -8,14 +8,14 @@ import pytest
 from services.hours.domain.certificates.formatting import (
     format_date,
     format_duration,
+    format_gender,
     format_spans,
-    sex,
 )
 from services.hours.domain.certificates.labels import LABELS, PAGE_LABELS, format_times
 from services.hours.domain.certificates.numbers import (
     certificate_number,
+    encode_base32,
     format_code,
-    letters,
     parse_code,
     parse_number,
 )
@@ -54,7 +54,11 @@ def test_days_times_and_sexes() -> None:
         "2 times",
         "1",
     )
-    assert (sex("female", "zh"), sex("male", "en"), sex(None, "zh")) == ("女", "male", None)
+    assert (
+        format_gender("female", "zh"),
+        format_gender("male", "en"),
+        format_gender(None, "zh"),
+    ) == ("女", "male", None)
     night = datetime(2026, 5, 3, 14, 0, tzinfo=UTC)
     spans = [[night, night + timedelta(hours=4)]]
     assert format_spans(spans, ZONE, "zh") == ["22:00–次日02:00"]
@@ -80,7 +84,7 @@ def test_a_number_is_read_as_it_was_typed() -> None:
 
 
 def test_codes_are_read_in_groups_or_not() -> None:
-    code = letters(12345678901234567890, 16)
+    code = encode_base32(12345678901234567890, 16)
     assert len(code) == 16
     assert parse_code(format_code(code).lower()) == code
     assert parse_code("o1il") == "0111"

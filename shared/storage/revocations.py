@@ -25,7 +25,7 @@ INDEXES = [
 ]
 
 
-def keep(
+def save_revocations(
     database: Db, revocations: Iterable[JsonDict], session: ClientSession | None = None
 ) -> None:
     """Store the data of ``AccessEnded`` events. Idempotent and independent of order."""
