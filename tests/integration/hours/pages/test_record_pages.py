@@ -54,7 +54,7 @@ def test_a_training_of_many_is_recorded_at_once(counter: Counter) -> None:
     assert "Person 2: No one was found for “V999”" in page.html.select_one("#e-numbers").text
     assert form_of(page, "numbers")["numbers"].value.split() == ["Vaaa", "V999"]
     page = sent(form_of(page, "numbers"), numbers="Vaaa\nV333")
-    assert told(page) == "Record saved."
+    assert told(page) == "Training recorded."
     assert len(page.html.select("ul.rows > li")) == 2
 
 
@@ -69,7 +69,7 @@ def test_participants_pasted_by_name_are_previewed(counter: Counter) -> None:
     page = sent(form_of(page, "numbers"), numbers="#接龙\n急救\n1. 钱桂花")
     assert "Nothing is saved yet" in page.text
     assert "急救培训" not in browser.get(f"{RECORDS}/trainings").text
-    assert told(sent(form_of(page, "numbers"))) == "Record saved."
+    assert told(sent(form_of(page, "numbers"))) == "Training recorded."
 
 
 def test_an_evaluation_says_who_said_so(counter: Counter) -> None:
