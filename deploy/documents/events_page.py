@@ -50,7 +50,8 @@ def _consumers(name: str) -> list[str]:
 
 def _envelope() -> str:
     lines = inspect.getdoc(envelope) or ""
-    return f"## The envelope\n\n```text\n{lines}\n```\n"
+    fields = inspect.getsource(envelope.Event)
+    return f"## The envelope\n\n{lines}\n\n```python\n{fields}```\n"
 
 
 def _types() -> str:
