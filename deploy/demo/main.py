@@ -42,7 +42,7 @@ MIN_VOLUNTEERS = 60
     help="Where to write the JSON report.",
 )
 def command(volunteers: int, out: Path) -> None:
-    """Simulate a season on temporary servers and verify the hours.
+    """Simulate a season on temporary servers and verify it.
 
     Only the report is kept. Exits with 1 if a consistency check fails.
     """
