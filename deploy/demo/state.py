@@ -10,7 +10,7 @@ from deploy.demo.client import Client
 from deploy.demo.people import FakePerson
 from deploy.demo.programme import PlannedActivity
 from deploy.demo.progress import Phases
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.verify.readers import Databases
 from shared.json_types import JsonDict
 
@@ -100,7 +100,7 @@ class DemoState:
     """
 
     client: Client
-    clock: SimulatedClock
+    clock: RehearsalClock
     databases: Databases
     phases: Phases
     volunteers: int

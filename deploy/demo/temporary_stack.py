@@ -13,7 +13,7 @@ from rich.console import Console
 
 from deploy.demo.client import Client
 from deploy.demo.progress import Phases
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.demo.state import DemoState
 from deploy.local.banner import SignIn
 from deploy.local.first_people import ensure_initial_accounts
@@ -60,7 +60,7 @@ def open_demo_stack(
     """
     with tempfile.TemporaryDirectory(prefix="kindhours-demo-", ignore_cleanup_errors=True) as name:
         folder = Path(name)
-        clock = SimulatedClock(folder / "clock.json")
+        clock = RehearsalClock(folder / "clock.json")
         environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
         with Stack(folder, environment=environment, on_status=on_status) as stack:
             people = ensure_initial_accounts(stack)

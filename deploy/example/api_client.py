@@ -8,7 +8,7 @@ from threading import Lock
 from typing import Any, TypeVar
 
 from deploy.demo.client import Client
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.example.language import Language, translate
 from deploy.local.banner import SignIn
 from deploy.verify.readers import Databases
@@ -54,7 +54,7 @@ class ExampleClient:
     def __init__(
         self,
         client: Client,
-        clock: SimulatedClock,
+        clock: RehearsalClock,
         databases: Databases,
         accounts: Iterable[SignIn],
         today: datetime,

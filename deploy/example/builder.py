@@ -7,7 +7,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from deploy.demo.client import Client
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.demo.waiting import wait_for
 from deploy.example.activity_steps import Rota
 from deploy.example.api_client import THREADS, ExampleClient
@@ -41,7 +41,7 @@ class ExampleBuilder:
         self.now = datetime.now(ZoneInfo(os.environ.get("TIMEZONE") or "Asia/Shanghai"))
         self.today = midnight(self.now)
         begins = self.today - timedelta(days=_DAYS) + timedelta(hours=_MORNING)
-        self.clock = SimulatedClock(clock_file, begins)
+        self.clock = RehearsalClock(clock_file, begins)
 
     def build(
         self, stack: Stack, accounts: Sequence[SignIn], on_progress: ProgressCallback

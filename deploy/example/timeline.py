@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from datetime import datetime
 
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 
 Action = Callable[[], object]
 
@@ -18,7 +18,7 @@ class Timeline:
         """Schedule ``action`` for ``moment``."""
         self._actions.append((moment, action))
 
-    def play(self, clock: SimulatedClock, on_progress: Callable[[datetime], None]) -> None:
+    def play(self, clock: RehearsalClock, on_progress: Callable[[datetime], None]) -> None:
         """Advance the clock to each action and run it, reporting the time reached."""
         for moment, action in sorted(self._actions, key=lambda entry: entry[0]):
             clock.move_to(moment)

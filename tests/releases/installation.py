@@ -15,7 +15,7 @@ from pymongo import MongoClient
 from deploy.backup.contents import read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.backup.loader import load
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.banner import SignIn
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.nginx import RELAXED_RATE_LIMITS
@@ -72,7 +72,7 @@ def opened(release: Path, folder: Path) -> Iterator[Installation]:
     """The data of ``release`` in ``folder``, brought to today's format by the start itself."""
     about: dict[str, Any] = json.loads((release / "set.json").read_text())
     (folder / "secrets.json").write_text(json.dumps(about["secrets"]))
-    clock = SimulatedClock(folder / "clock.json", datetime.fromisoformat(about["now"]))
+    clock = RehearsalClock(folder / "clock.json", datetime.fromisoformat(about["now"]))
 
     def fill(mongo_uri: str) -> None:
         keys = parse_keys(about["secrets"]["BACKUP_KEYS"])

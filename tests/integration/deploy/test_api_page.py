@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 import pytest
 import requests
 
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.service_environment import ROOT
 from tests.integration.deploy.installed import Installed, install
 
@@ -100,7 +100,7 @@ def plain(output: str) -> list[str]:
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
     """`kindhours run`, with its data in ``var`` of the folder the road is walked in."""
     folder = tmp_path_factory.mktemp("api")
-    clock = SimulatedClock(folder / "clock.json")
+    clock = RehearsalClock(folder / "clock.json")
     (folder / "look.py").write_text(LOOK)
     programs = install(tmp_path_factory.mktemp("installed"))
     with Installed(programs, folder, KINDHOURS_CLOCK_FILE=str(clock.path)) as running:

@@ -3,13 +3,13 @@
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from deploy.demo.simulated_clock import SimulatedClock
+from deploy.demo.rehearsal_clock import RehearsalClock
 from shared.clock import create_clock
 from shared.settings import Settings
 
 
 def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
-    clock = SimulatedClock(tmp_path / "clock.json")
+    clock = RehearsalClock(tmp_path / "clock.json")
     service = create_clock(
         Settings("hours", "", "", "", "", "", clock_file=str(tmp_path / "clock.json"))
     )
@@ -21,7 +21,7 @@ def test_the_services_read_the_moment_it_was_put_to(tmp_path: Path) -> None:
 
 
 def test_it_never_goes_back(tmp_path: Path) -> None:
-    clock = SimulatedClock(tmp_path / "clock.json")
+    clock = RehearsalClock(tmp_path / "clock.json")
     clock.move_to(datetime.now(UTC) + timedelta(days=2))
     clock.move_to(datetime.now(UTC) + timedelta(days=1))
     assert clock.now() > datetime.now(UTC) + timedelta(days=1, hours=23)

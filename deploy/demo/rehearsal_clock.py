@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 
-class SimulatedClock:
+class RehearsalClock:
     """A clock that runs in real time and can be advanced, but not turned back.
 
     It starts now or at ``begins``. MongoDB's TTL indexes use the system clock, so a start in the
