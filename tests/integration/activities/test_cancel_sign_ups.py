@@ -24,13 +24,15 @@ def test_a_cancelled_activity_frees_everybody_and_says_why(office: Office, many:
 
 
 @pytest.mark.parametrize("after", [1, 2, 3])
-@pytest.mark.parametrize("moment", ["free", "save_many"])
+@pytest.mark.parametrize("moment", ["remove_busy_times", "save_many"])
 def test_a_cancellation_that_is_killed_goes_on(
     office: Office, many: Document, monkeypatch: pytest.MonkeyPatch, after: int, moment: str
 ) -> None:
     office.step(many, "cancel", {"reason": "台风"})
     events = office.publish_events()
-    owner = type(office.store.people) if moment == "free" else type(office.store.sign_ups)
+    owner = (
+        type(office.store.people) if moment == "remove_busy_times" else type(office.store.sign_ups)
+    )
     with monkeypatch.context() as dying:
         cut_off(dying, owner, moment, after)
         with pytest.raises(Killed):

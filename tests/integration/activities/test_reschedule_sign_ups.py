@@ -31,7 +31,7 @@ def test_a_change_of_time_reaches_everybody_once(office: Office, many: Document)
 
 @pytest.mark.parametrize(
     ("moment", "after"),
-    [("move", 1), ("move", 2), ("save_many", 1), ("save_many", 4)],
+    [("replace_busy_times", 1), ("replace_busy_times", 2), ("save_many", 1), ("save_many", 4)],
 )
 def test_a_change_that_is_killed_goes_on(
     office: Office, many: Document, monkeypatch: pytest.MonkeyPatch, after: int, moment: str
@@ -39,7 +39,9 @@ def test_a_change_that_is_killed_goes_on(
     moved = kept(many["shifts"][0]) | {"start": office.at(hours=50).isoformat()}
     office.change(many, shifts=[moved])
     events = office.publish_events()
-    owner = type(office.store.people) if moment == "move" else type(office.store.sign_ups)
+    owner = (
+        type(office.store.people) if moment == "replace_busy_times" else type(office.store.sign_ups)
+    )
     with monkeypatch.context() as dying:
         cut_off(dying, owner, moment, after)
         with pytest.raises(Killed):

@@ -45,8 +45,8 @@ class Phone:
 
 
 def words(synced: SyncResult) -> list[str]:
-    return [word(one.outcome) for one in synced.settled]
+    return [word(one.outcome) for one in synced.results]
 
 
 def word(outcome: Outcome) -> str:
-    return type(outcome.refusal).__name__ if outcome.refusal else outcome.word
+    return type(outcome.refusal).__name__ if outcome.refusal else outcome.status

@@ -46,8 +46,8 @@ def test_arriving_twice_changes_nothing(office: Office) -> None:
     site.later(minutes=3)
     again = phone.send()
     assert words(first) == words(again) == ["done"] * 3
-    assert [one.outcome.attendance for one in again.settled] == [
-        one.outcome.attendance for one in first.settled
+    assert [one.outcome.attendance for one in again.results] == [
+        one.outcome.attendance for one in first.results
     ]
     assert state(office.store.database) == before
 
@@ -72,8 +72,8 @@ def test_her_own_check_in_stands(office: Office) -> None:
     mine = site.come(site.people[0])
     synced = phone.send()
     assert words(synced) == ["repeated"]
-    assert synced.settled[0].outcome.attendance == {
-        **synced.settled[0].outcome.attendance, "attendance_id": mine["attendance_id"]
+    assert synced.results[0].outcome.attendance == {
+        **synced.results[0].outcome.attendance, "attendance_id": mine["attendance_id"]
     }  # fmt: skip
     site.later(minutes=30)
     site.go(site.people[0])
