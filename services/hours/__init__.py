@@ -1,0 +1,1 @@
+"""The hours service: volunteer hours, time credits, certificates and rewards."""

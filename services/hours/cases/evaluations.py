@@ -2,6 +2,9 @@
 
 Order 67, articles 10 and 11, requires a dated record within ten working days of the activity.
 Beneficiaries have no account, so an organiser enters their evaluation and their name.
+
+A case is one record in a submit-and-decide workflow (see shared.cases). Order 67 is China's
+regulation on volunteer service records and certificates.
 """
 
 from datetime import date, timedelta
@@ -34,8 +37,9 @@ _MAX_ACTIVITIES = 200
 def _prepare_evaluation(case: Case) -> None:
     """Validate a new evaluation and add its activity details and due date.
 
-    Raises NoSuchActivity, OutOfScope, AboutOneself, NoSuchVolunteer, SpeakerMissing, NotOverYet,
-    WasNotThere, AlreadyEvaluated.
+    Raises NoSuchActivity, OutOfScope, AboutOneself (the caller is the subject), NoSuchVolunteer,
+    SpeakerMissing (the beneficiary is not named), NotOverYet, WasNotThere (no recorded attendance),
+    AlreadyEvaluated.
     """
     store, values = case.context.store, case.typed
     activity = store.copies.activity(values["activity_id"])

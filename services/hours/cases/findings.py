@@ -1,5 +1,8 @@
 """Review of anomalies (possible fraud): an uninvolved coordinator dismisses the anomaly, or freezes
 wallets during an investigation.
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review. A case
+is one record in a submit-and-decide workflow (see shared.cases).
 """
 
 from services.hours.cases.freezes import FREEZES

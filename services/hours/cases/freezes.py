@@ -1,6 +1,9 @@
 """Wallet freezes, which block spending but not earning during an investigation.
 
 The coordinator who froze a wallet cannot unfreeze it.
+
+A purse is a time-credit wallet. A case is one record in a submit-and-decide workflow (see
+shared.cases).
 """
 
 from typing import Any
@@ -53,7 +56,8 @@ def _unfreeze(case: Case) -> None:
 def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: Any) -> Document:
     """Unfreeze a volunteer's wallet.
 
-    Raises NoSuchVolunteer, OutOfScope, OwnPurse, FrozeItHerself, NotFrozen.
+    Raises NoSuchVolunteer, OutOfScope, OwnPurse, FrozeItHerself (the caller froze the wallet),
+    NotFrozen.
     """
     person = _get_wallet_owner(volunteer_id, by, context)
     [step] = FREEZES.steps

@@ -2,6 +2,10 @@
 
 The entry is held until an uninvolved coordinator decides. It is then either reversed or released to
 become final.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. Public notice is the
+period in which members can object to credited hours before they become final. A case is one record
+in a submit-and-decide workflow (see shared.cases).
 """
 
 from typing import Any
@@ -32,8 +36,9 @@ from shared.web.problems import language
 def _open_objection(case: Case) -> Record | None:
     """Hold the entry and notify its volunteer of the reason, without naming the objector.
 
-    A second objection by the same person to the same entry returns the first. Raises NoSuchJournal,
-    OwnLine, NotOfTheOrganisation, NotInNotice.
+    A second objection by the same person to the same entry returns the first.
+
+    Raises NoSuchJournal, OwnLine (the caller's own entry), NotOfTheOrganisation, NotInNotice.
     """
     store, key = case.context.store, case.record["journal_id"]
     case.record["_id"] = id_from("objection", key, case.by.volunteer_id)

@@ -1,4 +1,7 @@
-"""Counts of the items awaiting a user's decision, by kind."""
+"""Counts of the items awaiting a user's decision, by kind.
+
+A case is one record in a submit-and-decide workflow (see shared.cases).
+"""
 
 from dataclasses import dataclass
 

@@ -1,6 +1,9 @@
 """A volunteer's honours and training records (Order 67, articles 8 and 9).
 
 A record made in error is revoked, not deleted.
+
+A case is one record in a submit-and-decide workflow (see shared.cases). Order 67 is China's
+regulation on volunteer service records and certificates.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -73,7 +76,10 @@ def revocation_steps(then: Callable[[Case], None] | None = None) -> tuple[Step, 
 
 
 def get_subject(case: Case) -> Document:
-    """Return the volunteer the record is about. Raises AboutOneself, NoSuchVolunteer."""
+    """Return the volunteer the record is about.
+
+    Raises AboutOneself (the caller is the subject), NoSuchVolunteer.
+    """
     volunteer_id = case.typed["volunteer_id"]
     if volunteer_id == case.by.volunteer_id:
         raise AboutOneself(field="volunteer_id")

@@ -1,4 +1,7 @@
-"""Applications for a star rating, used where the rule ``stars_on_application`` is on."""
+"""Applications for a star rating, used where the rule ``stars_on_application`` is on.
+
+A case is one record in a submit-and-decide workflow (see shared.cases).
+"""
 
 from dataclasses import replace
 

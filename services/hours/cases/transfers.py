@@ -3,6 +3,9 @@
 A volunteer requests a transfer, which is the consent the 2012 practice requires, and the receiving
 organisation decides. After a merger or dissolution (a succession) the successor certifies
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
+
+A case is one record in a submit-and-decide workflow (see shared.cases). Custody is the right to
+certify a volunteer's recorded hours.
 """
 
 from typing import Any
@@ -28,7 +31,8 @@ from shared.storage.repeats import is_retry
 def _prepare_transfer(case: Case) -> Record | None:
     """Validate a new transfer request.
 
-    Raises ToItself, NoSuchOrganisation, ReceiverClosed, TransferAsked, NotActive.
+    Raises ToItself (source and receiver are the same), NoSuchOrganisation, ReceiverClosed,
+    TransferAsked (one is already pending), NotActive.
     """
     copies, volunteer_id = case.context.store.copies, case.by.volunteer_id
     from_id, to_id = case.record["from_id"], case.record["to_id"]
@@ -133,7 +137,8 @@ TRANSFERS = Kind(
 def _prepare_succession(case: Case) -> None:
     """Record a successor. The caller must administer both organisations.
 
-    Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle.
+    Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
+    cycle of successors).
     """
     store, from_id, to_id = case.context.store, case.record["from_id"], case.record["to_id"]
     if from_id == to_id:

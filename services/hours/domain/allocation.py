@@ -2,6 +2,8 @@
 
 The postings are the difference between the minutes that count now and those already credited. The
 order in which claims arrive does not affect the result (counting.py).
+
+A claim is one attendance's time, submitted for crediting.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -38,6 +40,8 @@ class Posting(NamedTuple):
 
 
 class Allocation(NamedTuple):
+    """The ledger changes for one volunteer, and the over-limit days that they affect."""
+
     postings: list[Posting]
     turnouts: dict[Session, int]
     """Change in the volunteer's attendance count per session: 1 or -1."""
@@ -50,11 +54,11 @@ def allocate(
     days: DailyLimits,
     again: Collection[str] = (),
 ) -> Allocation:
-    """Return the postings that apply ``changes`` (None removes a claim) and recount the attendances
-    in ``again``.
+    """Return the postings that apply ``changes`` (claims by attendance id; None removes one).
 
-    ``standing`` must hold the volunteer's credited claims within twice REACH of all of these,
-    because a claim's count depends on the others within REACH of it.
+    ``standing`` holds the claims already credited, ``days`` the daily limits, and ``again`` the ids
+    of unchanged attendances to recount. ``standing`` must cover twice REACH around every change and
+    recount, because a claim's minutes depend on the others within REACH of it.
     """
     if not standing and len(changes) == 1:
         [new] = changes.values()

@@ -1,4 +1,8 @@
-"""Compare incoming claims with existing journals to find duplicates, overlaps and corrections."""
+"""Compare incoming claims with existing journals to find duplicates, overlaps and corrections.
+
+A claim is one attendance's time, submitted for crediting. A journal is one hours ledger entry: a
+credit of minutes or its reversal.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,8 @@
-"""Claims: the time that the latest revision of an attendance submits for crediting."""
+"""Build claims, the input of the hours calculation, from attendance events.
+
+A claim is one attendance (check-in to check-out), clipped to its shift and paired with the hour
+rules that apply. Crediting a claim writes a journal, which is one entry in the hours ledger.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

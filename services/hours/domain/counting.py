@@ -3,6 +3,8 @@
 Where claims overlap, the earlier check-in gets the minutes, so no minute counts twice and the
 result depends only on the set of claims. A claim too short for its shift takes nothing from others.
 The daily limit is also applied in check-in order.
+
+A claim is one attendance's time, submitted for crediting.
 """
 
 from bisect import bisect_left, bisect_right, insort

@@ -2,6 +2,8 @@
 
 A claim belongs to the local date of its check-in. Service for all organisations counts towards the
 day's total; minutes beyond the limit of the claim's own organisation are held for approval.
+
+A claim is one attendance's time, submitted for crediting.
 """
 
 from collections.abc import Mapping

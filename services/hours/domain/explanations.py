@@ -2,6 +2,8 @@
 
 Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited
 09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from datetime import date, tzinfo

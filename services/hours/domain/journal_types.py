@@ -1,4 +1,8 @@
-"""The stored form of an hours journal and its parts."""
+"""The stored form of a journal: one double-entry record in the volunteer hours ledger.
+
+A journal either credits the minutes of one attendance (check-in to check-out) to a volunteer, or
+reverses such a credit.
+"""
 
 from datetime import datetime
 from typing import Literal, NotRequired, TypedDict
@@ -47,7 +51,7 @@ class Evidence(TypedDict):
 
 
 class AttendanceSnapshot(TypedDict):
-    """The attendance details that a claim copies into each of its journals."""
+    """The attendance details copied into each of its journals."""
 
     attendance_id: str
     attendance_revision: int
@@ -63,14 +67,14 @@ class AttendanceSnapshot(TypedDict):
     shift_end: datetime
     check_in_at: datetime
     check_out_at: datetime
-    checked_in_by: str  # the method, not a person
-    checked_out_by: str
+    checked_in_by: str  # the check-in method, not a person
+    checked_out_by: str  # the check-out method
     recorded_by: str | None  # id of the staff member who entered the times
     void: bool
     reason: str | None  # why it was corrected, voided or reversed
     window: Window
     volume: int  # UTC month of the check-in (202605); keeps recent writes together in the index
-    day: int  # start of the session, in minutes since 1970
+    day: int  # not a date: the shift's start on the day attended, in minutes since 1970
     rules: RulesSnapshot
     evidence: NotRequired[Evidence]  # back-entries only
 

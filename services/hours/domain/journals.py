@@ -2,6 +2,9 @@
 
 An attendance's journals form a chain, numbered from 0 in their ids: credit, reversal, credit… Only
 the last can be an active (unreversed) credit, so an attendance never counts twice.
+
+A claim is one attendance's time, submitted for crediting. A journal is one hours ledger entry: a
+credit of minutes or its reversal.
 """
 
 from collections.abc import Iterable

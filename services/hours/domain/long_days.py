@@ -1,4 +1,7 @@
-"""Summarise days over a volunteer's daily limit ("long days") and the approval they need."""
+"""Summarise days over a volunteer's daily limit ("long days") and the approval they need.
+
+A claim is one attendance's time, submitted for crediting.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import date

@@ -1,4 +1,7 @@
-"""Recalculate the claims of active credits under changed rules."""
+"""Recalculate the claims of active credits under changed rules.
+
+A claim is one attendance's time, submitted for crediting.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace

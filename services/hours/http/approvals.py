@@ -1,4 +1,7 @@
-"""API routes to list and decide extra hours (hours over the daily limit)."""
+"""API routes to list and decide extra hours (hours over the daily limit).
+
+A long day is a day on which a volunteer exceeded the daily limit on hours.
+"""
 
 from datetime import date
 from typing import Any
@@ -27,6 +30,8 @@ class LongDayBody(Input):
 
 
 class Decided(Schema):
+    """One approver's decision on a day's extra hours."""
+
     decision = fields.String()
     stage = fields.Integer()
     minutes = fields.Integer(
@@ -48,6 +53,8 @@ class Part(Schema):
 
 
 class LongDay(Schema):
+    """A day on which a volunteer exceeded the daily limit, with its approval status."""
+
     volunteer_id = fields.String()
     name = fields.String(allow_none=True)
     date = fields.String()
@@ -65,6 +72,8 @@ class LongDay(Schema):
 
 
 class LongDays(Schema):
+    """A page of days over the daily limit."""
+
     items = fields.List(fields.Nested(LongDay()))
     next_cursor = fields.String(allow_none=True)
 

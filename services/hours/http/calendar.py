@@ -18,6 +18,8 @@ _DATE_RANGE = validate.Range(min=date(2017, 1, 1), max=date(2100, 12, 31))
 
 
 class DayArgs(Input):
+    """The date of a calendar exception."""
+
     day = fields.Date(required=True, validate=_DATE_RANGE)
 
 
@@ -29,12 +31,16 @@ class DayBody(DayArgs):
 
 
 class DayOut(Schema):
+    """A holiday, make-up working day or local exception."""
+
     day = fields.Date()
     working = fields.Boolean()
     reason = fields.String(allow_none=True)
 
 
 class Year(Schema):
+    """A year's exceptions to the Monday-to-Friday week."""
+
     year = fields.Integer()
     announced = fields.Boolean()
     warning = fields.String(allow_none=True)

@@ -48,6 +48,8 @@ class IssuerBody(Input):
 
 
 class IssuerAnswer(Schema):
+    """An organisation's saved signatories and contact details."""
+
     organisation_id = fields.String(attribute="_id")
     name = fields.String(allow_none=True)
     responsible = fields.String()
@@ -58,6 +60,8 @@ class IssuerAnswer(Schema):
 
 
 class Signatories(Schema):
+    """The issuer's name, responsible person, handling officer and contact, as printed."""
+
     name = fields.String()
     responsible = fields.String()
     handler = fields.String()
@@ -95,10 +99,14 @@ class CertificatesMade(Schema):
 
 
 class CertificatesAnswer(CertificatesMade):
+    """A page of certificates."""
+
     next_cursor = fields.String(allow_none=True)
 
 
 class Person(Schema):
+    """The certificate's holder."""
+
     name = fields.String()
     sex = fields.String(allow_none=True)
     number = fields.String()
@@ -137,6 +145,8 @@ class PrintedFacts(Schema):
 
 
 class CheckAnswer(Schema):
+    """The result of verifying a certificate."""
+
     state = fields.String(
         metadata={"description": ("stands (valid), superseded, revoked or unknown")}
     )
@@ -145,6 +155,8 @@ class CheckAnswer(Schema):
 
 
 class KeyAnswer(Schema):
+    """An organisation's public signing key."""
+
     key_id = fields.String()
     organisation_id = fields.String()
     name = fields.String(allow_none=True)

@@ -1,4 +1,7 @@
-"""API routes for time credits: wallets, statements, and irreversible donations and transfers."""
+"""API routes for time credits: wallets, statements, and irreversible donations and transfers.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering.
+"""
 
 from typing import Any
 

@@ -1,4 +1,8 @@
-"""Request and response schemas for time credits. Amounts are whole minutes."""
+"""Request and response schemas for time credits. Amounts are whole minutes.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering. A purse is a
+time-credit wallet.
+"""
 
 from marshmallow import Schema, fields
 
@@ -52,6 +56,8 @@ class TeamPurse(Sums):
 
 
 class Purse(Sums):
+    """A volunteer's wallet."""
+
     volunteer_id = fields.String()
     cap_minutes = fields.Integer(allow_none=True)
     redeem_from = fields.Integer(
@@ -61,6 +67,8 @@ class Purse(Sums):
 
 
 class OrganisationPurses(Schema):
+    """The balances of an organisation's donation, reward and expiry wallets."""
+
     organisation_id = fields.String()
     pool = fields.Integer(metadata={"description": "Minutes donated to the organisation."})
     shop = fields.Integer(metadata={"description": "Minutes spent on its rewards."})
@@ -80,5 +88,7 @@ class CurrencyLine(Schema):
 
 
 class CurrencyStatement(Schema):
+    """A page of wallet transactions."""
+
     items = fields.List(fields.Nested(CurrencyLine()))
     next_cursor = fields.String(allow_none=True)

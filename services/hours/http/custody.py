@@ -14,6 +14,8 @@ _MAX_PAGE_SIZE = 200
 
 
 class Custody(Schema):
+    """A transfer or merger, which passes the right to certify hours to another organisation."""
+
     transfer_id = fields.String(attribute="_id")
     kind = fields.String()
     volunteer_id = fields.String()

@@ -1,4 +1,7 @@
-"""API routes to list, scan for and resolve anomalies (findings)."""
+"""API routes to list, scan for and resolve anomalies (findings).
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from flask_smorest import Blueprint
 

@@ -1,4 +1,7 @@
-"""Request and response schemas for anomalies (findings)."""
+"""Request and response schemas for anomalies (findings).
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from marshmallow import Schema, fields, validate
 
@@ -19,12 +22,16 @@ class FindingArgs(CursorArgs):
 
 
 class Concerned(Schema):
+    """A person involved in an anomaly."""
+
     volunteer_id = fields.String()
     name = fields.String(allow_none=True)
     number = fields.String(allow_none=True)
 
 
 class Explanation(Schema):
+    """An anomaly's description in Chinese and English."""
+
     zh = fields.String()
     en = fields.String()
 
@@ -68,20 +75,28 @@ class Finding(Schema):
 
 
 class EvidenceLine(Schema):
+    """An hour entry that an anomaly is based on."""
+
     journal_id = fields.String()
     activity_title = fields.String()
     check_in_at = Instant()
 
 
 class FindingInFull(Finding):
+    """An anomaly with its evidence."""
+
     journals = fields.List(fields.Nested(EvidenceLine()))
 
 
 class Findings(Schema):
+    """A page of anomalies."""
+
     items = fields.List(fields.Nested(Finding()))
     next_cursor = fields.String(allow_none=True)
     looked_at = Instant(allow_none=True, metadata={"description": "When the detectors last ran."})
 
 
 class Asked(Schema):
+    """The acknowledgement of a scan request."""
+
     asked_at = Instant()

@@ -13,6 +13,8 @@ from shared.web.schemas import Instant
 
 
 class Freeze(Schema):
+    """A block on spending from a volunteer's wallet."""
+
     freeze_id = fields.String(attribute="_id")
     volunteer_id = fields.String()
     reason = fields.String()

@@ -1,4 +1,7 @@
-"""API route to reverse hours credited in error."""
+"""API route to reverse hours credited in error.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from typing import Any
 

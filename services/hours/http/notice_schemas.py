@@ -1,4 +1,8 @@
-"""Request and response schemas for public notices, objections and statutory deadlines."""
+"""Request and response schemas for public notices, objections and statutory deadlines.
+
+Public notice is the period in which members can object to credited hours before they become final.
+A duty is a pending staff task with a statutory deadline.
+"""
 
 from marshmallow import Schema, fields
 
@@ -28,11 +32,15 @@ class NoticeLine(Schema):
 
 
 class Notice(Schema):
+    """A page of hour entries on public notice."""
+
     items = fields.List(fields.Nested(NoticeLine()))
     next_cursor = fields.String(allow_none=True)
 
 
 class Objection(Schema):
+    """An objection to an hour entry on public notice."""
+
     objection_id = fields.String(attribute="_id")
     journal_id = fields.String()
     activity_id = fields.String()
@@ -68,6 +76,8 @@ class Duty(Schema):
 
 
 class Duties(Schema):
+    """The list of pending tasks with deadlines."""
+
     items = fields.List(fields.Nested(Duty()))
     late = fields.Integer()
     more = fields.Boolean()

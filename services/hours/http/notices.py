@@ -1,4 +1,8 @@
-"""API routes for public notices, objections and statutory deadlines."""
+"""API routes for public notices, objections and statutory deadlines.
+
+Public notice is the period in which members can object to credited hours before they become final.
+A duty is a pending staff task with a statutory deadline.
+"""
 
 from typing import Any
 

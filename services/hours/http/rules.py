@@ -23,6 +23,8 @@ class RulesArgs(Input):
 
 
 class HistoryArgs(CursorArgs):
+    """The organisation whose rule changes to list, with pagination."""
+
     organisation_id = Id(required=True)
 
 
@@ -35,6 +37,8 @@ class RulesBody(Input):
 
 
 class Source(Schema):
+    """The organisation that set a rule's value, and the dates it applies."""
+
     organisation_id = fields.String()
     name = fields.String(allow_none=True)
     inherited = fields.Boolean()
@@ -44,12 +48,16 @@ class Source(Schema):
 
 
 class Rule(Schema):
+    """One rule's value and its source."""
+
     key = fields.String()
     value = fields.Raw(metadata={"description": "Minutes unless the name says otherwise."})
     source = fields.Nested(Source(), allow_none=True)
 
 
 class RulesInForce(Schema):
+    """The rules that apply to an organisation on a date."""
+
     organisation_id = fields.String()
     date = fields.Date()
     version = fields.String()
@@ -57,6 +65,8 @@ class RulesInForce(Schema):
 
 
 class Mark(Schema):
+    """Who confirmed or withdrew a rule change, and when."""
+
     by = fields.String()
     at = Instant()
 
@@ -79,6 +89,8 @@ class Row(Schema):
 
 
 class History(Schema):
+    """A page of rule changes."""
+
     items = fields.List(fields.Nested(Row()))
     next_cursor = fields.String(allow_none=True)
 

@@ -29,11 +29,15 @@ class ReverseBody(Input):
 
 
 class NextStar(Schema):
+    """The next star rating that the volunteer can reach."""
+
     star = fields.Integer()
     minutes = fields.Integer(metadata={"description": "Minutes still needed to reach it."})
 
 
 class Balance(Schema):
+    """A volunteer's total hours, attendances and star rating."""
+
     volunteer_id = fields.String()
     minutes = fields.Integer()
     back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
@@ -90,11 +94,15 @@ class Line(Schema):
 
 
 class Statement(Schema):
+    """A page of a volunteer's hour entries."""
+
     items = fields.List(fields.Nested(Line()))
     next_cursor = fields.String(allow_none=True)
 
 
 class Sums(Schema):
+    """Total minutes and attendances."""
+
     minutes = fields.Integer()
     back_minutes = fields.Integer(metadata={"description": "Minutes that are back-entries."})
     attendances = fields.Integer()
@@ -111,5 +119,7 @@ class TotalLine(Sums):
 
 
 class Totals(Schema):
+    """Totals by month or organisation, and their grand total."""
+
     items = fields.List(fields.Nested(TotalLine()))
     total = fields.Nested(Sums())

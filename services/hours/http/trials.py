@@ -1,4 +1,7 @@
-"""API routes for rule simulations: dry runs on a past period that a second person can apply."""
+"""API routes for rule simulations: dry runs on a past period that a second person can apply.
+
+A simulation is called a trial in storage and in the API.
+"""
 
 from typing import Any
 
@@ -44,14 +47,20 @@ class ApplyBody(Input):
 
 
 class TrialsArgs(CursorArgs):
+    """The organisation whose simulations to list, with pagination."""
+
     organisation_id = Id(required=True)
 
 
 class TableArgs(Input):
+    """Options for downloading a simulation's results."""
+
     format = fields.String(load_default="xlsx", validate=validate.OneOf(tuple(_TYPES)))
 
 
 class Applied(Schema):
+    """Who applied a simulation, when and why, and its effect on hours."""
+
     by = fields.String()
     at = Instant()
     reason = fields.String()
@@ -81,11 +90,15 @@ class Trial(Schema):
 
 
 class Trials(Schema):
+    """A page of simulations."""
+
     items = fields.List(fields.Nested(Trial()))
     next_cursor = fields.String(allow_none=True)
 
 
 class TrialLine(Schema):
+    """One volunteer's minutes before and after the simulated change."""
+
     volunteer_id = fields.String()
     name = fields.String(allow_none=True)
     number = fields.String(allow_none=True)
@@ -96,6 +109,8 @@ class TrialLine(Schema):
 
 
 class TrialLines(Schema):
+    """A page of per-volunteer results."""
+
     items = fields.List(fields.Nested(TrialLine()))
     next_cursor = fields.String(allow_none=True)
 

@@ -1,0 +1,1 @@
+"""Use cases of the hours service that change data."""

@@ -1,4 +1,9 @@
-"""Compute the postings for several volunteers' claims, allowing for approved extra hours."""
+"""Compute the postings for several volunteers' claims, allowing for approved extra hours.
+
+A claim is one attendance's time, submitted for crediting. A posting is the credit or reversal that
+one attendance needs; an allocation is all the postings for one volunteer. A long day is a day on
+which a volunteer exceeded the daily limit on hours.
+"""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace

@@ -2,6 +2,8 @@
 
 Checked-in hours need nothing here: the activities service publishes a revision of each attendance.
 A back-entry reversed here is flagged ``voided``, so a restore leaves other reversals alone.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
 """
 
 from collections.abc import Sequence

@@ -2,6 +2,10 @@
 
 Idempotent: journals store each attendance's revision, so duplicates and older revisions are
 ignored.
+
+A claim is one attendance's time, submitted for crediting. A journal is one hours ledger entry: a
+credit of minutes or its reversal. A posting is the credit or reversal that one attendance needs; an
+allocation is all the postings for one volunteer.
 """
 
 from collections import defaultdict

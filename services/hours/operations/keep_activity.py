@@ -1,4 +1,7 @@
-"""Replicate activities from events, for use in certificates and deadlines."""
+"""Replicate activities from events, for use in certificates and deadlines.
+
+A replica is this service's local copy of another service's record.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

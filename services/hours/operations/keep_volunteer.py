@@ -1,4 +1,7 @@
-"""Replicate volunteers and their registration dates from the volunteers service's events."""
+"""Replicate volunteers and their registration dates from the volunteers service's events.
+
+A replica is this service's local copy of another service's record.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -1,4 +1,8 @@
-"""Post allocations to the hours ledger: write journals, update accounts and publish events."""
+"""Post allocations to the hours ledger: write journals, update accounts and publish events.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A posting is the credit or
+reversal that one attendance needs; an allocation is all the postings for one volunteer.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

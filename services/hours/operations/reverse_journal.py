@@ -1,4 +1,7 @@
-"""Reverse an incorrect credit and recount any credits that overlapped it."""
+"""Reverse an incorrect credit and recount any credits that overlapped it.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from datetime import datetime
 
@@ -25,8 +28,10 @@ from shared.storage.repeats import is_retry
 def reverse_journal(key: str, reason: str, *, by: Identity, context: Context) -> Journal:
     """Write and return the reversal of the credit ``key``.
 
-    A later correction of the attendance credits it again. Raises NoSuchJournal, OutOfScope,
-    OwnHours, NotACredit, AlreadyReversed.
+    A later correction of the attendance credits it again.
+
+    Raises NoSuchJournal, OutOfScope, OwnHours (the hours are the caller's), NotACredit,
+    AlreadyReversed.
     """
 
     def write(session: ClientSession) -> Journal:

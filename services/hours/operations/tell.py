@@ -2,6 +2,8 @@
 
 Thousands are built per second, so they are not validated individually; a test checks each kind
 against its contract.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections.abc import Mapping

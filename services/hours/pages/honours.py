@@ -23,6 +23,7 @@ def star_pages(context: Context) -> Pages:
     @routes.get("")
     @allow("volunteer")
     def mine() -> Response:
+        """Show the caller's star rating."""
         return _render_stars(Form(), context)
 
     @routes.post("/apply")

@@ -1,4 +1,7 @@
-"""The page /hours/long-days: a volunteer's hours over the daily limit and their approval status."""
+"""The page /hours/long-days: a volunteer's hours over the daily limit and their approval status.
+
+A long day is a day on which a volunteer exceeded the daily limit on hours.
+"""
 
 from flask import Response
 

@@ -1,4 +1,7 @@
-"""The "My hours" pages: balance, monthly chart, statement and the history of each entry."""
+"""The "My hours" pages: balance, monthly chart, statement and the history of each entry.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Pages under /notice: hours on public notice, and objections to them."""
+"""Pages under /notice: hours on public notice, and objections to them.
+
+Public notice is the period in which members can object to credited hours before they become final.
+"""
 
 from flask import Response, request
 

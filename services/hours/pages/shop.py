@@ -1,4 +1,7 @@
-"""Pages under /shop, where volunteers redeem time credits for rewards and cancel reservations."""
+"""Pages under /shop, where volunteers redeem time credits for rewards and cancel reservations.
+
+An offer is a reward that volunteers can buy with time credits.
+"""
 
 from typing import Any
 

@@ -1,6 +1,8 @@
 """Time credit pages under /hours/currency: wallet, statement, donations and transfers.
 
 Gifts cannot be undone, so each has a confirmation page that names the recipient.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering.
 """
 
 from collections.abc import Callable

@@ -9,6 +9,8 @@ journals                   number of lines; changes on every write, so that conc
 attendances                number of attendances (人次)
 star                       volunteer accounts: the highest star rating announced
 organisation_id, month     issuing accounts only
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

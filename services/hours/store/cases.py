@@ -10,6 +10,8 @@ freezes            volunteer_id, reason, lifted (None while in force)
 
 All have _id, organisation_id, organisation_path, volunteer_id, by, at, status, outbox and commands.
 Each transition stores its actor, time and input in its own field.
+
+Custody is the right to certify a volunteer's recorded hours.
 """
 
 from collections.abc import Sequence

@@ -1,7 +1,11 @@
 """The ``journals`` collection: the append-only hours ledger.
 
 The collection also holds the hash-chain blocks, of kind "page" (domain/ledger/blocks.py).
-The ``outbox`` of a block carries the events of its journals until they are published; no state.
+The ``outbox`` of a block carries the events of its journals until they are published.
+
+A claim is one attendance's time, submitted for crediting. A journal is one hours ledger entry: a
+credit of minutes or its reversal. A volume is the UTC month of the check-in (202605), by which the
+ledger is indexed.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

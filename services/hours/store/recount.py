@@ -2,6 +2,8 @@
 
 MongoDB does the sorting, on disk if necessary, so memory holds only one volunteer's journals and
 the totals per organisation and month.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections import defaultdict

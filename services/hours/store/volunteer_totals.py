@@ -1,4 +1,8 @@
-"""Sum one volunteer's journals by month or by recording organisation."""
+"""Sum one volunteer's journals by month or by recording organisation.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A volume is the UTC month
+of the check-in (202605), by which the ledger is indexed.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta

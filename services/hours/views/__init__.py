@@ -1,0 +1,1 @@
+"""Read models of the hours service, shared by its API and pages."""

@@ -1,4 +1,7 @@
-"""Authorise and log reads of a person's hours (order 67, article 17)."""
+"""Authorise and log reads of a person's hours (order 67, article 17).
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from collections.abc import Iterable
 

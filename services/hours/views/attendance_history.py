@@ -1,4 +1,7 @@
-"""Read the history of one attendance: its credits, reversals, objections and corrections."""
+"""Read the history of one attendance: its credits, reversals, objections and corrections.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from typing import Any
 

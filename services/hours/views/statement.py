@@ -1,4 +1,7 @@
-"""Build a volunteer's hours statement: one entry per journal, each with an explanation."""
+"""Build a volunteer's hours statement: one entry per journal, each with an explanation.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from datetime import datetime, tzinfo
 from typing import Any, Final

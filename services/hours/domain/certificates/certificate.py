@@ -14,6 +14,8 @@ attendances    ids of the certified attendances
 text, key_id   the signed text and the id of its signing key
 superseded_at  when one of its credits was reversed, or None
 revoked        None, or {at, by, reason}
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections.abc import Mapping, Sequence

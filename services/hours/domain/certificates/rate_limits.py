@@ -7,7 +7,10 @@ from shared.refusal import TooMany
 
 
 class RateLimit(NamedTuple):
-    """A maximum number of attempts per time window; ``wrong`` is the cost of a wrong guess."""
+    """A limit of ``most`` attempts per ``seconds``.
+
+    ``refusal`` is the error raised beyond it; ``wrong`` is what a wrong guess costs, in attempts.
+    """
 
     name: str
     most: int

@@ -12,6 +12,8 @@ A stored line:
     minutes      credited minutes; 0 if the volunteer attended but no time counted
     back_entry   whether it was back-entered with proof instead of recorded by check-in
     in_notice    whether it was still on public notice, and open to objection, when certified
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

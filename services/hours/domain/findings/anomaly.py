@@ -1,4 +1,7 @@
-"""The result of an anomaly detector, with evidence for a coordinator to review."""
+"""The result of an anomaly detector, with evidence for a coordinator to review.
+
+A line is one credited attendance (a CreditRow).
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime

@@ -1,4 +1,8 @@
-"""Detect bulk back-entries, which can indicate that hours are being sold."""
+"""Detect bulk back-entries, which can indicate that hours are being sold.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds. A back-entry records
+hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import tzinfo

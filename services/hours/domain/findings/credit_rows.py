@@ -1,4 +1,7 @@
-"""The credited attendance rows that anomaly detectors read, and helpers to group them."""
+"""The credited attendance rows that anomaly detectors read, and helpers to group them.
+
+A line is one credited attendance (a CreditRow).
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping

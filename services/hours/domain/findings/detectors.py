@@ -1,4 +1,7 @@
-"""Run all anomaly detectors over recent credits."""
+"""Run all anomaly detectors over recent credits.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import tzinfo

@@ -1,4 +1,7 @@
-"""Detect favouritism: a few volunteers receive most of the hours that one organiser records."""
+"""Detect favouritism: a few volunteers receive most of the hours that one organiser records.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator

@@ -1,4 +1,7 @@
-"""Detect consecutive attendances too far apart for the time between them."""
+"""Detect consecutive attendances too far apart for the time between them.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections.abc import Iterable, Iterator
 from itertools import pairwise

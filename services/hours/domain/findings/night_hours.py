@@ -1,4 +1,7 @@
-"""Detect hours credited at night."""
+"""Detect hours credited at night.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, time, timedelta, tzinfo

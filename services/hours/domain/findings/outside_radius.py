@@ -1,4 +1,7 @@
-"""Detect repeated check-ins from outside an activity's check-in radius."""
+"""Detect repeated check-ins from outside an activity's check-in radius.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections.abc import Iterable, Iterator
 

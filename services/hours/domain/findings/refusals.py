@@ -1,4 +1,7 @@
-"""Domain errors for reviewing anomalies (findings)."""
+"""Domain errors for reviewing anomalies (findings).
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 

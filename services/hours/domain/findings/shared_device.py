@@ -1,4 +1,7 @@
-"""Detect one device checking in many volunteers, possibly for people who are absent."""
+"""Detect one device checking in many volunteers, possibly for people who are absent.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import tzinfo

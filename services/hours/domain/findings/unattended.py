@@ -1,4 +1,8 @@
-"""Detect activities that may be fabricated: only back-entries, no check-ins and no objections."""
+"""Detect activities that may be fabricated: only back-entries, no check-ins and no objections.
+
+``lines`` are credited attendances and ``limits`` the detection thresholds. A back-entry records
+hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from collections.abc import Collection, Iterable, Iterator
 

@@ -2,6 +2,8 @@
 
 A volunteer submits a request, the recording organisation checks it (order 67, articles 12 and 13),
 and a second person decides.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections.abc import Mapping

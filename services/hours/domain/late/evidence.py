@@ -2,6 +2,10 @@
 
 Each journal records the submitter, the approver and the proof's hash, so it can be audited on its
 own. People are identified by number, because journals are permanent and names are not.
+
+A claim is one attendance's time, submitted for crediting. A journal is one hours ledger entry: a
+credit of minutes or its reversal. A back-entry records hours after the event, with proof, for a
+volunteer who did not check in.
 """
 
 from collections.abc import Mapping
@@ -28,7 +32,7 @@ _TIME_FIELDS = ("shift_start", "shift_end", "check_in_at", "check_out_at")
 def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     """Build the claim for an approved back-entry, using its id as the attendance id.
 
-    Raises Impossible.
+    Raises Impossible (inconsistent attendance data).
     """
     data = {name: entry[name] for name in _COPIED_FIELDS} | {
         "attendance_id": entry["_id"],

@@ -1,4 +1,7 @@
-"""Separation-of-duties and status checks for back-entries and correction requests."""
+"""Separation-of-duties and status checks for back-entries and correction requests.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -14,7 +17,7 @@ def must_be_second_person(
 ) -> None:
     """Check that the caller is not the volunteer and took no earlier step, in any role.
 
-    Raises OwnHours, NeedsSecondPerson.
+    Raises OwnHours (the hours are the caller's), NeedsSecondPerson.
     """
     if caller_id == record["volunteer_id"]:
         raise OwnHours

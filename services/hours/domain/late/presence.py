@@ -55,8 +55,9 @@ def attendance_fields(activity: Mapping[str, Any], presence: Presence) -> dict[s
 def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: datetime) -> None:
     """Check that the shift earns hours and its activity took place recently.
 
-    Helping in a lesson earns hours. Raises LearningEarnsNone, NotTakenPlace, NotEndedYet,
-    TooLongAgo.
+    Helping in a lesson earns hours.
+
+    Raises LearningEarnsNone (learners earn no hours), NotTakenPlace, NotEndedYet, TooLongAgo.
     """
     shift = next(candidate for candidate in activity["shifts"] if candidate["shift_id"] == shift_id)
     if "service" not in shift.get("gives", () if activity.get("course") else ("service",)):

@@ -1,4 +1,7 @@
-"""Domain errors for back-entries and correction requests."""
+"""Domain errors for back-entries and correction requests.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooLarge
 

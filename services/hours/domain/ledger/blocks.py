@@ -5,6 +5,8 @@ removing or adding a journal invalidates its block; changing a block invalidates
 
     digest = sha256(previous, "<chain>:<number>:<milliseconds>:<count>", the ids, the journals'
              sha256 in that order)
+
+A journal is one double-entry ledger record.
 """
 
 import hashlib

@@ -2,6 +2,9 @@
 
 A journal's id derives from its cause, "earn:<journal>" or "redeem:<reservation>", which makes
 posting idempotent.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering. A purse is a
+time-credit wallet.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,8 @@
-"""Build the journals that earn, reverse, cap and expire time credits."""
+"""Build the journals that earn, reverse, cap and expire time credits.
+
+A journal is one double-entry ledger record. Time credits (``currency`` in code) are spendable
+minutes earned by volunteering.
+"""
 
 from datetime import datetime
 

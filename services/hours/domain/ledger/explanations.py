@@ -1,4 +1,8 @@
-"""Describe a time-credit journal for the wallet's owner."""
+"""Describe a time-credit journal for the wallet's owner.
+
+A journal is one double-entry ledger record. Time credits (``currency`` in code) are spendable
+minutes earned by volunteering.
+"""
 
 from collections.abc import Mapping
 

@@ -1,4 +1,7 @@
-"""Domain errors for time credits and wallets."""
+"""Domain errors for time credits and wallets.
+
+A purse is a time-credit wallet.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooMany
 

@@ -2,6 +2,9 @@
 
 Rewriting a chain would also require forging its seals. Each seal includes the previous seal's
 digest, so none can be removed from the middle.
+
+A journal is one double-entry ledger record. A block is a hashed batch of ledger entries, linked to
+the previous block to form a tamper-evident chain; the chain's head is its last block.
 """
 
 import hashlib

@@ -2,6 +2,9 @@
 
 Feed journals and blocks in the order they were written, so that a journal stays in memory only
 until its block arrives. Any other order gives the same result but uses more memory.
+
+A journal is one double-entry ledger record. A block is a hashed batch of ledger entries, linked to
+the previous block to form a tamper-evident chain; the chain's head is its last block.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

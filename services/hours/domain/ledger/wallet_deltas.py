@@ -1,4 +1,7 @@
-"""Compute the effect of journals on wallet balances, and validate debits."""
+"""Compute the effect of journals on wallet balances, and validate debits.
+
+A journal is one double-entry ledger record. A purse is a time-credit wallet.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping

@@ -2,6 +2,8 @@
 
 Credited hours are open to members' objections for some working days (usually at least 3) before
 they become final. They appear in the service record at once, but earn time credits only when final.
+
+A block is a batch of ledger entries written together; blocks are linked in hash chains.
 """
 
 from collections import defaultdict

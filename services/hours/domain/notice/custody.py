@@ -1,4 +1,8 @@
-"""Determine which organisation has custody of a service record after transfers and mergers."""
+"""Determine a service record's custodian: the organisation that may certify its hours.
+
+Custody starts with the organisation that recorded the hours. It moves when the volunteer transfers,
+or when that organisation merges into a successor.
+"""
 
 from collections.abc import Iterable, Mapping
 

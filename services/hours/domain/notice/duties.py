@@ -3,6 +3,8 @@
 Under order 67, service is recorded within 10 working days after the activity ends (article 11), and
 errors that volunteers report are checked and corrected (articles 12 and 13). Crediting is
 automatic, so only manual steps can be late.
+
+Order 67 is China's regulation on volunteer service records and certificates.
 """
 
 from collections.abc import Mapping

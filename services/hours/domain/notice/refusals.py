@@ -1,4 +1,8 @@
-"""Domain errors for public notice objections, wallet freezes, transfers and mergers."""
+"""Domain errors for public notice objections, wallet freezes, transfers and mergers.
+
+A purse is a time-credit wallet. Public notice is the period in which members can object to credited
+hours before they become final.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 

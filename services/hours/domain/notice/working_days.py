@@ -2,6 +2,8 @@
 
 The State Council publishes each year's holidays and make-up working days late in the previous year.
 Years without a schedule fall back to Monday to Friday.
+
+Order 67 is China's regulation on volunteer service records and certificates.
 """
 
 from collections.abc import Collection, Mapping

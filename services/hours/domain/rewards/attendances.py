@@ -1,4 +1,7 @@
-"""Merge credits into attendances (人次): one per volunteer, shift and day, as accounts do."""
+"""Merge credits into attendances (人次): one per volunteer, shift and day, as accounts do.
+
+A volume is the UTC month of the check-in (202605), by which the ledger is indexed.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final

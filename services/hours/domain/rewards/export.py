@@ -2,6 +2,8 @@
 
 ID numbers are omitted, because the national system collects them from the volunteer. Back-entered
 minutes have their own column.
+
+Order 67 is China's regulation on volunteer service records and certificates.
 """
 
 from collections.abc import Mapping
@@ -84,11 +86,15 @@ MAX_DAYS, MAX_ROWS = 366, 200_000
 
 
 class ExportPeriodInvalid(Invalid):
+    """Raised when the export period is reversed or longer than a year."""
+
     zh = "导出期间无效：结束日期不能早于开始日期，最长 {days} 天。"
     en = "The period cannot end before it starts or be longer than {days} days."
 
 
 class TooManyRows(Invalid):
+    """Raised when an export exceeds the row limit."""
+
     zh = "超过 {most} 条服务记录，请缩短期间或选择下级组织。"
     en = "There are more than {most} entries. Choose a shorter period or a sub-organisation."
 

@@ -1,4 +1,7 @@
-"""Validation and errors for honours, training and evaluations (order 67, articles 8 to 11)."""
+"""Validation and errors for honours, training and evaluations (order 67, articles 8 to 11).
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from datetime import date
 

@@ -26,6 +26,8 @@ class NoSuchReservation(NotFound):
 
 
 class ClosesBeforeItOpens(Invalid):
+    """Raised when a reward's end time is not after its start time."""
+
     zh = "结束时间须晚于开始时间。"
     en = "The end time must be after the start time."
 

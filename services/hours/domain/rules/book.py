@@ -2,6 +2,8 @@
 
 A value applies from its row's start date, and the organisation's latest row wins. Unset values are
 inherited from the nearest ancestor that sets them, and finally from the deployment's defaults.
+
+A claim is one attendance's time, submitted for crediting.
 """
 
 from collections import defaultdict

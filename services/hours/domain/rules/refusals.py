@@ -1,4 +1,8 @@
-"""Domain errors for hour rules, rule simulations (trials) and extra-hours approvals."""
+"""Domain errors for hour rules, rule simulations (trials) and extra-hours approvals.
+
+A trial is a rule simulation: a dry run of changed hour rules over a past period. A long day is a
+day on which a volunteer exceeded the daily limit on hours.
+"""
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 

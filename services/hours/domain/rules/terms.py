@@ -1,4 +1,7 @@
-"""Convert minutes attended into credited minutes: breaks, rounding and travel time."""
+"""Convert minutes attended into credited minutes: breaks, rounding and travel time.
+
+A claim is one attendance's time, submitted for crediting.
+"""
 
 from typing import NamedTuple
 

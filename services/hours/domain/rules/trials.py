@@ -30,7 +30,8 @@ def validate_trial(
 ) -> dict[str, Any]:
     """Validate the values and the local date range, and return the values to store.
 
-    Raises RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast, TrialPeriodInvalid.
+    Raises RulesEmpty, RuleUnknown, RuleInvalid, RuleNotForThePast (the rule does not affect
+    credited minutes), TrialPeriodInvalid.
     """
     validated = validate_rules(values)
     for key in validated:

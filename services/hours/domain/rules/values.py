@@ -3,6 +3,9 @@
 Order 67 (article 7) requires the actual time to be recorded but does not specify rounding, grace
 periods, breaks, daily limits, travel or public notice, so each is a setting. The defaults follow
 common office practice.
+
+A claim is one attendance's time, submitted for crediting. Order 67 is China's regulation on
+volunteer service records and certificates.
 """
 
 from collections.abc import Mapping

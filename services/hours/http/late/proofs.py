@@ -1,4 +1,7 @@
-"""API routes to upload and download evidence for back-entries and correction requests."""
+"""API routes to upload and download evidence for back-entries and correction requests.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from typing import Any
 

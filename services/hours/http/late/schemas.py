@@ -1,4 +1,7 @@
-"""Request and response schemas for back-entries and correction requests."""
+"""Request and response schemas for back-entries and correction requests.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from marshmallow import Schema, fields, validate
 
@@ -41,6 +44,8 @@ class ApproveBody(Input):
 
 
 class DeclineBody(Input):
+    """The reason for rejecting a back-entry."""
+
     reason = Prose(required=True, min=2, max=500)
 
 
@@ -51,6 +56,8 @@ class ProofForm(Input):
 
 
 class Proof(Schema):
+    """The metadata of an evidence file or written statement."""
+
     kind = fields.String(
         metadata={"description": ("Media type; text/plain for a written statement.")}
     )
@@ -60,6 +67,8 @@ class Proof(Schema):
 
 
 class Decision(Schema):
+    """Who approved or rejected a request, when and why."""
+
     by = fields.String()
     reason = fields.String(allow_none=True)
     at = Instant()
@@ -89,6 +98,8 @@ class Presence(Schema):
 
 
 class BackEntry(Presence):
+    """A back-entry and its review status."""
+
     back_entry_id = fields.String(attribute="_id")
     reason = fields.String()
     correction_id = fields.String(
@@ -97,6 +108,8 @@ class BackEntry(Presence):
 
 
 class BackEntries(Schema):
+    """A page of back-entries."""
+
     items = fields.List(fields.Nested(BackEntry()))
     next_cursor = fields.String(allow_none=True)
 
@@ -137,12 +150,16 @@ class DecideBody(Input):
 
 
 class Check(Schema):
+    """The organiser's check of a correction request."""
+
     by = fields.String()
     finding = fields.String()
     at = Instant()
 
 
 class CorrectionRequest(Presence):
+    """A correction request and its review status."""
+
     correction_id = fields.String(attribute="_id")
     journal_id = fields.String(allow_none=True)
     text = fields.String()
@@ -151,5 +168,7 @@ class CorrectionRequest(Presence):
 
 
 class CorrectionRequests(Schema):
+    """A page of correction requests."""
+
     items = fields.List(fields.Nested(CorrectionRequest()))
     next_cursor = fields.String(allow_none=True)

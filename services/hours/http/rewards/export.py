@@ -1,4 +1,7 @@
-"""API routes for the records export to the national system and for annual statistics."""
+"""API routes for the records export to the national system and for annual statistics.
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Request and response schemas for the records export and annual statistics."""
+"""Request and response schemas for the records export and annual statistics.
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from marshmallow import Schema, fields, validate
 
@@ -16,26 +19,36 @@ class ExportArgs(Input):
 
 
 class YearArgs(Input):
+    """The organisation and year to report on."""
+
     organisation_id = Id(required=True)
     year = QueryNumber(required=True, min=2000, max=2200)
 
 
 class TrainedSums(Schema):
+    """The year's training totals."""
+
     count = fields.Integer()
     participants = fields.Integer()
     minutes = fields.Integer(metadata={"description": "The total for all participants."})
 
 
 class Scores(Schema):
+    """The number of evaluations and their average score."""
+
     count = fields.Integer()
     average = fields.Float(allow_none=True)
 
 
 class MonthLine(Sums):
+    """The totals for one month."""
+
     month = fields.String()
 
 
 class KindLine(Schema):
+    """The totals for one kind of activity."""
+
     kind = fields.String()
     activities = fields.Integer()
     minutes = fields.Integer()

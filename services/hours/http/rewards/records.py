@@ -19,6 +19,8 @@ _MAX_MINUTES, _MAX_PARTICIPANTS = 1_000 * 60, 500
 
 
 class OfArgs(CursorArgs):
+    """The volunteer whose records to list, with pagination."""
+
     volunteer_id = Id(required=True)
 
 

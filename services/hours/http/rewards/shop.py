@@ -1,4 +1,7 @@
-"""API routes for rewards (offers) and their reservations."""
+"""API routes for rewards (offers) and their reservations.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from typing import Any
 

@@ -1,4 +1,8 @@
-"""Request and response schemas for rewards and reservations."""
+"""Request and response schemas for rewards and reservations.
+
+An offer is a reward that volunteers can buy with time credits. A reservation is a reward that has
+been paid for, to be collected with a code.
+"""
 
 from marshmallow import Schema, fields, validate
 
@@ -10,6 +14,8 @@ _MAX_MINUTES, _MAX_STOCK = 1_500 * 60, 1_000_000
 
 
 class _Terms(Input):
+    """The reward fields shared by the create and edit requests."""
+
     title = Prose(max=100)
     description = Prose(min=0, max=2000)
     place = Prose(max=200, metadata={"description": "The collection point."})
@@ -44,6 +50,8 @@ class OfferChanges(_Terms):
 
 
 class OfferedArgs(CursorArgs):
+    """The organisation whose rewards to list, with pagination."""
+
     organisation_id = Id(required=True)
 
 
@@ -54,22 +62,28 @@ class ReserveBody(Input):
 
 
 class ReservationsArgs(OfferedArgs):
+    """Filters for an organisation's reservations."""
+
     status = fields.String(
         load_default=None, validate=validate.OneOf((RESERVED, HANDED_OVER, GIVEN_BACK))
     )
 
 
 class HandOverBody(Input):
+    """A request to confirm that a reward was collected."""
+
     code = Text(required=True, max=10, metadata={"description": "The collection code."})
 
 
 class GiveBackBody(Input):
-    """A cancellation. Coordinators must give a reason."""
+    """A request to cancel and refund a reservation. Coordinators must give a reason."""
 
     reason = Prose(load_default=None, allow_none=True, min=2, max=500)
 
 
 class Offer(Schema):
+    """A reward that volunteers can redeem."""
+
     offer_id = fields.String(attribute="_id")
     organisation_id = fields.String()
     title = fields.String()
@@ -83,22 +97,30 @@ class Offer(Schema):
 
 
 class Offers(Schema):
+    """A page of rewards."""
+
     items = fields.List(fields.Nested(Offer()))
     next_cursor = fields.String(allow_none=True)
 
 
 class HandedOver(Schema):
+    """Who handed the reward to the volunteer, and when."""
+
     by = fields.String()
     at = Instant()
 
 
 class GivenBack(Schema):
+    """Who cancelled and refunded the reservation, when and why."""
+
     by = fields.String(allow_none=True, metadata={"description": "Null if not collected in time."})
     at = Instant()
     reason = fields.String(allow_none=True)
 
 
 class Reserved(Schema):
+    """The reservation fields shown to both the volunteer and staff."""
+
     reservation_id = fields.String(attribute="_id")
     offer_id = fields.String()
     organisation_id = fields.String()
@@ -127,10 +149,14 @@ class Taken(Reserved):
 
 
 class Reservations(Schema):
+    """A page of a volunteer's own reservations."""
+
     items = fields.List(fields.Nested(Reservation()))
     next_cursor = fields.String(allow_none=True)
 
 
 class AllTaken(Schema):
+    """A page of an organisation's reservations, as shown to staff."""
+
     items = fields.List(fields.Nested(Taken()))
     next_cursor = fields.String(allow_none=True)

@@ -1,4 +1,7 @@
-"""Verify a certificate for anyone who has its number and code (order 67, article 16)."""
+"""Verify a certificate for anyone who has its number and code (order 67, article 16).
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 import hmac
 from datetime import datetime

@@ -1,4 +1,7 @@
-"""Collect a volunteer's certifiable services, grouped by issuing organisation."""
+"""Collect a volunteer's certifiable services, grouped by issuing organisation.
+
+A service is one shift that the volunteer attended.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -30,7 +33,7 @@ def gather_services(
 ) -> dict[Issuer, CertifiableServices]:
     """Return the active credits that match the request as service lines, by issuer.
 
-    Raises IssuerUnprepared, IssuerOnItsWay.
+    Raises IssuerUnprepared (no signatories are set), IssuerOnItsWay (not replicated yet).
     """
     days = DateRange(request.first, request.last)
     journals = context.store.certificates.credits.between(volunteer_id, *days.around(context.zone))

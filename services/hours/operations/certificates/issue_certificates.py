@@ -45,8 +45,8 @@ def issue_certificates(
 ) -> list[Certificate]:
     """Issue all certificates atomically; retrying the command returns the same ones.
 
-    Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared,
-    IssuerOnItsWay, TooManyCertificates, NotActive.
+    Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared (no
+    signatories are set), IssuerOnItsWay (not replicated yet), TooManyCertificates, NotActive.
     """
     command, at = command_id(), context.clock()
     if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):

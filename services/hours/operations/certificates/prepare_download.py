@@ -13,8 +13,9 @@ from shared.auth import Identity
 def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Certificate, Signer]:
     """Return the certificate to render and its issuer's current signing key.
 
-    Only the holder may download it (order 67, article 17). Raises NoSuchCertificate,
-    CertificateStandsNoMore, TooManyCertificates.
+    Only the holder may download it (order 67, article 17).
+
+    Raises NoSuchCertificate, CertificateStandsNoMore (superseded or revoked), TooManyCertificates.
     """
     certificate = context.store.certificates.issued.find(number)
     if certificate is None or certificate["volunteer_id"] != by.volunteer_id:

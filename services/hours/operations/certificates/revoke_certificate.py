@@ -13,8 +13,9 @@ from shared.storage.repeats import is_retry
 def revoke_certificate(number: str, reason: str, *, by: Identity, context: Context) -> Certificate:
     """Revoke the certificate without changing the hours.
 
-    The caller must be a coordinator of the issuer and not the holder. Raises NoSuchCertificate,
-    OutOfScope, OwnHours, AlreadyRevoked.
+    The caller must be a coordinator of the issuer and not the holder.
+
+    Raises NoSuchCertificate, OutOfScope, OwnHours (the hours are the caller's), AlreadyRevoked.
     """
     certificate = context.store.certificates.issued.find(number)
     if certificate is None:

@@ -2,6 +2,8 @@
 
 This consumes the service's own ``hours_corrected`` events, so it adds no cost to crediting.
 Verification does not depend on it, because that reads the journals directly.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
 """
 
 from collections import defaultdict

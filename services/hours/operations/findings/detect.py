@@ -1,4 +1,7 @@
-"""Scan recent credits for anomalies and store each as a finding for coordinators to review."""
+"""Scan recent credits for anomalies and store each as a finding for coordinators to review.
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta

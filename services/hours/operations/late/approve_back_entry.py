@@ -1,4 +1,7 @@
-"""Approve a back-entry, as a second person who has reviewed its proof, and credit its minutes."""
+"""Approve a back-entry, as a second person who has reviewed its proof, and credit its minutes.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from datetime import datetime
 
@@ -25,8 +28,11 @@ def approve_back_entry(
 ) -> Document:
     """Approve and return the back-entry, writing status, journals and events in one transaction.
 
-    ``proof_sha256`` is the hash of the file the approver reviewed. Raises NoSuchBackEntry,
-    OutOfScope, OwnHours, NeedsSecondPerson, Settled, BackEntryOff, ProofMissing, Changed.
+    ``proof_sha256`` is the hash of the file the approver reviewed.
+
+    Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    Settled (already decided or withdrawn), BackEntryOff (disabled by the rules), ProofMissing,
+    Changed (the proof was replaced).
     """
     entries = context.store.back_entries
 
@@ -48,7 +54,7 @@ def approve_back_entry(
 
 
 def _must_be_approvable(entry: Document, proof_sha256: str | None, context: Context) -> None:
-    """Raises Settled, BackEntryOff, ProofMissing, Changed."""
+    """Check that the entry is pending, allowed by the rules and still has the reviewed proof."""
     must_be_open(entry, "filed")
     if not rules_for_shift(entry, context).back_entry_allowed:
         raise BackEntryOff

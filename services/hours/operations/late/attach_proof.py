@@ -1,4 +1,7 @@
-"""Let the submitter attach a proof file to a pending back-entry or correction request."""
+"""Let the submitter attach a proof file to a pending back-entry or correction request.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 import hashlib
 
@@ -35,8 +38,10 @@ def attach_proof(
     """Attach the file, replacing any earlier one, and return the record. Idempotent.
 
     The file is stored first and then linked in a transaction; ``clear_proofs`` deletes unlinked
-    files. Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled, ProofKindWrong,
-    ProofTooLarge.
+    files.
+
+    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw (the caller is not the submitter),
+    Settled (already decided or withdrawn), ProofKindWrong, ProofTooLarge.
     """
     record = _get_own_record(key, by, repository)
     upload = prepare_proof(upload)

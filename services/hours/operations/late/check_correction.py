@@ -1,4 +1,7 @@
-"""Record the organiser's check of a correction request (order 67, article 13)."""
+"""Record the organiser's check of a correction request (order 67, article 13).
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from pymongo.client_session import ClientSession
 
@@ -13,9 +16,12 @@ from shared.storage.repeats import is_retry
 
 
 def check_correction(key: str, finding: str, *, by: Identity, context: Context) -> Document:
-    """Mark the request as checked and return it; a different person then decides it.
+    """Store the organiser's conclusion (``finding``) and return the request, now checked.
 
-    Raises NoSuchCorrection, OutOfScope, OwnHours, Settled.
+    A different person then decides the request.
+
+    Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), Settled (already
+    decided or withdrawn).
     """
 
     def write(session: ClientSession) -> Document:

@@ -1,4 +1,7 @@
-"""Delete orphaned proof files, left by an interrupted upload or replaced by another file."""
+"""Delete orphaned proof files, left by an interrupted upload or replaced by another file.
+
+A proof is the evidence uploaded with a request to add or correct hours.
+"""
 
 from datetime import timedelta
 

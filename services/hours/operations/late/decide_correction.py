@@ -2,6 +2,8 @@
 
 On approval, a checked-in attendance is corrected by the activities service, which triggers a new
 credit. A missing attendance becomes a back-entry, and an existing back-entry is replaced.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
 """
 
 from datetime import datetime
@@ -36,8 +38,10 @@ class DecisionTransaction(NamedTuple):
 def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Context) -> Document:
     """Record the decision and its effects in one transaction, and return the request.
 
-    Raises NoSuchCorrection, OutOfScope, OwnHours, NeedsSecondPerson, NotCheckedYet, Settled,
-    NothingToCorrect, SomethingStands, BackEntryWaits and the errors of domain/late/presence.py.
+    Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    NotCheckedYet, Settled (already decided or withdrawn), NothingToCorrect, SomethingStands (the
+    shift is already credited), BackEntryWaits (an identical back-entry is pending) and the errors
+    of domain/late/presence.py.
     """
 
     def write(session: ClientSession) -> Document:

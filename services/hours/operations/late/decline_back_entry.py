@@ -1,4 +1,7 @@
-"""Reject a pending back-entry with a reason."""
+"""Reject a pending back-entry with a reason.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from datetime import datetime
 
@@ -17,7 +20,8 @@ from shared.storage.repeats import is_retry
 def decline_back_entry(key: str, reason: str, *, by: Identity, context: Context) -> Document:
     """Reject and return the back-entry and notify the submitter, who may submit it again.
 
-    Raises NoSuchBackEntry, OutOfScope, OwnHours, NeedsSecondPerson, Settled.
+    Raises NoSuchBackEntry, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
+    Settled (already decided or withdrawn).
     """
     entries = context.store.back_entries
 

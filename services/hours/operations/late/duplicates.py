@@ -1,4 +1,7 @@
-"""Find an existing back-entry for the same volunteer, shift and times."""
+"""Find an existing back-entry for the same volunteer, shift and times.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from pymongo.client_session import ClientSession
 

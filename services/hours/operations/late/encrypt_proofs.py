@@ -1,4 +1,7 @@
-"""Encrypt the proof files that the first release stored unencrypted."""
+"""Encrypt the proof files that the first release stored unencrypted.
+
+A proof is the evidence uploaded with a request to add or correct hours.
+"""
 
 from pymongo.client_session import ClientSession
 

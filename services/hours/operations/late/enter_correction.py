@@ -2,6 +2,8 @@
 
 The checker becomes the submitter and the decider the approver. The proof is the request's file, or
 else the checker's written statement.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
 """
 
 import hashlib
@@ -38,7 +40,10 @@ _COPIED_FIELDS = (
 def enter_correction(
     request: Document, *, context: Context, at: datetime, session: ClientSession
 ) -> Document:
-    """Create, credit and return the back-entry in the open transaction. Raises BackEntryWaits."""
+    """Create, credit and return the back-entry in the open transaction.
+
+    Raises BackEntryWaits (an identical back-entry is pending).
+    """
     check = request["check"]
     times = (request["check_in_at"], request["check_out_at"])
     unique_key = Presence(request["shift_id"], request["volunteer_id"], *times).key

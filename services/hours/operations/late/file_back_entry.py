@@ -25,8 +25,8 @@ from shared.storage.repeats import command_id_field
 def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: Context) -> Document:
     """Create and return the back-entry, or return the existing one for the same attendance.
 
-    Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer, BackEntryOff and the errors of
-    domain/late/presence.py.
+    Raises NoSuchShift, OutOfScope, OwnHours (the hours are the caller's), NoSuchVolunteer,
+    BackEntryOff (disabled by the rules) and the errors of domain/late/presence.py.
     """
     activity = _get_authorised_activity(presence, by, context.store)
 

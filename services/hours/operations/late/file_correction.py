@@ -1,4 +1,7 @@
-"""Submit a volunteer's request to correct a wrong or missing entry in their own hours."""
+"""Submit a volunteer's request to correct a wrong or missing entry in their own hours.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal.
+"""
 
 from datetime import datetime
 
@@ -36,8 +39,11 @@ from shared.storage.repeats import command_id_field
 def file_correction(correction: CorrectionInput, *, by: Identity, context: Context) -> Document:
     """Create the request and notify the volunteer and the activity's person in charge.
 
-    A duplicate returns the first request. Raises NoSuchJournal, NoSuchShift, SomethingStands,
-    NothingToCorrect, CorrectionWaits and the errors of domain/late/presence.py.
+    A duplicate returns the first request.
+
+    Raises NoSuchJournal, NoSuchShift, SomethingStands (the shift is already credited),
+    NothingToCorrect, CorrectionWaits (another request is pending) and the errors of
+    domain/late/presence.py.
     """
     now = context.clock()
 

@@ -1,4 +1,7 @@
-"""Let the submitter withdraw a pending back-entry or correction request."""
+"""Let the submitter withdraw a pending back-entry or correction request.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from pymongo.client_session import ClientSession
 
@@ -14,7 +17,8 @@ def withdraw_submission(
 ) -> Document:
     """Withdraw and return the record. Idempotent.
 
-    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw, Settled.
+    Raises NoSuchBackEntry, NoSuchCorrection, NotHersToWithdraw (the caller is not the submitter),
+    Settled (already decided or withdrawn).
     """
 
     def write(session: ClientSession) -> Document:

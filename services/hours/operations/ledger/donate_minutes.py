@@ -1,4 +1,8 @@
-"""Donate time credits from a volunteer to their organisation or team, or from a team."""
+"""Donate time credits from a volunteer to their organisation or team, or from a team.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering. A purse is a
+time-credit wallet.
+"""
 
 from services.hours.context import Context
 from services.hours.domain.ledger.currency import (
@@ -26,7 +30,10 @@ def donate_minutes(
 ) -> CurrencyJournal:
     """Donate minutes (at least 1) to the caller's team, or else to their organisation's pool.
 
-    Irreversible. Raises NotYet, NoSuchTeam, NotAMember, PurseTooLow, PurseFrozen.
+    Irreversible.
+
+    Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember, PurseTooLow,
+    PurseFrozen.
     """
     person = context.store.copies.person(by.volunteer_id)
     if person is None:

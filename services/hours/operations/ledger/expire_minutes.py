@@ -1,4 +1,7 @@
-"""Expire unused time credits where an organisation's rules set an expiry period."""
+"""Expire unused time credits where an organisation's rules set an expiry period.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering.
+"""
 
 from collections.abc import Sequence
 from datetime import date, datetime, time

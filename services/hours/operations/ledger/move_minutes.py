@@ -1,4 +1,8 @@
-"""Post one time-credit journal idempotently; shared by donations and transfers."""
+"""Post one time-credit journal idempotently; shared by donations and transfers.
+
+A journal is one double-entry ledger record. Time credits (``currency`` in code) are spendable
+minutes earned by volunteering. A purse is a time-credit wallet.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 

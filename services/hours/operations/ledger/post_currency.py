@@ -1,4 +1,8 @@
-"""Post time-credit journals. All writes to the time-credit ledger go through this module."""
+"""Post time-credit journals. All writes to the time-credit ledger go through this module.
+
+A journal is one double-entry ledger record. Time credits (``currency`` in code) are spendable
+minutes earned by volunteering. A purse is a time-credit wallet.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -1,4 +1,9 @@
-"""Rebuild account balances, wallet balances and chain heads from the journals and blocks."""
+"""Rebuild account balances, wallet balances and chain heads from the journals and blocks.
+
+A journal is one double-entry ledger record. A block is a hashed batch of ledger entries, linked to
+the previous block to form a tamper-evident chain; the chain's head is its last block. A book is one
+of the two ledgers: hours or time credits.
+"""
 
 from collections.abc import Callable, Iterator
 from itertools import islice
@@ -39,7 +44,9 @@ def rebuild_balances(
 
     Reads from the snapshot ``session``, so the service can keep running. Safe to rerun. The
     journals are trusted, so verify them first. ``tell`` is a progress callback that receives the
-    ledger name and the count read. Raises RebuildRuns.
+    ledger name and the count read.
+
+    Raises RebuildRuns (another rebuild is running).
     """
     try:
         wrong_heads = list(_find_wrong_heads(store, session))

@@ -1,4 +1,8 @@
-"""Write a signed daily checkpoint (seal) for each hash chain in the ledgers."""
+"""Write a signed daily checkpoint (seal) for each hash chain in the ledgers.
+
+A block is a hashed batch of ledger entries, linked to the previous block to form a tamper-evident
+chain; the chain's head is its last block. A book is one of the two ledgers: hours or time credits.
+"""
 
 from services.hours.context import Context
 from services.hours.domain.ledger.seals import Seal, build_seal, seal_id

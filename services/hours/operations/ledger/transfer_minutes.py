@@ -1,4 +1,8 @@
-"""Transfer time credits from one volunteer to another."""
+"""Transfer time credits from one volunteer to another.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering. A purse is a
+time-credit wallet.
+"""
 
 from collections.abc import Sequence
 

@@ -1,0 +1,1 @@
+"""Background jobs that open and finalise public notices and send deadline reminders."""

@@ -2,6 +2,9 @@
 
 An entry with an open objection is held until that is decided. Earnings above a wallet's cap go to
 the pool of the owner's organisation in the same batch.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. Public notice is the
+period in which members can object to credited hours before they become final.
 """
 
 from datetime import datetime
@@ -23,7 +26,7 @@ _DEADLINES_PER_WRITE = 500
 
 
 def settle_notices(*, context: Context) -> int:
-    """Process one round of due batches and return their number."""
+    """Finalise one round of batches whose notice has ended, and return their number."""
     _recompute_deadlines(context)
     now = context.clock()
     due = context.store.notices.due(now, BATCHES_PER_ROUND)

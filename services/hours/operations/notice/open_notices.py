@@ -2,6 +2,10 @@
 
 Reads the hours ledger's blocks in order in the background, so it adds no cost to crediting.
 Processing a block is idempotent, so a crash is harmless.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A block is a batch of
+ledger entries written together; blocks are linked in hash chains. Public notice is the period in
+which members can object to credited hours before they become final.
 """
 
 from functools import partial
@@ -20,7 +24,7 @@ BLOCKS_PER_ROUND = 50
 
 
 def list_credits(*, context: Context) -> int:
-    """Process one batch of blocks from each chain and return the number processed."""
+    """Open notices for the next blocks of each chain; return the number of blocks processed."""
     chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
     return sum(_process_chain(chain, context) for chain in chains)
 

@@ -1,6 +1,9 @@
 """Remind the person in charge to close an activity (order 67, article 11).
 
 One reminder is sent three working days before the deadline and one when it has passed.
+
+A duty is a pending staff task with a statutory deadline. Order 67 is China's regulation on
+volunteer service records and certificates.
 """
 
 from services.hours.context import Context

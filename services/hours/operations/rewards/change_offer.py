@@ -1,4 +1,7 @@
-"""Edit a reward's description, price, availability or stock."""
+"""Edit a reward's description, price, availability or stock.
+
+An offer is a reward that volunteers can buy with time credits.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Cancel and refund reservations that were not collected in time."""
+"""Cancel and refund reservations that were not collected in time.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from functools import partial
 

@@ -1,4 +1,7 @@
-"""Record that a volunteer has collected a reserved reward."""
+"""Record that a volunteer has collected a reserved reward.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from pymongo.client_session import ClientSession
 

@@ -1,4 +1,7 @@
-"""Store training records from course events alongside manual ones (order 67, article 8)."""
+"""Store training records from course events alongside manual ones (order 67, article 8).
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

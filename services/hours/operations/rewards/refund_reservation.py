@@ -1,4 +1,7 @@
-"""Refund a reserved or collected reward, restoring the stock and the wallet balance."""
+"""Refund a reserved or collected reward, restoring the stock and the wallet balance.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from datetime import datetime
 

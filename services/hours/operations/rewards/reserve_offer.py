@@ -1,4 +1,7 @@
-"""Redeem a reward: pay for one item now and reserve it for collection."""
+"""Redeem a reward: pay for one item now and reserve it for collection.
+
+A purse is a time-credit wallet. An offer is a reward that volunteers can buy with time credits.
+"""
 
 from datetime import datetime, timedelta, tzinfo
 
@@ -38,8 +41,11 @@ def reserve_offer(
     """Create and return the reservation.
 
     Stock, wallet and reservation change in one transaction, which prevents overselling and
-    overdrafts. ``minutes`` is the price the volunteer saw. Raises NotYet, NotActive, NoSuchOffer,
-    NotForHer, NotOnOffer, PriceChanged, NotEnoughService, SoldOut, PurseTooLow, PurseFrozen.
+    overdrafts. ``minutes`` is the price the volunteer saw.
+
+    Raises NotYet (the caller's data has not been replicated), NotActive, NoSuchOffer, NotForHer
+    (another organisation's reward), NotOnOffer, PriceChanged, NotEnoughService, SoldOut,
+    PurseTooLow, PurseFrozen.
     """
     key, code = command_id(), new_code()
     person = context.store.copies.person(by.volunteer_id)

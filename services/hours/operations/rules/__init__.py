@@ -1,0 +1,1 @@
+"""Use cases for changing and simulating hour rules and approving extra hours."""

@@ -1,4 +1,7 @@
-"""Apply simulated rules retroactively, on a second coordinator's approval."""
+"""Apply simulated rules retroactively, on a second coordinator's approval.
+
+A trial is a rule simulation: a dry run of changed hour rules over a past period.
+"""
 
 from datetime import timedelta
 
@@ -30,8 +33,10 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
     """Store the rule change for the past period and queue the recount for the worker.
 
     The worker posts reversals and new credits with ``reason`` (recount_by_rules). An already
-    applied simulation is returned unchanged. Raises NoSuchTrial, OutOfScope, SamePersonTwice,
-    GainsByIt, TrialNotCounted, TrialTooOld.
+    applied simulation is returned unchanged.
+
+    Raises NoSuchTrial, OutOfScope, SamePersonTwice (a second person is required), GainsByIt (the
+    caller would gain hours), TrialNotCounted (the simulation is unfinished), TrialTooOld.
     """
 
     def write(session: ClientSession) -> Document:
@@ -66,7 +71,10 @@ def apply_rules(trial_id: str, reason: str, *, by: Identity, context: Context) -
 
 
 def authorise_apply(trial: Document, by: Identity, store: Store) -> None:
-    """Check that the caller may apply it. Raises SamePersonTwice, TrialNotCounted, GainsByIt."""
+    """Check that the caller may apply the simulation.
+
+    Raises SamePersonTwice, TrialNotCounted, GainsByIt.
+    """
     if by.volunteer_id == trial["by"]:
         raise SamePersonTwice
     if trial["state"] == COUNTING:

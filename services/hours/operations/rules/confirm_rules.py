@@ -15,7 +15,9 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     """Confirm the change so that it takes effect on its start date. Idempotent.
 
     This must happen before that date, because hours are credited under the rules then in force.
-    Raises NoSuchRule, OutOfScope, SamePersonTwice, RuleTakenBack, RuleInForce.
+
+    Raises NoSuchRule, OutOfScope, SamePersonTwice (a second person is required), RuleTakenBack
+    (withdrawn), RuleInForce.
     """
     row, now = context.store.rules.find(row_id), context.clock()
     if row is None:

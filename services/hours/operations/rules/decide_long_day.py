@@ -1,4 +1,8 @@
-"""Approve or reject a volunteer's extra hours (minutes over the daily limit)."""
+"""Approve or reject a volunteer's extra hours (minutes over the daily limit).
+
+A claim is one attendance's time, submitted for crediting. A long day is a day on which a volunteer
+exceeded the daily limit on hours.
+"""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -45,8 +49,9 @@ def decide_long_day(
 ) -> Document:
     """Record the decision and return the updated day. Approval reverses and reposts its credits.
 
-    Raises NoSuchLongDay, OutOfScope, OwnHours, OwnRecord, SamePersonTwice, NothingWaits,
-    ApprovalOutOfRange.
+    Raises NoSuchLongDay, OutOfScope, OwnHours (the hours are the caller's), OwnRecord (the caller
+    recorded the hours), SamePersonTwice (a second person is required), NothingWaits (no minutes are
+    held), ApprovalOutOfRange.
     """
     key = day_key(volunteer_id, day)
 

@@ -2,6 +2,9 @@
 
 A simulation (trial) only records the differences; applying it posts reversals and new credits. The
 job runs in steps and resumes from the last completed step after a crash.
+
+A claim is one attendance's time, submitted for crediting. A posting is the credit or reversal that
+one attendance needs; an allocation is all the postings for one volunteer.
 """
 
 import time

@@ -1,4 +1,7 @@
-"""Office pages where a parent organisation approves hours over the daily limit."""
+"""Office pages where a parent organisation approves hours over the daily limit.
+
+A long day is a day on which a volunteer exceeded the daily limit on hours.
+"""
 
 from datetime import date
 from typing import Any
@@ -31,6 +34,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def waiting() -> Response:
+        """List the days that the caller can approve."""
         page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
         title = t("超限时长", "Extra hours")
         return show("hours/office/approvals.html", title=title, **page)
@@ -38,6 +42,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(volunteer_id: str, day: str) -> Response:
+        """Show a day's extra hours, and approve or reject them."""
         by, service_day = current(), _parse_day(day)
         row = read_long_day(volunteer_id, service_day, by=by, context=context)
         form = Form({"decision": "approve"})

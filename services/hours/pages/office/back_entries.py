@@ -64,6 +64,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
+        """Show a back-entry, and approve or reject it."""
         by, back_entries = current(), context.store.back_entries
         entry = read_submission(key, by=by, repository=back_entries, context=context)
         forms = {name: Form(name=name) for name in ("approve", "decline")}

@@ -19,6 +19,8 @@ HREF = "/office/hours/calendar"
 
 
 class YearArgs(Input):
+    """The calendar year to show."""
+
     year = QueryNumber(load_default=None, min=2017, max=2100)
 
 
@@ -35,6 +37,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def year() -> Response:
+        """Show a year's calendar, and save an exception."""
         selected_year = load_query(YearArgs())["year"] or context.today.year
         form = Form({"day": context.today, "working": "no"})
         if form.sent and form.attempt(lambda: _save_exception(form, context)):

@@ -18,10 +18,14 @@ _FIELDS = ("name", "responsible", "handler", "contact")
 
 
 class SignatoryForm(IssuerBody):
+    """The signatories and contact printed on an organisation's certificates."""
+
     organisation_id = Id(required=True)
 
 
 class RevocationForm(RevokeBody):
+    """The certificate to revoke and the reason."""
+
     number = Text(required=True, max=40)
 
 
@@ -32,6 +36,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def papers() -> Response:
+        """Show and process the signatory and revocation forms."""
         requested_id = request.args.get("organisation_id")
         units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)
         lock_for_edit(organisation_id)

@@ -31,6 +31,8 @@ _STATES = ("filed", "checked", "accepted", "declined", "withdrawn")
 
 
 class ListArgs(CursorArgs):
+    """Filters for the request list."""
+
     organisation_id = Id(load_default=None)
     state = fields.String(load_default="", validate=validate.OneOf(("", ALL, *_STATES)))
 
@@ -63,6 +65,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
+        """Show a correction request, and record its check or decision."""
         by, corrections = current(), context.store.corrections
         correction = read_submission(key, by=by, repository=corrections, context=context)
         times = {name: correction[name] for name in ("check_in_at", "check_out_at")}

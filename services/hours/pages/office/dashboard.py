@@ -1,4 +1,7 @@
-"""The office dashboard: pending decisions, deadlines and statistics."""
+"""The office dashboard: pending decisions, deadlines and statistics.
+
+A duty is a pending staff task with a statutory deadline.
+"""
 
 from collections import Counter
 from datetime import timedelta
@@ -71,6 +74,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/hours/parts/late")
     @allow("organiser")
     def late() -> Response:
+        """Render the warning about overdue tasks, if there are any."""
         deadlines = _load_deadlines(context)
         return (
             fragment("hours/parts/late.html", late=deadlines["late"])

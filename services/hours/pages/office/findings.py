@@ -1,4 +1,7 @@
-"""Office pages to review anomalies (possible fraud) and their evidence."""
+"""Office pages to review anomalies (possible fraud) and their evidence.
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from functools import partial
 from typing import Any
@@ -51,6 +54,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.post("/look")
     @allow("administrator")
     def look() -> Response:
+        """Ask the worker to scan for anomalies."""
         request_scan(context=context)
         message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
         return done(HREF, *message)
@@ -58,6 +62,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(key: str) -> Response:
+        """Show an anomaly, and dismiss it or freeze the wallets involved."""
         by = current()
         finding = read_finding(key, by=by, context=context)
         people = [(person["volunteer_id"], _person_label(person)) for person in finding["people"]]

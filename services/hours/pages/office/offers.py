@@ -1,4 +1,7 @@
-"""Office pages to create and edit rewards and adjust their stock."""
+"""Office pages to create and edit rewards and adjust their stock.
+
+An offer is a reward that volunteers can buy with time credits.
+"""
 
 from typing import Any
 

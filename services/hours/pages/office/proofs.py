@@ -1,4 +1,7 @@
-"""Office routes to upload and download evidence for back-entries and correction requests."""
+"""Office routes to upload and download evidence for back-entries and correction requests.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from flask import Response, request
 

@@ -73,6 +73,7 @@ def _shared_pages(context: OfficeContext) -> Pages:
     @routes.route("/new/trainings", methods=["GET", "POST"])
     @allow("organiser")
     def training() -> Response:
+        """Record one training session for a list of participants."""
         form = Form({"date": context.today})
         preview = Preview()
         if (

@@ -30,6 +30,8 @@ _FORMATS = {"xlsx": ("xlsx", as_xlsx), "csv": ("zip", as_csv)}
 
 
 class YearArgs(Input):
+    """The organisation and year to report on."""
+
     organisation_id = Id(load_default=None)
     year = QueryNumber(load_default=None, min=2000, max=2200)
 
@@ -76,6 +78,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/export", methods=["GET", "POST"])
     @allow("coordinator")
     def export() -> Response:
+        """Show the export form and log, or download the requested file."""
         by, today = current(), context.today
         units, organisation_id = context.select_organisation(
             by, "coordinator", request.args.get("organisation_id")

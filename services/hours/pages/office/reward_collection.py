@@ -1,4 +1,7 @@
-"""Office pages to hand out rewards by collection code and to refund reservations."""
+"""Office pages to hand out rewards by collection code and to refund reservations.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from typing import Any
 
@@ -22,6 +25,8 @@ _STATES = ("reserved", "handed_over", "given_back")
 
 
 class ListArgs(CursorArgs):
+    """Filters for the reservation list."""
+
     organisation_id = Id(load_default=None)
     state = fields.String(load_default=None, validate=validate.OneOf(_STATES))
 
@@ -33,6 +38,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("organiser")
     def counter() -> Response:
+        """Find uncollected reservations by their collection code."""
         code = request.args.get("code", "").strip().upper()[:10]
         reservations = (
             find_reservations_by_code(code, by=current(), store=context.store) if code else []
@@ -47,6 +53,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.post("/reservations/<string:key>/hand-over")
     @allow("organiser")
     def fetched(key: str) -> Response:
+        """Record that the volunteer has collected the reward."""
         form = Form()
 
         def act() -> Any:
@@ -90,6 +97,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
     def one(key: str) -> Response:
+        """Show a reservation, and cancel and refund it on request."""
         row, form = read_reservation(key, by=current(), store=context.store), Form()
         if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):
             message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")

@@ -25,6 +25,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(key: str) -> Response:
+        """Show a rule change, and confirm or withdraw it."""
         by = current()
         row = read_rule_change(key, by=by, store=context.store)
         forms = {name: Form(name=name) for name in ("confirm", "take_back")}

@@ -23,6 +23,8 @@ _MAX_PENDING = 100
 
 
 class OrganisationArgs(CursorArgs):
+    """The organisation whose rules to show."""
+
     organisation_id = Id(load_default=None)
     date = fields.Date(load_default=None)
 
@@ -67,6 +69,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/waiting")
     @allow("coordinator")
     def waiting() -> Response:
+        """List the rule changes that the caller can confirm."""
         items = rules_to_confirm(current(), context.today, _MAX_PENDING, store=context.store)
         title = t("待确认的新规则", "Rules to confirm")
         return show(

@@ -1,4 +1,7 @@
-"""Office page showing a rule simulation's progress and results, with the form to apply it."""
+"""Office page showing a rule simulation's progress and results, with the form to apply it.
+
+A simulation is called a trial in storage and in the API.
+"""
 
 from datetime import timedelta
 from typing import Any
@@ -40,6 +43,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
     def one(key: str) -> Response:
+        """Show a simulation's results, and apply its rules on request."""
         by, form = current(), Form()
         trial = read_simulation(key, by=by, store=context.store)
         if form.sent and form.attempt(lambda: _apply(form, key, context)):
@@ -76,6 +80,7 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/<string:key>/table.<string:kind>")
     @allow("coordinator")
     def table(key: str, kind: str) -> Response:
+        """Download the per-volunteer results as Excel or CSV."""
         kind = "csv" if kind == "csv" else "xlsx"
         data = export_simulation_results(key, kind, language(), by=current(), store=context.store)
         return download(data, f"trial.{kind}")

@@ -1,4 +1,7 @@
-"""Office pages to list and start rule simulations (dry runs on a past period)."""
+"""Office pages to list and start rule simulations (dry runs on a past period).
+
+A simulation is called a trial in storage and in the API.
+"""
 
 from typing import Any
 
@@ -29,6 +32,8 @@ _SIMULATED_RULES = tuple(key for key in RULES if key in KEYS)
 
 
 class SimulationForm(RuleChangeForm):
+    """The organisation and past period to simulate."""
+
     last = fields.Date(required=True, data_key="to")
 
 

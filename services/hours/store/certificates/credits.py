@@ -1,4 +1,9 @@
-"""Journal and public notice queries used for certificates."""
+"""Journal and public notice queries used for certificates.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A volume is the UTC month
+of the check-in (202605), by which the ledger is indexed. Public notice is the period in which
+members can object to credited hours before they become final.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime

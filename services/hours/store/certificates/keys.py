@@ -39,6 +39,8 @@ class MasterKeyMissing(Exception):
 
 
 class Signer(NamedTuple):
+    """An organisation's private signing key and its id."""
+
     key_id: str
     key: Ed25519PrivateKey
 

@@ -1,4 +1,7 @@
-"""Batch look-ups of the activity, volunteer and organisation details printed on certificates."""
+"""Batch look-ups of the activity, volunteer and organisation details printed on certificates.
+
+A replica is this service's local copy of another service's record.
+"""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,8 @@
-"""Load active credits, with device and location data, for the anomaly detectors."""
+"""Load active credits, with device and location data, for the anomaly detectors.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A line is one credited
+attendance (a CreditRow).
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime

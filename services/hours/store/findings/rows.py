@@ -13,6 +13,8 @@ decision         None | {by, number, reason, at, frozen: [volunteer ids]}
 commands         idempotency keys
 
 looks            _id "findings": day (local date of the last scan), at, asked_at, commands
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
 """
 
 from collections.abc import Iterable, Sequence

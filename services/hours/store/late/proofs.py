@@ -4,6 +4,8 @@ A file is uploaded in chunks and then linked to its record. A process may crash 
 file is listed in ``proofs.pending`` ({_id: file id, at}) until it is linked, and stale pending
 files are deleted. Each file's wrapped key is in metadata.sealed; a background job encrypts the
 files of the first release.
+
+A proof is the evidence uploaded with a request to add or correct hours.
 """
 
 from collections.abc import Iterator

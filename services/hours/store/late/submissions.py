@@ -15,6 +15,8 @@ commands, outbox idempotency keys and unpublished events
 back_entries     ``reason``; ``correction_id`` if created from a correction request
 corrections      ``text``, ``journal_id`` (None for a missing entry), ``check``: None |
                  {by, number, finding, at}, ``back_entry_id`` if it created one
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
 """
 
 from collections.abc import Sequence

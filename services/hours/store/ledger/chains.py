@@ -3,6 +3,8 @@
 The chain head is stored with the ledger's accounts (as "chain:record:0") and is read and written
 with them, so a block needs no extra round trip. Concurrent writers to one chain conflict on the
 head and the later one retries; separate partitions avoid that.
+
+A journal is one double-entry ledger record.
 """
 
 from collections.abc import Mapping, Sequence

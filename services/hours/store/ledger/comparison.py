@@ -1,4 +1,7 @@
-"""Compare stored balances with recomputed ones, both sorted by key."""
+"""Compare stored balances with recomputed ones, both sorted by key.
+
+A journal is one double-entry ledger record.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from heapq import merge
@@ -10,7 +13,7 @@ Numbers = dict[str, int]
 
 
 class Difference(NamedTuple):
-    """An account or wallet whose stored totals differ from its journals."""
+    """An account or wallet whose stored totals (``kept``) differ from the recomputed (``counted``)."""
 
     key: str
     kept: dict[str, Any] | None

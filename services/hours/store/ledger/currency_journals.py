@@ -1,6 +1,10 @@
 """The ``currency_journals`` collection: the append-only time-credit ledger.
 
 A block (domain/ledger/blocks.py) holds its journals' events in its ``outbox``.
+
+A journal is one double-entry ledger record. A block is a batch of ledger entries written together;
+blocks are linked in hash chains. Time credits (``currency`` in code) are spendable minutes earned
+by volunteering.
 """
 
 from collections.abc import Mapping, Sequence

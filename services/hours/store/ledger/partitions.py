@@ -1,6 +1,8 @@
 """Lease one ledger partition to each worker process, so that no two write to the same chains.
 
 A crashed worker's lease expires, and the next worker to start takes the lowest free partition.
+
+A block is a batch of ledger entries written together; blocks are linked in hash chains.
 """
 
 from itertools import count

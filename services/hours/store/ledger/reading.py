@@ -1,4 +1,9 @@
-"""Scan a whole ledger and read its chain heads, for verification and repair."""
+"""Scan a whole ledger and read its chain heads, for verification and repair.
+
+A journal is one double-entry ledger record. A block is a hashed batch of ledger entries, linked to
+the previous block to form a tamper-evident chain; the chain's head is its last block. A book is one
+of the two ledgers: hours or time credits.
+"""
 
 from collections.abc import Iterator
 

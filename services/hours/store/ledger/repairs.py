@@ -2,6 +2,9 @@
 
 A balance is incremented by its error instead of overwritten, so concurrent postings are preserved.
 A head is replaced only if it has not changed since it was read.
+
+A block is a hashed batch of ledger entries, linked to the previous block to form a tamper-evident
+chain; the chain's head is its last block. A book is one of the two ledgers: hours or time credits.
 """
 
 from collections.abc import Iterable

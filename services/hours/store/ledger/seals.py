@@ -8,6 +8,9 @@ previous      ``seal`` of the chain's previous seal; 32 zero bytes for the first
 at            creation time
 seal          the signed digest (``seal_digest`` in domain/ledger/seals.py)
 key_id, signature  Ed25519 signature by the root organisation; None if there is no root
+
+A journal is one double-entry ledger record. A block is a hashed batch of ledger entries, linked to
+the previous block to form a tamper-evident chain; the chain's head is its last block.
 """
 
 from pymongo import ASCENDING, DESCENDING, IndexModel

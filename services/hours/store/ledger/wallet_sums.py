@@ -1,4 +1,7 @@
-"""Recompute wallet balances from the time-credit journals and compare them with stored ones."""
+"""Recompute wallet balances from the time-credit journals and compare them with stored ones.
+
+A journal is one double-entry ledger record.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, fields

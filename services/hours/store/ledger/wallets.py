@@ -7,6 +7,8 @@ minutes   the balance: earned + received - spent; all wallets sum to 0
 journals  number of journal lines; changes on every write
 earned, received, spent   running totals
 frozen    {by, at, reason} while spending is blocked; otherwise absent
+
+A journal is one double-entry ledger record.
 """
 
 from collections.abc import Iterable, Mapping

@@ -3,6 +3,10 @@
 notices   _id = "<block>:<organisation>": a batch (domain/notice/batches.py), deleted when all
           its lines are final. ``waiting``: only lines with objections remain
 followed  _id = a chain of the hours ledger; ``page``: the last block processed
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A block is a batch of
+ledger entries written together; blocks are linked in hash chains. Public notice is the period in
+which members can object to credited hours before they become final.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,6 +1,8 @@
 """Queries for tasks pending staff action, and the ``reminders`` collection.
 
 A reminder has the _id "<kind>:<about>:<stage>", so it is sent only once, and an ``outbox``.
+
+A long day is a day on which a volunteer exceeded the daily limit on hours.
 """
 
 from collections.abc import Sequence

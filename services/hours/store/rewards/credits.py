@@ -1,4 +1,8 @@
-"""Journal queries for evaluations, exports and annual statistics."""
+"""Journal queries for evaluations, exports and annual statistics.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A volume is the UTC month
+of the check-in (202605), by which the ledger is indexed.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta

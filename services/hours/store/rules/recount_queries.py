@@ -1,4 +1,8 @@
-"""Read volunteers and their journals in batches, for recounting under changed rules."""
+"""Read volunteers and their journals in batches, for recounting under changed rules.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A volume is the UTC month
+of the check-in (202605), by which the ledger is indexed.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta

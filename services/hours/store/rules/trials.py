@@ -18,6 +18,8 @@ trial_lines
   trial_id, volunteer_id, before, after, difference   minutes of the affected attendances
   attendances       number of affected attendances
   expires_at
+
+A trial is a rule simulation: a dry run of changed hour rules over a past period.
 """
 
 from collections.abc import Iterable, Sequence

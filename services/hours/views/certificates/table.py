@@ -1,4 +1,7 @@
-"""Draw a certificate's table of services, wrapping cells and repeating the header on each page."""
+"""Draw a certificate's table of services, wrapping cells and repeating the header on each page.
+
+A service is one shift that the volunteer attended.
+"""
 
 from collections.abc import Sequence
 from datetime import tzinfo

@@ -1,4 +1,7 @@
-"""List and read the anomalies in a coordinator's organisations, with their evidence."""
+"""List and read the anomalies in a coordinator's organisations, with their evidence.
+
+A finding is a stored anomaly: a suspicious pattern of hours that a coordinator must review.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any

@@ -1,4 +1,7 @@
-"""List and read back-entries and correction requests, and download their proofs."""
+"""List and read back-entries and correction requests, and download their proofs.
+
+A back-entry records hours after the event, with proof, for a volunteer who did not check in.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple

@@ -32,7 +32,10 @@ def receiver_by_number(number: str, by: Identity, *, store: Store) -> Receiver:
 
 
 def receiver_of_donation(team_id: str | None, by: Identity, *, store: Store) -> Receiver:
-    """Return the caller's team or organisation. Raises NotYet, NoSuchTeam, NotAMember."""
+    """Return the caller's team or organisation.
+
+    Raises NotYet (the caller's data has not been replicated), NoSuchTeam, NotAMember.
+    """
     person = store.copies.person(by.volunteer_id)
     if person is None:
         raise NotYet

@@ -1,4 +1,7 @@
-"""Read the time-credit balances of volunteers, teams and organisations."""
+"""Read the time-credit balances of volunteers, teams and organisations.
+
+Time credits (``currency`` in code) are spendable minutes earned by volunteering.
+"""
 
 from datetime import date
 from operator import itemgetter

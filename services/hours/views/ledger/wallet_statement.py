@@ -1,4 +1,7 @@
-"""Build a wallet's statement: one entry per journal, each with an explanation."""
+"""Build a wallet's statement: one entry per journal, each with an explanation.
+
+A journal is one double-entry ledger record.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import tzinfo

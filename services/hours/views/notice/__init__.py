@@ -1,0 +1,1 @@
+"""Read models of public notices, deadlines and the working-day calendar."""

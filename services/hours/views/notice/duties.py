@@ -1,4 +1,8 @@
-"""List pending tasks with their statutory deadlines and the person responsible."""
+"""List pending tasks with their statutory deadlines and the person responsible.
+
+A long day is a day on which a volunteer exceeded the daily limit on hours. A duty is a pending
+staff task with a statutory deadline.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta, tzinfo
@@ -18,9 +22,10 @@ MAX_PER_KIND = 200
 def list_deadlines(
     organisation_id: str | None, *, by: Identity, context: Context, now: datetime, language: str
 ) -> dict[str, Any]:
-    """Return {items, late, more, warning} for the caller's organisations, most urgent first.
+    """Return the pending tasks of the caller's organisations, most urgent first.
 
-    Lists at most 200 tasks of each kind; ``more`` is whether that limit was reached. Raises
+    ``items`` holds at most 200 tasks of each kind, and ``more`` is whether that limit was reached.
+    ``late`` counts the overdue tasks; ``warning`` reports a missing holiday schedule. Raises
     NoSuchOrganisation, OutOfScope.
     """
     paths = by.paths("organiser")

@@ -1,4 +1,8 @@
-"""Determine whether credits are on public notice, held by an objection, or final."""
+"""Determine whether credits are on public notice, held by an objection, or final.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. Public notice is the
+period in which members can object to credited hours before they become final.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

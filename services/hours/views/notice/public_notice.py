@@ -1,4 +1,7 @@
-"""List the credits on public notice, with their objection deadlines."""
+"""List the credits on public notice, with their objection deadlines.
+
+Public notice is the period in which members can object to credited hours before they become final.
+"""
 
 from collections.abc import Mapping
 from datetime import tzinfo

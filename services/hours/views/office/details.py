@@ -1,4 +1,8 @@
-"""Load one extra-hours approval, rule change or ledger entry for a staff detail page."""
+"""Load one extra-hours approval, rule change or ledger entry for a staff detail page.
+
+A journal is one hours ledger entry: a credit of minutes or its reversal. A long day is a day on
+which a volunteer exceeded the daily limit on hours.
+"""
 
 from datetime import date
 from typing import Any

@@ -1,4 +1,7 @@
-"""Look up reservations and rewards for staff at the collection counter."""
+"""Look up reservations and rewards for staff at the collection counter.
+
+An offer is a reward that volunteers can buy with time credits.
+"""
 
 from typing import Any
 

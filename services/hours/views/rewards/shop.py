@@ -1,4 +1,7 @@
-"""List rewards (offers) and reservations."""
+"""List rewards (offers) and reservations.
+
+A reservation is a reward that has been paid for, to be collected with a code.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Compute the annual statistics required by order 67, article 18."""
+"""Compute the annual statistics required by order 67, article 18.
+
+Order 67 is China's regulation on volunteer service records and certificates.
+"""
 
 from collections import defaultdict
 from datetime import datetime

@@ -1,0 +1,1 @@
+"""Read models of hour rules, rule simulations and extra-hours approvals."""

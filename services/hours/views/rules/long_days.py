@@ -1,4 +1,7 @@
-"""List days over the daily limit, for approvers and for the volunteer."""
+"""List days over the daily limit, for approvers and for the volunteer.
+
+A long day is a day on which a volunteer exceeded the daily limit on hours.
+"""
 
 from collections.abc import Sequence
 from typing import Any

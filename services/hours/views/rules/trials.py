@@ -1,4 +1,7 @@
-"""Read and export rule simulations (trials) and their per-volunteer results."""
+"""Read and export rule simulations (trials) and their per-volunteer results.
+
+A trial is a rule simulation: a dry run of changed hour rules over a past period.
+"""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
