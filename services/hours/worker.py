@@ -6,14 +6,14 @@ from shared.worker import WorkerConfig, owner, run  # isort: skip  (first: it pr
 from services.hours import settings
 from services.hours.consumers import handlers
 from services.hours.context import Context
+from services.hours.operations.amendments.clear_proofs import clear_proofs
+from services.hours.operations.amendments.encrypt_proofs import encrypt_proofs
 from services.hours.operations.certificates.renew_signing_keys import renew_signing_keys
 from services.hours.operations.findings.detect import detect
-from services.hours.operations.late.clear_proofs import clear_proofs
-from services.hours.operations.late.encrypt_proofs import seal_proofs
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
-from services.hours.operations.notice.finalise_notices import settle_notices
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.finalise_notices import finalise_notices
+from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.notice.remind_of_duties import remind_of_duties
 from services.hours.operations.rewards.expire_reservations import expire_reservations
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
@@ -51,12 +51,12 @@ def build(general: Settings) -> WorkerConfig:
 
 def _jobs(context: Context) -> tuple[Job, ...]:
     return (
-        Job("list_credits", 5, lambda: list_credits(context=context)),
-        Job("settle_notices", 5, lambda: settle_notices(context=context)),
+        Job("list_credits", 5, lambda: open_new_notices(context=context)),
+        Job("settle_notices", 5, lambda: finalise_notices(context=context)),
         Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
         Job("detect", 60, lambda: detect(context=context, limits=context.settings.limits)),
         Job("clear_proofs", 600, lambda: clear_proofs(context=context)),
-        Job("seal_proofs", 60, lambda: seal_proofs(context=context)),
+        Job("seal_proofs", 60, lambda: encrypt_proofs(context=context)),
         Job("expire_reservations", 60, lambda: expire_reservations(context=context)),
         Job("recount_by_rules", 1, lambda: recount_by_rules(context=context)),
         Job("renew_signing_keys", 300, lambda: renew_signing_keys(store=context.store)),

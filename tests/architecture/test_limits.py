@@ -11,8 +11,8 @@ from services.activities.http.attendance_inputs import MAX_ROLL_CALL_ROWS
 from services.activities.operations.presence.sync_taps import MAX_TAPS
 from services.activities.pages import activity_form
 from services.activities.settings import ActivitySettings
+from services.hours.domain.amendments import proofs
 from services.hours.domain.certificates.period import MAX_YEARS
-from services.hours.domain.late import proofs
 from services.hours.domain.rewards import export
 from services.hours.operations.certificates.issue_certificates import MAX_SERVICES
 from services.volunteers.domain import organisations, teams

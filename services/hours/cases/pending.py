@@ -9,10 +9,10 @@ from services.hours.cases.objections import OBJECTIONS
 from services.hours.cases.stars import STARS
 from services.hours.cases.transfers import TRANSFERS
 from services.hours.context import Context
+from services.hours.store.amendments.submissions import Submissions
 from services.hours.store.findings.rows import FindingFilter
-from services.hours.store.late.submissions import Submissions
+from services.hours.views.amendments.submissions import SubmissionFilter, list_submissions
 from services.hours.views.findings.findings import findings_in_scope
-from services.hours.views.late.submissions import SubmissionFilter, list_submissions
 from services.hours.views.office.lists import rules_to_confirm
 from services.hours.views.rules.long_days import list_pending_approvals
 from shared.auth import Identity
@@ -38,16 +38,18 @@ def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCo
     """
     limit, store = MAX_COUNT + 1, context.store
 
-    def cases(kind: Kind) -> list[Document]:
+    def count_cases(kind: Kind) -> list[Document]:
         page = within(kind, kind.first, None, limit, by=by, context=context)
         return list(page["items"])
 
-    def filed(repository: Submissions, state: str, *, waiting: bool = True) -> list[Document]:
+    def count_submissions(
+        repository: Submissions, state: str, *, waiting: bool = True
+    ) -> list[Document]:
         query = SubmissionFilter(None, state, waiting=waiting)
         page = list_submissions(query, None, limit, by=by, repository=repository, store=store)
         return list(page["items"])
 
-    checks = filed(store.corrections, "filed", waiting=False)
+    checks = count_submissions(store.corrections, "filed", waiting=False)
     pending = {
         "checks": [
             correction for correction in checks if correction["volunteer_id"] != by.volunteer_id
@@ -57,11 +59,11 @@ def count_pending_decisions(by: Identity, *, context: Context) -> list[PendingCo
         open_findings = FindingFilter((), None, "open")
         pending |= {
             "approvals": list_pending_approvals(by, None, limit, store=store)["items"],
-            "objections": cases(OBJECTIONS),
-            "back_entries": filed(store.back_entries, "filed"),
-            "corrections": filed(store.corrections, "checked"),
-            "stars": cases(STARS),
-            "transfers": cases(TRANSFERS),
+            "objections": count_cases(OBJECTIONS),
+            "back_entries": count_submissions(store.back_entries, "filed"),
+            "corrections": count_submissions(store.corrections, "checked"),
+            "stars": count_cases(STARS),
+            "transfers": count_cases(TRANSFERS),
             "findings": findings_in_scope(None, open_findings, None, limit, by=by, store=store)[
                 "items"
             ],

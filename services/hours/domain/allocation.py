@@ -35,7 +35,7 @@ class Posting(NamedTuple):
     counted: Count
     """The minutes that count after the change."""
     reversed: Claim | None
-    asked: bool
+    requested: bool
     """False if the posting is only a side effect of a change to another claim."""
 
 
@@ -43,7 +43,7 @@ class Allocation(NamedTuple):
     """The ledger changes for one volunteer, and the over-limit days that they affect."""
 
     postings: list[Posting]
-    turnouts: dict[Session, int]
+    attendance_deltas: dict[Session, int]
     """Change in the volunteer's attendance count per session: 1 or -1."""
     long_days: Mapping[date, LongDay] = MappingProxyType({})
 
@@ -83,10 +83,10 @@ def allocate(
         _attended_sessions(standing.values()),
         _attended_sessions(after.values()),
     )
-    turnouts = {
+    attendance_deltas = {
         session: (session in sessions_after) - (session in sessions_before) for session in sessions
     }
-    deltas = {session: delta for session, delta in turnouts.items() if delta}
+    deltas = {session: delta for session, delta in attendance_deltas.items() if delta}
     recounted = [after[key] for key in again if key in after]
     return Allocation(
         postings, deltas, _affected_long_days(postings, recounted, after, counts, days)

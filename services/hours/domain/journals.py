@@ -103,7 +103,7 @@ def journals_for_posting(
 
 def reversal_reason(posting: Posting) -> str:
     """Return the default reason for a posting's reversal."""
-    if not posting.asked or posting.credited is None:
+    if not posting.requested or posting.credited is None:
         return OVERLAP_REASON
     return posting.credited.record["reason"] or CORRECTED_REASON
 

@@ -19,7 +19,7 @@ from services.hours.http import (
     rules,
     trials,
 )
-from services.hours.http.late import back_entries, corrections
+from services.hours.http.amendments import back_entries, corrections
 from shared.cases.routes import routes
 
 

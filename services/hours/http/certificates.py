@@ -64,7 +64,7 @@ def _add_pdf_route(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
     @sends(routes, "application/pdf")
-    def get_paper(number: str) -> Response:
+    def get_certificate_pdf(number: str) -> Response:
         """Download your valid certificate as a PDF."""
         certificate, signer = prepare_download(number, by=current(), context=context)
         pdf = render_certificate(certificate, signer, context=context)
@@ -78,7 +78,7 @@ def _add_verification_routes(routes: Blueprint, context: Context) -> None:
     @allow("public")
     @routes.arguments(schemas.CheckArgs(), location="query")
     @routes.response(200, schemas.CheckAnswer())
-    def get_check(args: JsonDict, number: str) -> JsonDict:
+    def get_verification(args: JsonDict, number: str) -> JsonDict:
         """Verify a certificate by its number and code."""
         address = client_network()
         return check_certificate(number, args["code"], address=address, context=context)

@@ -44,14 +44,14 @@ def blueprint(context: Context) -> Blueprint:
         """Get an anomaly and the entries it is based on."""
         return read_finding(finding_id, by=current(), context=context)
 
-    def settle(name: str, key: str, body: JsonDict) -> JsonDict:
+    def resolve_finding(name: str, key: str, body: JsonDict) -> JsonDict:
         finding = take(FINDINGS.step(name), key, body, kind=FINDINGS, by=current(), context=context)
         return serialise_finding(finding, store=context.store)
 
     @routes.post("/look")
     @allow("administrator")
     @routes.response(202, schemas.Asked())
-    def post_look() -> JsonDict:
+    def post_scan_request() -> JsonDict:
         """Request an anomaly scan. It starts within a minute."""
         return {"asked_at": request_scan(context=context)}
 
@@ -61,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.Finding())
     def post_dismissal(body: JsonDict, finding_id: str) -> JsonDict:
         """Dismiss an anomaly. It is raised again only if the evidence doubles."""
-        return settle("dismiss", finding_id, body)
+        return resolve_finding("dismiss", finding_id, body)
 
     @routes.post("/<string:finding_id>/freeze")
     @allow("coordinator")
@@ -72,6 +72,6 @@ def blueprint(context: Context) -> Blueprint:
 
         You cannot freeze your own wallet. Only another coordinator can unfreeze them.
         """
-        return settle("freeze", finding_id, body)
+        return resolve_finding("freeze", finding_id, body)
 
     return routes

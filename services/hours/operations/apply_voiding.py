@@ -13,7 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.journals import entry_number
-from services.hours.operations.late.approve_back_entry import credit_back_entry
+from services.hours.operations.amendments.approve_back_entry import credit_back_entry
 from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.contracts.envelope import Event
 

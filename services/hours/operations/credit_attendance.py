@@ -14,7 +14,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.chains import interacting_claims, newer_claims, next_entry_numbers
+from services.hours.domain.claim_conflicts import (
+    interacting_claims,
+    newer_claims,
+    next_entry_numbers,
+)
 from services.hours.domain.claims import Claim, Impossible, build_claim
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.findings.credit_rows import extract_device_trace

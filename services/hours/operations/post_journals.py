@@ -13,6 +13,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.domain.allocation import Allocation, Posting
+from services.hours.domain.amendments.evidence import back_minutes_of
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import (
     entry_number,
@@ -20,7 +21,6 @@ from services.hours.domain.journals import (
     reversal_reason,
     volunteer_account,
 )
-from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.domain.stars import has_custom_star_rules, new_stars
 from services.hours.operations.tell import (
     hours_corrected_event,
@@ -74,7 +74,7 @@ def _build_posting(
     entry: Entry, posting: Posting, zone: tzinfo, at: datetime
 ) -> tuple[list[Journal], Event]:
     """Build one posting's journals and the event that notifies the volunteer."""
-    reason = entry.reason if posting.asked and entry.reason else reversal_reason(posting)
+    reason = entry.reason if posting.requested and entry.reason else reversal_reason(posting)
     written = journals_for_posting(
         posting, entry.next_entries.get(posting.attendance_id, 0), reason, at
     )
@@ -95,7 +95,7 @@ def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> di
             change.back_minutes += back_minutes_of(journal, line["minutes"])
             change.journals += 1
     for entry in entries:
-        for session, delta in entry.allocation.turnouts.items():
+        for session, delta in entry.allocation.attendance_deltas.items():
             changes[session.account].attendances += delta
             changes[volunteer_account(entry.volunteer_id)].attendances += delta
     return changes

@@ -38,7 +38,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")
-    def lines(volunteer_id: str) -> Response:
+    def show_statement(volunteer_id: str) -> Response:
         """Show the volunteer's paginated statement."""
         authorise_read(volunteer_id, current(), context=context)
         name = (context.store.copies.person(volunteer_id) or {}).get("name", "")
@@ -58,7 +58,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/parts/people/<string:volunteer_id>")
     @allow("coordinator")
-    def part(volunteer_id: str) -> Response:
+    def summary_fragment(volunteer_id: str) -> Response:
         """Render the volunteer's balances, honours and latest entries."""
         authorise_read(volunteer_id, current(), context=context)
         return fragment("hours/parts/person.html", **_account_summary(volunteer_id, context))

@@ -13,24 +13,24 @@ _MAX_ENTRIES = 200
 class CacheEntry(NamedTuple):
     """A cached value and the time it was computed."""
 
-    found: Any
+    value: Any
     at: datetime
 
 
 class TtlCache:
-    """A cache of up to 200 values, each fresh for ``lasting``.
+    """A cache of up to 200 values, each fresh for ``ttl``.
 
     Only one thread recomputes a key. Other threads get the stale value if it is less than twice
-    ``lasting`` old, and otherwise wait.
+    ``ttl`` old, and otherwise wait.
     """
 
-    def __init__(self, clock: Clock, lasting: timedelta) -> None:
-        self._clock, self._ttl = clock, lasting
+    def __init__(self, clock: Clock, ttl: timedelta) -> None:
+        self._clock, self._ttl = clock, ttl
         self._entries: dict[Hashable, CacheEntry] = {}
         self._locks: dict[Hashable, Lock] = {}
 
-    def get_or_compute(self, key: Hashable, count: Callable[[], Any]) -> CacheEntry:
-        """Return the cached entry for ``key``, calling ``count`` if it is missing or expired."""
+    def get_or_compute(self, key: Hashable, compute: Callable[[], Any]) -> CacheEntry:
+        """Return the cached entry for ``key``, calling ``compute`` if it is missing or expired."""
         now, entry = self._clock(), self._entries.get(key)
         if entry and self._is_fresh(entry, now):
             return entry
@@ -41,18 +41,18 @@ class TtlCache:
         else:
             lock.acquire()
         try:
-            return self._refresh(key, count, now)
+            return self._refresh(key, compute, now)
         finally:
             lock.release()
 
-    def _refresh(self, key: Hashable, count: Callable[[], Any], now: datetime) -> CacheEntry:
+    def _refresh(self, key: Hashable, compute: Callable[[], Any], now: datetime) -> CacheEntry:
         cached = self._entries.get(key)
         if cached and self._is_fresh(cached, now):
             return cached
         if len(self._entries) >= _MAX_ENTRIES:
             self._entries.clear()
             self._locks.clear()
-        entry = self._entries[key] = CacheEntry(count(), now)
+        entry = self._entries[key] = CacheEntry(compute(), now)
         return entry
 
     def _is_fresh(self, entry: CacheEntry, now: datetime, times: int = 1) -> bool:

@@ -41,14 +41,14 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/")
     @allow("public")
-    def ask() -> Response:
+    def verification_form() -> Response:
         """Show the verification form, or its result if a number was submitted."""
         number = request.args.get("number", "")
         return verify(number) if number else _render({"state": None}, context.zone)
 
     @routes.get("/<string:number>")
     @allow("public")
-    def show_one(number: str) -> Response:
+    def show_certificate(number: str) -> Response:
         """Show a certificate's status and printed details."""
         return verify(number)
 

@@ -5,18 +5,22 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import CorrectionInput
-from services.hours.domain.late.proofs import Upload
-from services.hours.domain.late.refusals import ProofMissing
-from services.hours.http.late.proofs import as_download
-from services.hours.http.late.schemas import CorrectionBody
-from services.hours.operations.late.attach_proof import attach_proof, prepare_proof
-from services.hours.operations.late.file_correction import file_correction
-from services.hours.operations.late.withdraw_submission import withdraw_submission
+from services.hours.domain.amendments.corrections import CorrectionInput
+from services.hours.domain.amendments.proofs import Upload
+from services.hours.domain.amendments.refusals import ProofMissing
+from services.hours.http.amendments.proofs import as_download
+from services.hours.http.amendments.schemas import CorrectionBody
+from services.hours.operations.amendments.attach_proof import attach_proof, prepare_proof
+from services.hours.operations.amendments.file_correction import file_correction
+from services.hours.operations.amendments.withdraw_submission import withdraw_submission
 from services.hours.pages.common import PAGE_SIZE, cursor, next_page_url
 from services.hours.store import Store
-from services.hours.views.late.subject import get_correction_subject
-from services.hours.views.late.submissions import list_own_submissions, read_proof, read_submission
+from services.hours.views.amendments.subject import get_correction_subject
+from services.hours.views.amendments.submissions import (
+    list_own_submissions,
+    read_proof,
+    read_submission,
+)
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document
@@ -51,7 +55,7 @@ def allow_uploads(routes: Pages, ends: tuple[str, ...]) -> None:
 def _add_list_route(routes: Pages, store: Store) -> None:
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def list_my_requests() -> Response:
         """List the caller's requests, newest first."""
         page = list_own_submissions(
             cursor(), PAGE_SIZE, by=current(), repository=store.corrections, store=store
@@ -84,7 +88,7 @@ def _add_request_route(routes: Pages, context: Context) -> None:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
-    def ask() -> Response:
+    def request_correction() -> Response:
         """Request a correction to a wrong or missing entry."""
         ids = (request.args.get("journal_id", ""), request.args.get("shift_id", ""))
         original = get_correction_subject(*ids, by=current(), store=context.store)
@@ -111,13 +115,13 @@ def _add_detail_routes(routes: Pages, context: Context) -> None:
 
     @routes.get("/<string:key>")
     @allow("volunteer")
-    def one(key: str) -> Response:
+    def show_request(key: str) -> Response:
         """Show a request and its progress."""
         return _render_correction(key, Form(), context)
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
-    def proof(key: str) -> Response:
+    def download_proof(key: str) -> Response:
         """Download the evidence."""
         return as_download(
             read_proof(key, by=current(), repository=corrections, store=context.store)
@@ -131,7 +135,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
 
     @routes.post("/<string:key>/proof")
     @allow("volunteer")
-    def attach(key: str) -> Response:
+    def upload_proof(key: str) -> Response:
         """Upload or replace the evidence."""
         form = Form()
         if form.attempt(

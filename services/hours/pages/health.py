@@ -34,7 +34,7 @@ def routes(store: Store) -> list[Pages]:
 
     @routes.get("/office/health")
     @allow("coordinator")
-    def health() -> Response:
+    def show_system_status() -> Response:
         return show(
             "hours/health.html",
             title=t("系统状态", "System status"),

@@ -22,7 +22,7 @@ def star_pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def show_my_stars() -> Response:
         """Show the caller's star rating."""
         return _render_stars(Form(), context)
 
@@ -48,7 +48,7 @@ def honour_pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def list_my_records() -> Response:
         """Show the latest records of each kind, or paginate one kind with ``?kind=``."""
         by, kind = current(), request.args.get("kind", "")
         kinds = {kind: RECORDS[kind]} if kind in RECORDS else RECORDS

@@ -20,7 +20,7 @@ def pages(store: Store) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def list_my_extra_hours() -> Response:
         """Show each day with its attendances and decisions."""
         page = list_volunteer_long_days(current().volunteer_id, cursor(), PAGE_SIZE, store=store)
         return show(

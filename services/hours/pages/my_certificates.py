@@ -33,7 +33,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def list_my_certificates() -> Response:
         """List the caller's certificates and their status, newest first."""
         volunteer_id = current().volunteer_id
         page = list_own_certificates(volunteer_id, cursor(), PAGE_SIZE, context=context)
@@ -48,7 +48,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
-    def paper(number: str) -> Response:
+    def download_pdf(number: str) -> Response:
         """Download a valid certificate as a PDF."""
         certificate, signer = prepare_download(number, by=current(), context=context)
         response = Response(
@@ -61,7 +61,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
-    def make() -> Response:
+    def create_certificates() -> Response:
         """Create certificates for a chosen period and selection of activities."""
         today = context.today
         first, last = _requested_period(today)

@@ -35,7 +35,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def book() -> Response:
+    def show_statement() -> Response:
         """Show the caller's statement, with a summary on the first page only."""
         volunteer_id = current().volunteer_id
         lines = read_statement(
@@ -54,14 +54,14 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/parts/me")
     @allow("volunteer")
-    def part_me() -> Response:
+    def balance_fragment() -> Response:
         """Render the caller's balance as a fragment."""
         balance = get_balance(current().volunteer_id, context.today, store=context.store)
         return fragment("hours/parts/me.html", balance=balance)
 
     @routes.get("/<string:journal_id>")
     @allow("volunteer")
-    def one_line(journal_id: str) -> Response:
+    def show_entry(journal_id: str) -> Response:
         """Show an entry's credits, reversals and evidence."""
         chain = get_attendance_history(journal_id, current(), context=context, language=language())
         is_own = chain["volunteer_id"] == current().volunteer_id

@@ -26,7 +26,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def board() -> Response:
+    def show_public_notice() -> Response:
         """Show the public notice of the caller's organisation, or of ``?organisation_id=``."""
         organisation_id = request.args.get("organisation_id") or None
         page = public_notice(organisation_id, cursor(), PAGE_SIZE, by=current(), context=context)
@@ -56,7 +56,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("/<string:journal_id>", methods=["GET", "POST"])
     @allow("volunteer")
-    def object_to(journal_id: str) -> Response:
+    def object_to_entry(journal_id: str) -> Response:
         """Object to an entry, which holds it until a coordinator decides."""
         by, form = current(), Form()
 

@@ -26,12 +26,12 @@ def pages(context: Context) -> Pages:
         now = context.clock().astimezone(context.zone)
         statistics: dict[str, Any] = cache.get_or_compute(
             (now.year, now.month), lambda: public_figures(now, store=context.store)
-        ).found
+        ).value
         return statistics
 
     @routes.get("/public")
     @allow("public")
-    def page() -> Response:
+    def show_statistics() -> Response:
         """Show hours for the last twelve months, and volunteers, teams and honours."""
         statistics = load_statistics()
         return show(
@@ -48,7 +48,7 @@ def pages(context: Context) -> Pages:
 
     @routes.get("/hours/parts/public")
     @allow("public")
-    def part() -> Response:
+    def statistics_fragment() -> Response:
         """Render the statistics fragment."""
         statistics = load_statistics()
         return fragment("hours/parts/public.html", **statistics)

@@ -30,13 +30,13 @@ def pages(context: Context) -> Pages:
 
     @routes.get("")
     @allow("volunteer")
-    def offers() -> Response:
+    def list_rewards() -> Response:
         """List the available rewards and the reservations awaiting collection."""
         return _render_rewards(Form(), context)
 
     @routes.get("/reservations")
     @allow("volunteer")
-    def mine() -> Response:
+    def list_my_reservations() -> Response:
         """List the caller's reservations, newest first."""
         return _render_reservations(Form(), context.store)
 
@@ -60,7 +60,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post("/reservations/<string:reservation_id>/give-back")
     @allow("volunteer")
-    def back(reservation_id: str) -> Response:
+    def cancel_reservation(reservation_id: str) -> Response:
         """Cancel the caller's uncollected reservation for a full refund."""
         by, form = current(), Form()
         if form.attempt(lambda: refund_reservation(reservation_id, by=by, context=context)):

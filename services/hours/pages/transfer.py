@@ -23,7 +23,7 @@ def pages(context: Context) -> Pages:
 
     @routes.route("", methods=["GET", "POST"])
     @allow("volunteer")
-    def ask() -> Response:
+    def request_transfer() -> Response:
         """Request a transfer. Submitting gives consent; the receiving organisation then decides."""
         by, form = current(), Form({"q": request.args.get("q", "")})
 

@@ -46,7 +46,7 @@ def pages(context: Context) -> Pages:
 def _add_wallet_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
-    def mine() -> Response:
+    def show_my_wallet() -> Response:
         """Show the caller's balance and transactions."""
         volunteer_id = current().volunteer_id
         statement = _statement(volunteer_wallet(volunteer_id), context)
@@ -65,7 +65,7 @@ def _add_wallet_route(routes: Pages, context: Context) -> None:
 def _add_team_route(routes: Pages, context: Context) -> None:
     @routes.route("/teams/<string:team_id>", methods=["GET", "POST"])
     @allow("volunteer")
-    def team(team_id: str) -> Response:
+    def show_team_wallet(team_id: str) -> Response:
         """Show a team's wallet, which its leader can donate to the organisation."""
         by, form = current(), Form()
         team_record = must_reach_team(team_id, by, store=context.store)

@@ -6,8 +6,10 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.hours.domain.rules import Rules
-from services.hours.store import cases, journals, late, ledger, notice, reads, rewards
+from services.hours.store import access_log, amendments, cases, journals, ledger, notice, rewards
 from services.hours.store.accounts import Accounts
+from services.hours.store.amendments.proofs import Proofs
+from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
 from services.hours.store.cases import Cases
 from services.hours.store.certificates import Certificates, issued
 from services.hours.store.certificates.keys import Keys
@@ -17,15 +19,13 @@ from services.hours.store.findings.rows import Findings
 from services.hours.store.findings.traces import Traces
 from services.hours.store.format import FORMAT
 from services.hours.store.journals import Journals
-from services.hours.store.late.proofs import Proofs
-from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
 from services.hours.store.ledger.chains import CURRENCY, RECORD, Chain
 from services.hours.store.ledger.currency_journals import CurrencyJournals
 from services.hours.store.ledger.seals import Seals
 from services.hours.store.ledger.wallets import Wallets
 from services.hours.store.notice.batches import Notices
 from services.hours.store.notice.calendar import Calendar
-from services.hours.store.notice.waiting import PendingTasks
+from services.hours.store.notice.pending_tasks import PendingTasks
 from services.hours.store.replicas import Replicas
 from services.hours.store.rewards.credits import ServiceQueries
 from services.hours.store.rewards.people import People
@@ -47,11 +47,11 @@ OUTBOXES = (
     journals.COLLECTION,
     *ledger.OUTBOXES,
     *notice.OUTBOXES,
-    *late.OUTBOXES,
+    *amendments.OUTBOXES,
     *rewards.OUTBOXES,
     *cases.OUTBOXES,
     issued.COLLECTION,
-    reads.COLLECTION,
+    access_log.COLLECTION,
 )
 
 
@@ -93,7 +93,7 @@ class Store:
         self.detector_queries = DetectorQueries(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)
-        self.reads = reads.Reads(database)
+        self.reads = access_log.Reads(database)
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)
         self.corrections = Submissions(database, CORRECTIONS)

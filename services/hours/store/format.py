@@ -4,15 +4,15 @@ See CONTRIBUTING.md for how to add a migration.
 """
 
 from services.hours.store import (
+    access_log,
     accounts,
+    amendments,
     cases,
     certificates,
     findings,
     journals,
-    late,
     ledger,
     notice,
-    reads,
     replicas,
     rewards,
     unidentified,
@@ -32,13 +32,13 @@ FORMAT = Format(
         replicas.INDEXES,
         {
             module.COLLECTION: module.INDEXES
-            for module in (journals, accounts, rows, approvals, reads, unidentified)
+            for module in (journals, accounts, rows, approvals, access_log, unidentified)
         },
         trials.INDEXES,
         certificates.INDEXES,
         cases.INDEXES,
         findings.INDEXES,
-        late.INDEXES,
+        amendments.INDEXES,
         ledger.INDEXES,
         notice.INDEXES,
         rewards.INDEXES,

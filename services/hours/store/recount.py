@@ -15,9 +15,9 @@ from operator import itemgetter
 from pymongo import ASCENDING
 from pymongo.client_session import ClientSession
 
+from services.hours.domain.amendments.evidence import back_minutes_of
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import volunteer_account
-from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.store import accounts, journals
 from services.hours.store.ledger.comparison import Difference, Numbers, compare
 from shared.storage.mongo import Db, Document

@@ -19,7 +19,7 @@ from typing import Any
 from bson import json_util
 from flask.testing import FlaskClient
 
-from services.hours.store.reads import COLLECTION as ACCESS_LOG
+from services.hours.store.access_log import COLLECTION as ACCESS_LOG
 from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db

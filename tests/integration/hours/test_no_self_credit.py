@@ -12,7 +12,7 @@ from flask.testing import FlaskClient
 
 from services.hours.cases import FREEZES
 from services.hours.domain.ledger.currency import volunteer_wallet
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.rules.recount_by_rules import recount_by_rules
 from services.hours.operations.rules.simulate_rules import simulate_rules
 from shared.cases import file
@@ -182,7 +182,7 @@ def test_whoever_approved_hours_does_not_decide_an_objection_to_them(
     town.clock.now = at("18:00")
     entry = office.proven()
     assert office.approve(entry).status_code == 200
-    list_credits(context=town.context)
+    open_new_notices(context=town.context)
     line = {"journal_id": f"{entry}-000", "reason": "没有来"}
     objection = office.ask("POST", "objections", line, by=office.checker).json["objection_id"]
     path, body = f"objections/{objection}/decide", {"verdict": "dismissed", "reason": "来了"}

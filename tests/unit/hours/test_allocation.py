@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.hours.domain.allocation import allocate
-from services.hours.domain.chains import newer_claims, next_entry_numbers
+from services.hours.domain.claim_conflicts import newer_claims, next_entry_numbers
 from services.hours.domain.claims import Claim, Count, Impossible, build_claim
 from services.hours.domain.counting import count_all
 from services.hours.domain.daily_limits import DailyLimits
@@ -54,7 +54,7 @@ class Ledger:
             self.journals += journals_for_posting(
                 posting, place, reversal_reason(posting), at("12:00")
             )
-        self.turnouts += sum(allocation.turnouts.values())
+        self.turnouts += sum(allocation.attendance_deltas.values())
 
     def counts(self) -> dict[str, Count]:
         return {one.attendance_id: one.count for one in unreversed_claims(self.journals)}

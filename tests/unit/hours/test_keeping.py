@@ -53,7 +53,7 @@ def test_a_count_stands_for_its_time_and_says_when_it_was_made(
     assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
     time.now += LASTING - timedelta(milliseconds=1)
     assert kept.get_or_compute("a", lambda: next(each)) == (1, START)
-    assert kept.get_or_compute("b", lambda: next(each)).found == 2, (
+    assert kept.get_or_compute("b", lambda: next(each)).value == 2, (
         "another thing is counted by itself"
     )
     time.now += timedelta(milliseconds=1)
@@ -64,7 +64,7 @@ def test_a_clock_that_was_put_back_makes_counts_anew(time: Time, each: Iterator[
     kept = TtlCache(time, LASTING)
     kept.get_or_compute("a", lambda: next(each))
     time.now -= timedelta(hours=1)
-    assert kept.get_or_compute("a", lambda: next(each)).found == 2
+    assert kept.get_or_compute("a", lambda: next(each)).value == 2
 
 
 def test_one_counts_and_those_beside_it_do_not_wait(time: Time) -> None:
@@ -74,10 +74,10 @@ def test_one_counts_and_those_beside_it_do_not_wait(time: Time) -> None:
     with ThreadPoolExecutor(1) as beside:
         first = beside.submit(kept.get_or_compute, "a", slow)
         assert slow.begun.wait(10)
-        assert kept.get_or_compute("a", lambda: "a second count").found == "old"
+        assert kept.get_or_compute("a", lambda: "a second count").value == "old"
         slow.let_go.set()
-        assert first.result().found == "new"
-    assert kept.get_or_compute("a", lambda: "a third count").found == "new"
+        assert first.result().value == "new"
+    assert kept.get_or_compute("a", lambda: "a third count").value == "new"
 
 
 def test_what_is_far_too_old_is_waited_for(time: Time) -> None:
@@ -89,12 +89,12 @@ def test_what_is_far_too_old_is_waited_for(time: Time) -> None:
         assert slow.begun.wait(10)
         second = beside.submit(kept.get_or_compute, "a", lambda: "a second count")
         slow.let_go.set()
-        assert (first.result().found, second.result().found) == ("new", "new")
+        assert (first.result().value, second.result().value) == ("new", "new")
 
 
 def test_the_keeping_is_bounded(time: Time, each: Iterator[int]) -> None:
     kept = TtlCache(time, LASTING)
     for key in range(201):
         kept.get_or_compute(key, lambda: next(each))
-    assert kept.get_or_compute(0, lambda: next(each)).found == 202, "the first were let go"
-    assert kept.get_or_compute(200, lambda: next(each)).found == 201
+    assert kept.get_or_compute(0, lambda: next(each)).value == 202, "the first were let go"
+    assert kept.get_or_compute(200, lambda: next(each)).value == 201

@@ -7,7 +7,7 @@ volunteer_id   the holder; issuer_id: the certifying organisation
 language       "zh" | "en"; from, to, issued_on: local dates, "2026-11-21"; at: time of issue
 person         {name, sex, number}; sex is None if hidden. Never holds an ID number
 issuer         {name, responsible, handler, contact} at the time of issue
-services       service lines (domain/certificates/services.py)
+services       service lines (domain/certificates/service_lines.py)
 minutes        their total; back_minutes: the back-entered part
 left_out       number of services omitted because of a pending objection
 attendances    ids of the certified attendances
@@ -22,7 +22,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from services.hours.domain.certificates.services import ServiceLine
+from services.hours.domain.certificates.service_lines import ServiceLine
 
 Certificate = dict[str, Any]
 

@@ -16,7 +16,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from services.hours.domain.certificates.services import count_attendances
+from services.hours.domain.certificates.service_lines import count_attendances
 
 _SIGNED = re.compile(r"(.+\nEd25519 ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})", re.DOTALL)
 _TITLES = {"zh": "志愿服务记录证明", "en": "Certificate of volunteer service"}

@@ -6,9 +6,9 @@ A volume is the UTC month of the check-in (202605), by which the ledger is index
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
+from services.hours.domain.amendments.evidence import back_minutes_of
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.journals import minutes_of
-from services.hours.domain.late.evidence import back_minutes_of
 from services.hours.domain.rules import DAY
 from services.hours.domain.times import volume_of
 

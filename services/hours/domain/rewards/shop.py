@@ -119,5 +119,5 @@ def new_code() -> str:
     return "".join(secrets.choice(_CODE_ALPHABET) for _ in range(6))
 
 
-def code_matches(code: str, given: str) -> bool:
-    return secrets.compare_digest(code.encode(), given.strip().upper().encode())
+def code_matches(code: str, entered_code: str) -> bool:
+    return secrets.compare_digest(code.encode(), entered_code.strip().upper().encode())

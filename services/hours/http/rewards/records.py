@@ -59,7 +59,7 @@ def _add_read_routes(routes: Blueprint, kind: Kind, context: Context, page_schem
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, page_schema)
-    def get_mine(args: dict[str, Any]) -> dict[str, Any]:
+    def get_my_records(args: dict[str, Any]) -> dict[str, Any]:
         """List your records, newest first."""
         by = current()
         return list_records(kind, by.volunteer_id, **args, by=by, context=context)
@@ -68,7 +68,7 @@ def _add_read_routes(routes: Blueprint, kind: Kind, context: Context, page_schem
     @allow("volunteer")
     @routes.arguments(OfArgs(), location="query")
     @routes.response(200, page_schema)
-    def get_hers(args: dict[str, Any]) -> dict[str, Any]:
+    def get_volunteer_records(args: dict[str, Any]) -> dict[str, Any]:
         """List a volunteer's records (the volunteer or their coordinators)."""
         return list_records(kind, args.pop("volunteer_id"), **args, by=current(), context=context)
 

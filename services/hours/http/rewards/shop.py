@@ -109,7 +109,7 @@ def reservations_blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(CursorArgs(), location="query")
     @routes.response(200, schemas.Reservations())
-    def get_mine(args: dict[str, Any]) -> dict[str, Any]:
+    def get_my_reservations(args: dict[str, Any]) -> dict[str, Any]:
         """List your reservations with their collection codes."""
         return list_own_reservations(current(), **args, store=context.store)
 
@@ -117,7 +117,7 @@ def reservations_blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.arguments(schemas.HandOverBody())
     @routes.response(200, schemas.Reserved())
-    def post_hand_over(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
+    def post_collection(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
         """Confirm collection using the volunteer's code."""
         return hand_over(reservation_id, body["code"], by=current(), context=context)
 
@@ -125,7 +125,7 @@ def reservations_blueprint(context: Context) -> Blueprint:
     @allow("volunteer")
     @routes.arguments(schemas.GiveBackBody())
     @routes.response(200, schemas.Reserved())
-    def post_give_back(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
+    def post_cancellation(body: dict[str, Any], reservation_id: str) -> dict[str, Any]:
         """Cancel your reservation and get a refund.
 
         A coordinator who gives a reason can also refund a collected reward.

@@ -79,8 +79,8 @@ def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datet
     return state, reversed_at or certificate["superseded_at"]
 
 
-def _code_matches(code: str, given: str) -> bool:
-    return hmac.compare_digest(code.encode(), given.encode())
+def _code_matches(code: str, entered_code: str) -> bool:
+    return hmac.compare_digest(code.encode(), entered_code.encode())
 
 
 def _printed_fields(certificate: Certificate) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from services.hours.context import Context
 from services.hours.domain.certificates.certificate import CertificateRequest, Issuer
 from services.hours.domain.certificates.period import DateRange
-from services.hours.domain.certificates.services import (
+from services.hours.domain.certificates.service_lines import (
     ActivityDetails,
     ServiceLine,
     active_credits,

@@ -25,7 +25,7 @@ BATCHES_PER_ROUND = 50
 _DEADLINES_PER_WRITE = 500
 
 
-def settle_notices(*, context: Context) -> int:
+def finalise_notices(*, context: Context) -> int:
     """Finalise one round of batches whose notice has ended, and return their number."""
     _recompute_deadlines(context)
     now = context.clock()

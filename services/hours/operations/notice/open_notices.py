@@ -23,7 +23,7 @@ from services.hours.store.ledger.chains import RECORD
 BLOCKS_PER_ROUND = 50
 
 
-def list_credits(*, context: Context) -> int:
+def open_new_notices(*, context: Context) -> int:
     """Open notices for the next blocks of each chain; return the number of blocks processed."""
     chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
     return sum(_process_chain(chain, context) for chain in chains)

@@ -33,7 +33,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def waiting() -> Response:
+    def list_pending_days() -> Response:
         """List the days that the caller can approve."""
         page = list_pending_approvals(current(), **load_query(CursorArgs()), store=context.store)
         title = t("超限时长", "Extra hours")
@@ -41,7 +41,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:volunteer_id>/<string:day>", methods=["GET", "POST"])
     @allow("coordinator")
-    def one(volunteer_id: str, day: str) -> Response:
+    def review_day(volunteer_id: str, day: str) -> Response:
         """Show a day's extra hours, and approve or reject them."""
         by, service_day = current(), _parse_day(day)
         row = read_long_day(volunteer_id, service_day, by=by, context=context)

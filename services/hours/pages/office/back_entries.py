@@ -5,15 +5,15 @@ from typing import Any
 from flask import Response
 from marshmallow import fields, validate
 
-from services.hours.domain.late.guards import must_be_second_person
-from services.hours.http.late.schemas import ApproveBody, DeclineBody
-from services.hours.operations.late.approve_back_entry import approve_back_entry
-from services.hours.operations.late.decline_back_entry import decline_back_entry
-from services.hours.operations.late.withdraw_submission import withdraw_submission
+from services.hours.domain.amendments.guards import must_be_second_person
+from services.hours.http.amendments.schemas import ApproveBody, DeclineBody
+from services.hours.operations.amendments.approve_back_entry import approve_back_entry
+from services.hours.operations.amendments.decline_back_entry import decline_back_entry
+from services.hours.operations.amendments.withdraw_submission import withdraw_submission
 from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
-from services.hours.views.late.submissions import (
+from services.hours.views.amendments.submissions import (
     SubmissionFilter,
     list_submissions,
     read_submission,
@@ -41,7 +41,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def listed() -> Response:
+    def list_back_entries() -> Response:
         by, args = current(), load_query(ListArgs())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
@@ -63,7 +63,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
-    def one(key: str) -> Response:
+    def review_back_entry(key: str) -> Response:
         """Show a back-entry, and approve or reject it."""
         by, back_entries = current(), context.store.back_entries
         entry = read_submission(key, by=by, repository=back_entries, context=context)

@@ -36,7 +36,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
-    def year() -> Response:
+    def edit_calendar() -> Response:
         """Show a year's calendar, and save an exception."""
         selected_year = load_query(YearArgs())["year"] or context.today.year
         form = Form({"day": context.today, "working": "no"})
@@ -54,7 +54,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.post("/forget")
     @allow("administrator")
-    def forget() -> Response:
+    def remove_exception() -> Response:
         form = Form()
         if form.attempt(lambda: _delete_exception(form, context)):
             return done(f"{HREF}?year={form.result.year}", "已恢复。", "Default restored.")

@@ -35,7 +35,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
-    def papers() -> Response:
+    def manage_certificates() -> Response:
         """Show and process the signatory and revocation forms."""
         requested_id = request.args.get("organisation_id")
         units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)

@@ -5,16 +5,16 @@ from typing import Any
 from flask import Response
 from marshmallow import fields, validate
 
-from services.hours.domain.late.corrections import Verdict
-from services.hours.domain.late.guards import must_be_second_person
-from services.hours.http.late.schemas import CheckBody, DecideBody
-from services.hours.operations.late.check_correction import check_correction
-from services.hours.operations.late.decide_correction import decide_correction
+from services.hours.domain.amendments.corrections import Verdict
+from services.hours.domain.amendments.guards import must_be_second_person
+from services.hours.http.amendments.schemas import CheckBody, DecideBody
+from services.hours.operations.amendments.check_correction import check_correction
+from services.hours.operations.amendments.decide_correction import decide_correction
 from services.hours.pages.office.back_entries import ALL
 from services.hours.pages.office.common import OfficeContext, get_denial_message, redirect_to_next
 from services.hours.pages.office.labels import STATES
 from services.hours.pages.office.proofs import add_proof_pages
-from services.hours.views.late.submissions import (
+from services.hours.views.amendments.submissions import (
     SubmissionFilter,
     list_submissions,
     read_submission,
@@ -43,7 +43,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def listed() -> Response:
+    def list_requests() -> Response:
         by, args = current(), load_query(ListArgs())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
         query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
@@ -64,7 +64,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
-    def one(key: str) -> Response:
+    def review_request(key: str) -> Response:
         """Show a correction request, and record its check or decision."""
         by, corrections = current(), context.store.corrections
         correction = read_submission(key, by=by, repository=corrections, context=context)

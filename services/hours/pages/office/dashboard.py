@@ -41,7 +41,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/office")
     @allow("organiser")
-    def start() -> Response:
+    def show_dashboard() -> Response:
         args, duties = load_query(YearArgs()), _load_deadlines(context)
         organisation_id, year = args["organisation_id"], args["year"] or context.today.year
         return show(
@@ -60,7 +60,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/office/hours")
     @allow("organiser")
-    def duties() -> Response:
+    def show_deadlines() -> Response:
         deadlines = _load_deadlines(context)
         kinds = Counter(duty["kind"] for duty in deadlines["items"])
         return show(
@@ -73,7 +73,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/hours/parts/late")
     @allow("organiser")
-    def late() -> Response:
+    def overdue_fragment() -> Response:
         """Render the warning about overdue tasks, if there are any."""
         deadlines = _load_deadlines(context)
         return (
@@ -93,7 +93,7 @@ def _year_charts(
     sums = annual_totals(organisation_id, year, by=by, store=store)
     paths = paths_in_scope(organisation_id, by=by, store=store)
     kinds = cache.get_or_compute((year, *paths), lambda: totals_by_kind(paths, year, store=store))
-    return {**build_charts({**sums, "by_kind": kinds.found}), "at": kinds.at}
+    return {**build_charts({**sums, "by_kind": kinds.value}), "at": kinds.at}
 
 
 def _todo_rows(duties: list[dict[str, Any]], context: OfficeContext) -> list[dict[str, Any]]:

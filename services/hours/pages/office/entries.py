@@ -25,7 +25,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
-    def one(key: str) -> Response:
+    def review_entry(key: str) -> Response:
         """Show an hour entry, and reverse it on request."""
         by = current()
         line, journal = read_credit(key, by=by, context=context, language=language())

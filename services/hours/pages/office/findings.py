@@ -35,7 +35,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def listed() -> Response:
+    def list_anomalies() -> Response:
         by, args = current(), load_query(FindingArgs())
         query = FindingFilter((), args["kind"], args["status"] or "open")
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
@@ -53,7 +53,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.post("/look")
     @allow("administrator")
-    def look() -> Response:
+    def start_scan() -> Response:
         """Ask the worker to scan for anomalies."""
         request_scan(context=context)
         message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
@@ -61,7 +61,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
-    def one(key: str) -> Response:
+    def review_anomaly(key: str) -> Response:
         """Show an anomaly, and dismiss it or freeze the wallets involved."""
         by = current()
         finding = read_finding(key, by=by, context=context)

@@ -5,8 +5,8 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.domain.late.presence import Presence
-from services.hours.operations.late.file_back_entry import file_back_entry
+from services.hours.domain.amendments.presence import Presence
+from services.hours.operations.amendments.file_back_entry import file_back_entry
 from services.hours.pages.office.back_entries import HREF
 from services.hours.pages.office.common import OfficeContext, rename_error_fields
 from shared.pages import Form, Pages, done, show, t
@@ -35,7 +35,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
-    def new() -> Response:
+    def add_back_entry() -> Response:
         shifts = _shift_choices(context)
         form = Form(_initial_values(shifts))
         if form.sent and form.attempt(lambda: _submit_back_entry(form, context)):

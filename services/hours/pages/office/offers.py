@@ -38,7 +38,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def listed() -> Response:
+    def list_rewards() -> Response:
         by, args = current(), load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
@@ -58,7 +58,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
-    def new() -> Response:
+    def add_reward() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id, "keep_days": 7, "stock": 10})
         if form.sent and form.attempt(lambda: _create_offer(form, context)):
@@ -74,7 +74,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
-    def one(key: str) -> Response:
+    def edit_reward(key: str) -> Response:
         lock_for_edit(key)
         offer = read_offer(key, by=current(), store=context.store)
         form = EditForm({name: offer[name] for name in _EDITABLE_FIELDS}, record=offer)

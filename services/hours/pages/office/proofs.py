@@ -5,12 +5,12 @@ A back-entry records hours after the event, with proof, for a volunteer who did 
 
 from flask import Response, request
 
-from services.hours.domain.late.proofs import Upload
-from services.hours.http.late.proofs import as_download
-from services.hours.operations.late.attach_proof import attach_proof
+from services.hours.domain.amendments.proofs import Upload
+from services.hours.http.amendments.proofs import as_download
+from services.hours.operations.amendments.attach_proof import attach_proof
 from services.hours.pages.office.common import OfficeContext
-from services.hours.store.late.submissions import Submissions
-from services.hours.views.late.submissions import read_proof
+from services.hours.store.amendments.submissions import Submissions
+from services.hours.views.amendments.submissions import read_proof
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
 from shared.web import allow, current
@@ -25,14 +25,14 @@ def add_proof_pages(routes: Pages, repository: Submissions, context: OfficeConte
 
     @routes.get("/<string:key>/proof")
     @allow("volunteer")
-    def proof(key: str) -> Response:
+    def download_proof(key: str) -> Response:
         return as_download(
             read_proof(key, by=current(), repository=repository, store=context.store)
         )
 
     @routes.post("/<string:key>/proof")
     @allow("organiser")
-    def attach(key: str) -> Response:
+    def upload_proof(key: str) -> Response:
         form, record_url = Form(name="proof"), request.path.removesuffix("/proof")
         if form.attempt(lambda: _attach(key, repository, context)):
             return done(record_url, "证明已上传。", "Evidence uploaded.")

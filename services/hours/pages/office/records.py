@@ -56,14 +56,14 @@ def _shared_pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def listed() -> Any:
+    def redirect_to_list() -> Any:
         """Redirect to the list named by ``?kind=``."""
         kind = request.args.get("kind", "")
         return redirect(f"{HREF}/{kind if kind in RECORDS else 'honours'}")
 
     @routes.get("/new/<string:kind>")
     @allow("organiser")
-    def new(kind: str) -> Any:
+    def redirect_to_form(kind: str) -> Any:
         """Redirect to the kind's form, prefilled with the volunteer in ``?number=``."""
         if kind not in RECORDS:
             abort(404)
@@ -72,7 +72,7 @@ def _shared_pages(context: OfficeContext) -> Pages:
 
     @routes.route("/new/trainings", methods=["GET", "POST"])
     @allow("organiser")
-    def training() -> Response:
+    def add_training() -> Response:
         """Record one training session for a list of participants."""
         form = Form({"date": context.today})
         preview = Preview()

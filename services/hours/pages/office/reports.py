@@ -42,7 +42,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def year() -> Response:
+    def show_annual_statistics() -> Response:
         by, args = current(), load_query(YearArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
@@ -77,7 +77,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/export", methods=["GET", "POST"])
     @allow("coordinator")
-    def export() -> Response:
+    def export_records() -> Response:
         """Show the export form and log, or download the requested file."""
         by, today = current(), context.today
         units, organisation_id = context.select_organisation(

@@ -37,7 +37,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def counter() -> Response:
+    def search_by_code() -> Response:
         """Find uncollected reservations by their collection code."""
         code = request.args.get("code", "").strip().upper()[:10]
         reservations = (
@@ -52,7 +52,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.post("/reservations/<string:key>/hand-over")
     @allow("organiser")
-    def fetched(key: str) -> Response:
+    def confirm_collection(key: str) -> Response:
         """Record that the volunteer has collected the reward."""
         form = Form()
 
@@ -74,7 +74,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/reservations")
     @allow("organiser")
-    def reserved() -> Response:
+    def list_reservations() -> Response:
         by, args = current(), load_query(ListArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
@@ -96,7 +96,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/reservations/<string:key>", methods=["GET", "POST"])
     @allow("organiser")
-    def one(key: str) -> Response:
+    def review_reservation(key: str) -> Response:
         """Show a reservation, and cancel and refund it on request."""
         row, form = read_reservation(key, by=current(), store=context.store), Form()
         if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):

@@ -24,7 +24,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
-    def one(key: str) -> Response:
+    def review_rule_change(key: str) -> Response:
         """Show a rule change, and confirm or withdraw it."""
         by = current()
         row = read_rule_change(key, by=by, store=context.store)

@@ -42,7 +42,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("organiser")
-    def rules() -> Response:
+    def show_rules() -> Response:
         by, args = current(), load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
@@ -68,7 +68,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/waiting")
     @allow("coordinator")
-    def waiting() -> Response:
+    def list_pending_changes() -> Response:
         """List the rule changes that the caller can confirm."""
         items = rules_to_confirm(current(), context.today, _MAX_PENDING, store=context.store)
         title = t("待确认的新规则", "Rules to confirm")
@@ -83,7 +83,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/change", methods=["GET", "POST"])
     @allow("coordinator")
-    def change() -> Response:
+    def propose_change() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id})
         if form.sent and form.attempt(lambda: _submit_change(form, context)):

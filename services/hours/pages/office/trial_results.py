@@ -42,7 +42,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
     @allow("coordinator")
-    def one(key: str) -> Response:
+    def show_results(key: str) -> Response:
         """Show a simulation's results, and apply its rules on request."""
         by, form = current(), Form()
         trial = read_simulation(key, by=by, store=context.store)
@@ -79,7 +79,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("/<string:key>/table.<string:kind>")
     @allow("coordinator")
-    def table(key: str, kind: str) -> Response:
+    def download_results(key: str, kind: str) -> Response:
         """Download the per-volunteer results as Excel or CSV."""
         kind = "csv" if kind == "csv" else "xlsx"
         data = export_simulation_results(key, kind, language(), by=current(), store=context.store)

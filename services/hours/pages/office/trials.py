@@ -43,7 +43,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.get("")
     @allow("coordinator")
-    def listed() -> Response:
+    def show_simulations() -> Response:
         by, args = current(), load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "coordinator", args["organisation_id"]
@@ -67,7 +67,7 @@ def pages(context: OfficeContext) -> Pages:
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
-    def new() -> Response:
+    def add_simulation() -> Response:
         form = Form({"organisation_id": request.args.get("organisation_id", "")})
         if form.sent and form.attempt(lambda: _start_simulation(form, context)):
             message = ("正在试算，不会改动任何时长。", "Simulation started. No hours will change.")

@@ -10,8 +10,8 @@ from datetime import datetime
 from services.hours.domain.findings.credit_rows import BACK_ENTRY, CreditRow, Location
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.times import to_epoch_minute, volume_of
+from services.hours.store.amendments.submissions import BACK_ENTRIES
 from services.hours.store.journals import journal_collection
-from services.hours.store.late.submissions import BACK_ENTRIES
 from shared.storage.mongo import Db, Document
 
 _PROJECTION = dict.fromkeys(

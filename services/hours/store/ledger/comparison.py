@@ -13,7 +13,7 @@ Numbers = dict[str, int]
 
 
 class Difference(NamedTuple):
-    """An account or wallet whose stored totals (``kept``) differ from the recomputed (``counted``)."""
+    """A mismatch between stored totals (``kept``) and recomputed ones (``counted``)."""
 
     key: str
     kept: dict[str, Any] | None

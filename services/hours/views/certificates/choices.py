@@ -5,7 +5,7 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.domain.certificates.period import DateRange
-from services.hours.domain.certificates.services import BACK_ENTRY, active_credits
+from services.hours.domain.certificates.service_lines import BACK_ENTRY, active_credits
 from services.hours.domain.journals import minutes_of
 from services.hours.domain.times import to_local_time
 

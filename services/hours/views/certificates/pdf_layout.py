@@ -14,7 +14,7 @@ from services.hours.domain.certificates.formatting import (
 )
 from services.hours.domain.certificates.labels import LABELS, format_times
 from services.hours.domain.certificates.numbers import format_code
-from services.hours.domain.certificates.services import count_attendances
+from services.hours.domain.certificates.service_lines import count_attendances
 from services.hours.views.certificates.listing import verification_url
 from services.hours.views.certificates.offline import sign_pdf, to_pdf_keyword
 from services.hours.views.certificates.table import Table

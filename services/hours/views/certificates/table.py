@@ -8,7 +8,7 @@ from datetime import tzinfo
 
 from services.hours.domain.certificates.formatting import format_duration, format_spans
 from services.hours.domain.certificates.labels import LABELS
-from services.hours.domain.certificates.services import ServiceLine
+from services.hours.domain.certificates.service_lines import ServiceLine
 from shared.tables.pdf import GREY, MARGIN, WIDTH, PdfDocument
 
 _COLUMNS = (

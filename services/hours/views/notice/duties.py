@@ -12,7 +12,7 @@ from services.hours.context import Context
 from services.hours.domain.notice import duties
 from services.hours.domain.notice.duties import DeadlineCalendar, Duty, build_duty
 from services.hours.store import Store
-from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS
+from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS
 from services.hours.views.notice.calendar import missing_schedule_warning
 from shared.auth import Identity
 

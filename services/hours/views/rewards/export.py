@@ -10,7 +10,7 @@ from itertools import count, islice
 from typing import Any
 
 from services.hours.domain.certificates.period import DateRange
-from services.hours.domain.certificates.services import active_credits
+from services.hours.domain.certificates.service_lines import active_credits
 from services.hours.domain.journal_types import Journal
 from services.hours.domain.rewards.attendances import AttendanceMerger
 from services.hours.domain.rewards.export import (
@@ -41,7 +41,7 @@ Row = Sequence[object]
 class Export:
     """A source of export rows for the subtree ``path``, in ``language`` (zh or en).
 
-    ``tell`` is a progress callback that receives the running row count across all kinds.
+    ``on_progress`` is a progress callback that receives the running row count across all kinds.
     """
 
     path: str
@@ -49,7 +49,7 @@ class Export:
     store: Store
     zone: tzinfo
     language: str
-    tell: Callable[[int], None] | None = None
+    on_progress: Callable[[int], None] | None = None
 
     def rows(self, kind: str) -> Iterator[Row]:
         """Yield the rows of one record type. Raises TooManyRows."""
@@ -72,8 +72,8 @@ class Export:
             ),
         }
         for row in producers[kind]():
-            if self.tell:
-                self.tell(next(self._row_counter))
+            if self.on_progress:
+                self.on_progress(next(self._row_counter))
             yield row
 
     @cached_property

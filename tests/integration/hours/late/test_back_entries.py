@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from services.hours.domain.late.presence import Presence
-from services.hours.domain.late.refusals import BackEntryOff
-from services.hours.operations.late.approve_back_entry import approve_back_entry
-from services.hours.operations.late.file_back_entry import file_back_entry
+from services.hours.domain.amendments.presence import Presence
+from services.hours.domain.amendments.refusals import BackEntryOff
+from services.hours.operations.amendments.approve_back_entry import approve_back_entry
+from services.hours.operations.amendments.file_back_entry import file_back_entry
 from shared.auth import Grant, Identity
 from shared.contracts.catalogue import CONTRACTS
 from shared.contracts.envelope import format_instant

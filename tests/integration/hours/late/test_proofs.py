@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from gridfs import GridFSBucket
 
-from services.hours.domain.late.proofs import MAX_BYTES
-from services.hours.operations.late.clear_proofs import clear_proofs
-from services.hours.operations.late.encrypt_proofs import seal_proofs
-from services.hours.store.late.proofs import Proofs
+from services.hours.domain.amendments.proofs import MAX_BYTES
+from services.hours.operations.amendments.clear_proofs import clear_proofs
+from services.hours.operations.amendments.encrypt_proofs import encrypt_proofs
+from services.hours.store.amendments.proofs import Proofs
 from tests.contexts import context_of
 from tests.integration.hours.conftest import OWN
 from tests.integration.hours.late.office import FILER, ORGANISER, PDF, PNG, Office
@@ -241,7 +241,7 @@ def test_a_proof_of_the_first_release_is_sealed_by_and_by(office: Office, key: s
     )
     clock = office.bank.clock
     assert office.ask("GET", f"back-entries/{key}/proof", by=office.approver).data == PDF
-    assert [seal_proofs(context=context_of(store, clock)) for _ in range(2)] == [1, 0]
+    assert [encrypt_proofs(context=context_of(store, clock)) for _ in range(2)] == [1, 0]
     clock.now += timedelta(hours=2)
     clear_proofs(context=context_of(store, clock))
     assert stored(office) == (1, 1, 0)

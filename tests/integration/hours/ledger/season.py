@@ -12,8 +12,8 @@ from services.hours.operations.ledger.donate_minutes import donate_for_team, don
 from services.hours.operations.ledger.expire_minutes import expire_minutes
 from services.hours.operations.ledger.seal_books import seal_books
 from services.hours.operations.ledger.transfer_minutes import transfer_minutes
-from services.hours.operations.notice.finalise_notices import settle_notices
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.finalise_notices import finalise_notices
+from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.reverse_journal import reverse_journal
 from services.hours.store import Store
 from shared.auth import Grant, Identity
@@ -94,10 +94,10 @@ class Season:
     def give_notice(self, days: int) -> None:
         """Days pass; what was credited is listed, and what is over earns."""
         store, clock = self.bank.store, self.bank.clock
-        while list_credits(context=context_of(store, clock, zone=ZONE)):
+        while open_new_notices(context=context_of(store, clock, zone=ZONE)):
             pass
         clock.advance(days=days)
-        while settle_notices(context=context_of(store, clock, zone=ZONE)):
+        while finalise_notices(context=context_of(store, clock, zone=ZONE)):
             pass
         seal_books(context=context_of(store, clock, zone=ZONE))
         expire_minutes(context=context_of(store, clock, zone=ZONE))

@@ -2,7 +2,7 @@
 
 from services.hours.cases import FREEZES, OBJECTIONS, TRANSFERS
 from services.hours.cases.transfers import SUCCESSIONS
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.open_notices import open_new_notices
 from shared.auth import Grant, Identity
 from shared.cases import file
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
@@ -113,7 +113,7 @@ def prepare(bank: Bank) -> dict[str, str]:
     bank.database["objections"].delete_many({})
     one = attendance(volunteer_id=HER, organisation_id=TOWN, organisation_path=PATH)
     bank.hear(one)
-    list_credits(context=bank.context)
+    open_new_notices(context=bank.context)
     line = f"{one['attendance_id']}-000"
     objection = file(
         OBJECTIONS, {"journal_id": line, "reason": "没有来"}, by=OBJECTOR, context=bank.context

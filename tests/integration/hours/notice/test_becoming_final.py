@@ -8,8 +8,8 @@ import pytest
 
 from services.hours.domain.ledger.currency import pool_wallet, volunteer_wallet
 from services.hours.domain.rules import Rules
-from services.hours.operations.notice.finalise_notices import settle_notices
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.finalise_notices import finalise_notices
+from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.settings import HoursSettings
 from services.hours.store import Store
 from tests.conftest import SettableClock
@@ -28,11 +28,13 @@ class Office:
     store: Store
 
     def show(self) -> None:
-        while list_credits(context=context_of(store=self.store, clock=self.bank.clock, zone=ZONE)):
+        while open_new_notices(
+            context=context_of(store=self.store, clock=self.bank.clock, zone=ZONE)
+        ):
             pass
 
     def settle(self) -> None:
-        while settle_notices(
+        while finalise_notices(
             context=context_of(store=self.store, clock=self.bank.clock, zone=ZONE)
         ):
             pass

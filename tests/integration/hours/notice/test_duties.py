@@ -7,7 +7,7 @@ import pytest
 from flask.testing import FlaskClient
 
 from services.hours.cases import OBJECTIONS
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.open_notices import open_new_notices
 from services.hours.operations.notice.remind_of_duties import remind_of_duties
 from shared.auth import Identity
 from shared.cases import file
@@ -130,7 +130,7 @@ def test_its_person_is_reminded_once_before_and_once_when_late(town: Bank, due: 
 def test_what_waits_for_coordinators_is_there_the_most_urgent_first(town: Bank, due: Any) -> None:
     town.clock.now = datetime(2026, 5, 6, 9, tzinfo=ZONE)
     town.hear(attendance(volunteer_id=HER, organisation_id=TOWN, organisation_path=PATH))
-    list_credits(context=town.context)
+    open_new_notices(context=town.context)
     line = attendance()["attendance_id"] + "-000"
     by = Identity("f" * 24, "V0")
     town.keep(volunteers.VolunteerRegistered, person(by.volunteer_id, PATH))

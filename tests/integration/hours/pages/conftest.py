@@ -8,7 +8,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.open_notices import open_new_notices
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.ledger.office import open_office
 from tests.integration.hours.matrix import HER, PATH, TOWN
@@ -56,7 +56,7 @@ class Desk:
 
     def publish(self) -> None:
         """What was credited is put in public notice."""
-        list_credits(context=self.bank.context)
+        open_new_notices(context=self.bank.context)
 
 
 @pytest.fixture

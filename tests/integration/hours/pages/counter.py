@@ -5,7 +5,7 @@ from typing import Any
 
 from flask.testing import FlaskClient
 
-from services.hours.operations.notice.open_notices import list_credits
+from services.hours.operations.notice.open_notices import open_new_notices
 from tests.integration.hours.conftest import Bank
 from tests.integration.hours.late.office import APPROVER, COORDINATOR, ORGANISER, Office
 from tests.integration.hours.matrix import COUNTY, HER, PATH, TOWN
@@ -41,7 +41,7 @@ class Counter(Office):
         where = {"organisation_id": TOWN, "organisation_path": PATH, "volunteer_id": HER}
         told = attendance(start, end, **{**where, **more})
         self.bank.hear(told)
-        list_credits(context=self.bank.context)
+        open_new_notices(context=self.bank.context)
         return str(self.bank.journals(attendance_id=told["attendance_id"])[-1]["_id"])
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from services.hours.operations.late.approve_back_entry import credit_back_entry
+from services.hours.operations.amendments.approve_back_entry import credit_back_entry
 from services.hours.operations.reverse_journal import reverse_journal
 from shared.auth import Grant, Identity
 from tests.contexts import context_of

@@ -8,7 +8,7 @@ import pytest
 from services.hours.domain.certificates.certificate import reversal_ids_for
 from services.hours.domain.certificates.period import DateRange
 from services.hours.domain.certificates.refusals import CertificatePeriodInvalid
-from services.hours.domain.certificates.services import (
+from services.hours.domain.certificates.service_lines import (
     NO_DETAILS,
     ActivityDetails,
     active_credits,

@@ -9,9 +9,9 @@ from bson import ObjectId
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.guards import must_be_open, must_be_submitter
-from services.hours.domain.late.proofs import MAX_BYTES, Upload, detect_media_type
-from services.hours.store.late.submissions import Submissions
+from services.hours.domain.amendments.guards import must_be_open, must_be_submitter
+from services.hours.domain.amendments.proofs import MAX_BYTES, Upload, detect_media_type
+from services.hours.store.amendments.submissions import Submissions
 from shared import pictures
 from shared.auth import Identity
 from shared.storage.mongo import Document

@@ -6,14 +6,14 @@ An organiser submits a back-entry with evidence, and a different person approves
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.late.presence import Presence
-from services.hours.http.late import schemas
-from services.hours.http.late.proofs import add_proof_routes
-from services.hours.operations.late.approve_back_entry import approve_back_entry
-from services.hours.operations.late.decline_back_entry import decline_back_entry
-from services.hours.operations.late.file_back_entry import file_back_entry
-from services.hours.operations.late.withdraw_submission import withdraw_submission
-from services.hours.views.late.submissions import (
+from services.hours.domain.amendments.presence import Presence
+from services.hours.http.amendments import schemas
+from services.hours.http.amendments.proofs import add_proof_routes
+from services.hours.operations.amendments.approve_back_entry import approve_back_entry
+from services.hours.operations.amendments.decline_back_entry import decline_back_entry
+from services.hours.operations.amendments.file_back_entry import file_back_entry
+from services.hours.operations.amendments.withdraw_submission import withdraw_submission
+from services.hours.views.amendments.submissions import (
     SubmissionFilter,
     list_submissions,
     read_submission,
@@ -87,7 +87,7 @@ def blueprint(context: Context) -> Routes:
     @allow("coordinator")
     @routes.arguments(schemas.DeclineBody())
     @routes.response(200, schemas.BackEntry())
-    def post_refusal(body: dict[str, Any], key: str) -> dict[str, Any]:
+    def post_rejection(body: dict[str, Any], key: str) -> dict[str, Any]:
         """Reject a back-entry, giving a reason."""
         declined = decline_back_entry(key, body["reason"], by=current(), context=context)
         return serialise_submission(declined, store=context.store)

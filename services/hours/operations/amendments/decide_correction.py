@@ -12,13 +12,13 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import Verdict, correction_event_data, must_differ
-from services.hours.domain.late.guards import must_be_open, must_be_second_person
-from services.hours.domain.late.presence import must_be_within_shift, must_not_exceed_shift
-from services.hours.domain.late.refusals import NotCheckedYet, NotTakenPlace
-from services.hours.operations.late.enter_correction import enter_correction
-from services.hours.operations.late.file_back_entry import rules_for_shift
-from services.hours.operations.late.file_correction import last_journal, must_have_no_credit
+from services.hours.domain.amendments.corrections import Verdict, correction_event_data, must_differ
+from services.hours.domain.amendments.guards import must_be_open, must_be_second_person
+from services.hours.domain.amendments.presence import must_be_within_shift, must_not_exceed_shift
+from services.hours.domain.amendments.refusals import NotCheckedYet, NotTakenPlace
+from services.hours.operations.amendments.enter_correction import enter_correction
+from services.hours.operations.amendments.file_back_entry import rules_for_shift
+from services.hours.operations.amendments.file_correction import last_journal, must_have_no_credit
 from services.hours.operations.reverse_journal import reverse_in_transaction
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionAccepted, CorrectionDecided
@@ -41,7 +41,7 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
     Raises NoSuchCorrection, OutOfScope, OwnHours (the hours are the caller's), NeedsSecondPerson,
     NotCheckedYet, Settled (already decided or withdrawn), NothingToCorrect, SomethingStands (the
     shift is already credited), BackEntryWaits (an identical back-entry is pending) and the errors
-    of domain/late/presence.py.
+    of domain/amendments/presence.py.
     """
 
     def write(session: ClientSession) -> Document:

@@ -18,8 +18,8 @@ from gridfs.errors import NoFile
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.store.late.encryption import EnvelopeCipher
-from services.hours.store.late.submissions import BACK_ENTRIES, CORRECTIONS
+from services.hours.store.amendments.encryption import EnvelopeCipher
+from services.hours.store.amendments.submissions import BACK_ENTRIES, CORRECTIONS
 from shared.settings import Keys
 from shared.storage.mongo import Db, Document
 

@@ -8,7 +8,7 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.guards import must_be_open, must_be_second_person
+from services.hours.domain.amendments.guards import must_be_open, must_be_second_person
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import BackEntryDeclined

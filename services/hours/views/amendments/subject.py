@@ -1,6 +1,6 @@
 """Load the entry or shift that a new correction request refers to, to prefill its form."""
 
-from services.hours.domain.late.refusals import EitherLineOrShift, NoSuchShift
+from services.hours.domain.amendments.refusals import EitherLineOrShift, NoSuchShift
 from services.hours.domain.refusals import NoSuchJournal
 from services.hours.store import Store
 from shared.auth import Identity

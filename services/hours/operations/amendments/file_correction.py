@@ -8,15 +8,13 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.journal_types import Journal
-from services.hours.domain.journals import entry_number, unreversed_claims
-from services.hours.domain.late.corrections import (
+from services.hours.domain.amendments.corrections import (
     CorrectionInput,
     corrected_fields,
     correction_event_data,
     must_differ,
 )
-from services.hours.domain.late.presence import (
+from services.hours.domain.amendments.presence import (
     Presence,
     attendance_fields,
     must_be_past_service,
@@ -24,9 +22,11 @@ from services.hours.domain.late.presence import (
     must_be_within_shift,
     must_not_exceed_shift,
 )
-from services.hours.domain.late.refusals import CorrectionWaits, NoSuchShift, SomethingStands
+from services.hours.domain.amendments.refusals import CorrectionWaits, NoSuchShift, SomethingStands
+from services.hours.domain.journal_types import Journal
+from services.hours.domain.journals import entry_number, unreversed_claims
 from services.hours.domain.refusals import NoSuchJournal
-from services.hours.operations.late.file_back_entry import rules_for_shift
+from services.hours.operations.amendments.file_back_entry import rules_for_shift
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionFiled, CorrectionRequested
@@ -43,7 +43,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
 
     Raises NoSuchJournal, NoSuchShift, SomethingStands (the shift is already credited),
     NothingToCorrect, CorrectionWaits (another request is pending) and the errors of
-    domain/late/presence.py.
+    domain/amendments/presence.py.
     """
     now = context.clock()
 

@@ -3,18 +3,18 @@
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.presence import (
+from services.hours.domain.amendments.presence import (
     Presence,
     attendance_fields,
     must_be_past_service,
     must_be_within_shift,
     must_not_exceed_shift,
 )
-from services.hours.domain.late.refusals import BackEntryOff, NoSuchShift
+from services.hours.domain.amendments.refusals import BackEntryOff, NoSuchShift
 from services.hours.domain.refusals import NoSuchVolunteer, OwnHours
 from services.hours.domain.rules import Rules
 from services.hours.domain.times import to_epoch_minute, to_local_time
-from services.hours.operations.late.duplicates import find_duplicate_or_release
+from services.hours.operations.amendments.duplicates import find_duplicate_or_release
 from services.hours.store import Store
 from shared.auth import Identity
 from shared.ids import command_id
@@ -26,7 +26,7 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     """Create and return the back-entry, or return the existing one for the same attendance.
 
     Raises NoSuchShift, OutOfScope, OwnHours (the hours are the caller's), NoSuchVolunteer,
-    BackEntryOff (disabled by the rules) and the errors of domain/late/presence.py.
+    BackEntryOff (disabled by the rules) and the errors of domain/amendments/presence.py.
     """
     activity = _get_authorised_activity(presence, by, context.store)
 

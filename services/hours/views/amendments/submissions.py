@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import STATEMENT, extension_for
-from services.hours.domain.late.refusals import NoProof
+from services.hours.domain.amendments.proofs import STATEMENT, extension_for
+from services.hours.domain.amendments.refusals import NoProof
 from services.hours.store import Store
-from services.hours.store.late.submissions import Submissions, review_query
+from services.hours.store.amendments.submissions import Submissions, review_query
 from services.hours.views.access import log_read
 from shared import paging
 from shared.auth import Identity

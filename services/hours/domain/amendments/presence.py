@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta, tzinfo
 from typing import Any, NamedTuple
 
-from services.hours.domain.late import refusals
+from services.hours.domain.amendments import refusals
 from services.hours.domain.rules import Rules
 
 MAX_AGE_DAYS = 366

@@ -5,9 +5,9 @@ A back-entry records hours after the event, with proof, for a volunteer who did 
 
 from pymongo.client_session import ClientSession
 
-from services.hours.domain.late.guards import must_be_open, must_be_submitter
+from services.hours.domain.amendments.guards import must_be_open, must_be_submitter
 from services.hours.store import Store
-from services.hours.store.late.submissions import Submissions
+from services.hours.store.amendments.submissions import Submissions
 from shared.auth import Identity
 from shared.storage.mongo import Document
 

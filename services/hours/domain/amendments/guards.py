@@ -6,7 +6,7 @@ A back-entry records hours after the event, with proof, for a volunteer who did 
 from collections.abc import Mapping
 from typing import Any
 
-from services.hours.domain.late.refusals import NeedsSecondPerson, NotHersToWithdraw, Settled
+from services.hours.domain.amendments.refusals import NeedsSecondPerson, NotHersToWithdraw, Settled
 from services.hours.domain.refusals import OwnHours
 
 Submission = Mapping[str, Any]

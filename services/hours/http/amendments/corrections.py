@@ -5,15 +5,15 @@ person decides.
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import CorrectionInput, Verdict
-from services.hours.domain.late.refusals import EitherLineOrShift
-from services.hours.http.late import schemas
-from services.hours.http.late.proofs import add_proof_routes
-from services.hours.operations.late.check_correction import check_correction
-from services.hours.operations.late.decide_correction import decide_correction
-from services.hours.operations.late.file_correction import file_correction
-from services.hours.operations.late.withdraw_submission import withdraw_submission
-from services.hours.views.late.submissions import (
+from services.hours.domain.amendments.corrections import CorrectionInput, Verdict
+from services.hours.domain.amendments.refusals import EitherLineOrShift
+from services.hours.http.amendments import schemas
+from services.hours.http.amendments.proofs import add_proof_routes
+from services.hours.operations.amendments.check_correction import check_correction
+from services.hours.operations.amendments.decide_correction import decide_correction
+from services.hours.operations.amendments.file_correction import file_correction
+from services.hours.operations.amendments.withdraw_submission import withdraw_submission
+from services.hours.views.amendments.submissions import (
     SubmissionFilter,
     list_own_submissions,
     list_submissions,

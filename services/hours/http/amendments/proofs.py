@@ -11,12 +11,12 @@ from werkzeug.datastructures import FileStorage
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from services.hours.context import Context
-from services.hours.domain.late.proofs import MAX_MEGABYTES, MEDIA_TYPES, Upload
-from services.hours.domain.late.refusals import ProofTooLarge
-from services.hours.http.late import schemas
-from services.hours.operations.late.attach_proof import attach_proof
-from services.hours.store.late.submissions import Submissions
-from services.hours.views.late.submissions import Download, read_proof, serialise_submission
+from services.hours.domain.amendments.proofs import MAX_MEGABYTES, MEDIA_TYPES, Upload
+from services.hours.domain.amendments.refusals import ProofTooLarge
+from services.hours.http.amendments import schemas
+from services.hours.operations.amendments.attach_proof import attach_proof
+from services.hours.store.amendments.submissions import Submissions
+from services.hours.views.amendments.submissions import Download, read_proof, serialise_submission
 from shared.imports.http import Routes
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document

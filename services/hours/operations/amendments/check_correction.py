@@ -6,8 +6,8 @@ Order 67 is China's regulation on volunteer service records and certificates.
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.corrections import correction_event_data
-from services.hours.domain.late.guards import must_be_open, must_be_second_person
+from services.hours.domain.amendments.corrections import correction_event_data
+from services.hours.domain.amendments.guards import must_be_open, must_be_second_person
 from shared.auth import Identity
 from shared.contracts.hours_people import CorrectionChecked
 from shared.storage.mongo import Document

@@ -1,6 +1,6 @@
 """Storage for back-entries, correction requests and their proof files."""
 
-from services.hours.store.late import proofs, submissions
+from services.hours.store.amendments import proofs, submissions
 from shared.storage.indexes import Indexes
 
 OUTBOXES = (submissions.BACK_ENTRIES, submissions.CORRECTIONS)

@@ -11,7 +11,7 @@ from shared.storage.mongo import Document
 _BATCH_SIZE = 20
 
 
-def seal_proofs(*, context: Context) -> int:
+def encrypt_proofs(*, context: Context) -> int:
     """Encrypt one batch and return its size.
 
     Each record is linked to an encrypted copy; ``clear_proofs`` then deletes the original.

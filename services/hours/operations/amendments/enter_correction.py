@@ -12,11 +12,11 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.domain.late.presence import Presence
-from services.hours.domain.late.proofs import STATEMENT
-from services.hours.domain.late.refusals import BackEntryWaits
-from services.hours.operations.late.approve_back_entry import credit_back_entry
-from services.hours.operations.late.duplicates import find_duplicate_or_release
+from services.hours.domain.amendments.presence import Presence
+from services.hours.domain.amendments.proofs import STATEMENT
+from services.hours.domain.amendments.refusals import BackEntryWaits
+from services.hours.operations.amendments.approve_back_entry import credit_back_entry
+from services.hours.operations.amendments.duplicates import find_duplicate_or_release
 from shared.ids import id_from
 from shared.storage.mongo import Document
 

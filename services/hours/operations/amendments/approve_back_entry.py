@@ -8,13 +8,13 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.domain.amendments.evidence import build_back_entry_claim
+from services.hours.domain.amendments.guards import must_be_open, must_be_second_person
+from services.hours.domain.amendments.refusals import BackEntryOff, NotTakenPlace, ProofMissing
 from services.hours.domain.daily_limits import DailyLimits
 from services.hours.domain.journals import unreversed_claims
-from services.hours.domain.late.evidence import build_back_entry_claim
-from services.hours.domain.late.guards import must_be_open, must_be_second_person
-from services.hours.domain.late.refusals import BackEntryOff, NotTakenPlace, ProofMissing
 from services.hours.operations.allocate_all import Changes, allocate_all
-from services.hours.operations.late.file_back_entry import rules_for_shift
+from services.hours.operations.amendments.file_back_entry import rules_for_shift
 from services.hours.operations.post_journals import Entry, post_journals
 from shared.auth import Identity
 from shared.context import request_id

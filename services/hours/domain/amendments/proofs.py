@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from services.hours.domain.late.refusals import ProofKindWrong, ProofTooLarge
+from services.hours.domain.amendments.refusals import ProofKindWrong, ProofTooLarge
 
 MAX_MEGABYTES = 10
 MAX_BYTES = MAX_MEGABYTES * 1024 * 1024
@@ -29,7 +29,7 @@ class Upload(NamedTuple):
 
     data: bytes
     name: str
-    said: str
+    declared_type: str
 
 
 def detect_media_type(upload: Upload) -> str:
@@ -44,13 +44,13 @@ def detect_media_type(upload: Upload) -> str:
         (kind for magic, kind in _MAGIC_BYTES.items() if upload.data.startswith(magic)), None
     )
     extension = upload.name.rpartition(".")[2].lower() if "." in upload.name else ""
-    declared = _ALIASES.get(upload.said, upload.said)
+    declared = _ALIASES.get(upload.declared_type, upload.declared_type)
     if (
         detected is None
         or (declared not in _GENERIC_TYPES and declared != detected)
         or (extension and extension not in _EXTENSIONS[detected])
     ):
-        description = ", ".join(part[:60] for part in (upload.name, upload.said) if part)
+        description = ", ".join(part[:60] for part in (upload.name, upload.declared_type) if part)
         raise ProofKindWrong(field="file", found=detected or "?", said=description or "?")
     return detected
 

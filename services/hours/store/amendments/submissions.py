@@ -27,7 +27,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
-from services.hours.domain.late.refusals import NoSuchBackEntry, NoSuchCorrection
+from services.hours.domain.amendments.refusals import NoSuchBackEntry, NoSuchCorrection
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id

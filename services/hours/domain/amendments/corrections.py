@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, Final, NamedTuple
 
+from services.hours.domain.amendments.refusals import NothingToCorrect
 from services.hours.domain.journal_types import Journal
-from services.hours.domain.late.refusals import NothingToCorrect
 
 _JOURNAL_FIELDS: Final = (
     "volunteer_id",
